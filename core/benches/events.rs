@@ -46,11 +46,15 @@ fn bare(servers: u64) -> f64 {
     };
     let gap = Sampler::new(&mean(1.0 / (0.8 * servers as f64))).expect("a mean is above 0");
     let service = Sampler::new(&mean(1.0)).expect("a mean is above 0");
-    let (mut gaps, mut services) = (Rng::stream(1, "arrivals"), Rng::stream(1, "service"));
+    let mut gaps = Rng::stream(1, "arrivals");
+    let mut services = Rng::stream(1, "service");
     let mut heap: BinaryHeap<Reverse<(u64, u64, Option<Customer>)>> = BinaryHeap::new();
     let mut waiting: VecDeque<(u64, u64)> = VecDeque::new();
-    let (mut order, mut idle, mut left) = (0, servers, TASKS);
-    let (mut stats, mut flow) = (ClassStats::default(), Flow::default());
+    let mut order = 0;
+    let mut idle = servers;
+    let mut left = TASKS;
+    let mut stats = ClassStats::default();
+    let mut flow = Flow::default();
     heap.push(Reverse((gap.sample(&mut gaps).0, order, None)));
     while let Some(Reverse((now, _, done))) = heap.pop() {
         match done {
@@ -120,7 +124,8 @@ fn bare_timers() -> u64 {
     for timer in 0..TIMERS {
         heap.push(Reverse((rng.below(1 << 30), 0_u32, timer)));
     }
-    let (mut now, mut fired) = (0, 0);
+    let mut now = 0;
+    let mut fired = 0;
     for step in 0..TIMERS {
         let timer = rng.below(TIMERS as u64) as usize;
         current[timer] += 1;
@@ -146,7 +151,8 @@ fn pending_timers() -> u64 {
     let mut pending = EventQueue::default();
     let set = |pending: &mut EventQueue<u32>, at, timer| pending.set(Time(at), Rank::Timer, timer);
     let mut ids: Vec<_> = (0..TIMERS as u32).map(|timer| set(&mut pending, rng.below(1 << 30), timer)).collect();
-    let (mut now, mut fired) = (0, 0);
+    let mut now = 0;
+    let mut fired = 0;
     for step in 0..TIMERS {
         let timer = rng.below(TIMERS as u64) as usize;
         pending.cancel(ids[timer]);
@@ -171,7 +177,8 @@ mod native {
         for servers in [1, 16] {
             let mut group = c.benchmark_group(format!("mm{servers}"));
             group.throughput(Throughput::Elements(TASKS * 2)).sample_size(20);
-            let (start, mut trace) = (start(servers), Trace::new(EVENTS_MAX));
+            let start = start(servers);
+            let mut trace = Trace::new(EVENTS_MAX);
             group.bench_function("bare", |b| b.iter(|| black_box(bare(servers))));
             group.bench_function("world", |b| b.iter(|| black_box(quiet(&start))));
             group.bench_function("traced", |b| b.iter(|| black_box(traced(&start, &mut trace))));
@@ -203,7 +210,8 @@ mod browser {
     #[wasm_bindgen_bench]
     fn all(c: &mut Criterion) {
         for servers in [1, 16] {
-            let (start, mut trace) = (start(servers), Trace::new(EVENTS_MAX));
+            let start = start(servers);
+            let mut trace = Trace::new(EVENTS_MAX);
             c.bench_function(&format!("mm{servers}/bare"), |b| b.iter(|| black_box(bare(servers))));
             c.bench_function(&format!("mm{servers}/world"), |b| b.iter(|| black_box(quiet(&start))));
             c.bench_function(&format!("mm{servers}/traced"), |b| b.iter(|| black_box(traced(&start, &mut trace))));

@@ -106,10 +106,13 @@ fn decision(rule: &str, seed: u64) -> Question {
     let node = |rng: &mut Rng, id: u16| {
         let capacity = Resources { cpu: 4_000 << draw(rng, 0, 2), memory: 8_000 << draw(rng, 0, 2), disk: 0 };
         let mut node = NodeState::idle(NodeId(id), format!("w{id}"), 1);
-        (node.capacity, node.free, node.price) = (capacity, capacity, draw(rng, 1, 9));
+        node.capacity = capacity;
+        node.free = capacity;
+        node.price = draw(rng, 1, 9);
         node.speed = draw(rng, 500, 2_000) as u32;
         if draw(rng, 0, 2) == 0 {
-            (node.free.cpu, node.active) = (capacity.cpu / 2, 1);
+            node.free.cpu = capacity.cpu / 2;
+            node.active = 1;
         }
         node
     };

@@ -55,7 +55,8 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
     let simulating_ms = clock() - began;
     let events = session.view().next.0;
     let mut rng = Rng::stream(1, "moments");
-    let (mut sum, mut longest) = (0.0, 0.0);
+    let mut sum = 0.0;
+    let mut longest = 0.0;
     for _ in 0..MOMENTS {
         let to = Time(rng.below(HOUR));
         let began = clock();

@@ -50,7 +50,8 @@ struct Share {
 fn plain(nodes: &mut [[Share; 2]]) -> Vec<u32> {
     let place = |pod| {
         let asked = request(kind(pod));
-        let (mut best, mut winner) = (-1, 0);
+        let mut best = -1;
+        let mut winner = 0;
         for (id, shares) in nodes.iter().enumerate() {
             let lacks = |at: usize| asked[at] > shares[at].allocatable - shares[at].taken;
             if lacks(0) || lacks(1) {
@@ -63,7 +64,8 @@ fn plain(nodes: &mut [[Share; 2]]) -> Vec<u32> {
             let balanced = ((1.0 - deviation) * 100.0) as i64;
             let total = 300 + (least(0) + least(1)) / 2 + balanced;
             if total > best {
-                (best, winner) = (total, id);
+                best = total;
+                winner = id;
             }
         }
         assert!(best >= 0, "there is room for all");
@@ -182,7 +184,8 @@ fn apart() -> (Scheduler, Vec<TemplateId>) {
 fn choices(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("choices");
     group.sample_size(10);
-    let (by_scan, by_index) = (choosy(Search::Scan), choosy(Search::Index));
+    let by_scan = choosy(Search::Scan);
+    let by_index = choosy(Search::Index);
     let expected = place(&mut by_scan.0.clone(), &by_scan.1, 1_000);
     assert_eq!(place(&mut by_index.0.clone(), &by_index.1, 1_000), expected, "the decisions are the same");
     for (name, pods, (new, templates)) in [

@@ -82,13 +82,16 @@ fn a_million_jobs_take_memory_in_proportion() {
     let job = |id: usize| match id {
         0 => "; MaxProcs: 256\n".to_owned(),
         _ => {
-            let (submit, run, processors) = (id * 20, id * 7_919 % 900, 1 << (id % 7));
+            let submit = id * 20;
+            let run = id * 7_919 % 900;
+            let processors = 1 << (id % 7);
             format!("{id} {submit} -1 {run} {processors} -1 -1 {processors} 1000 -1 1 {} 1 -1 1 -1 -1 -1\n", id % 300)
         }
     };
     let few = run("log.swf", MILLION / 10, job);
     let many = run("log.swf", MILLION, job);
-    assert!(many < 1_000 && many < few * 5 / 4, "{few} bytes a job, then {many}");
+    assert!(many < 1_000, "{few} bytes a job, then {many}");
+    assert!(many < few * 5 / 4, "{few} bytes a job, then {many}");
 }
 
 #[test]
@@ -99,5 +102,6 @@ fn a_million_rows_take_memory_in_proportion() {
     };
     let few = run("tasks.csv", MILLION / 10, row);
     let many = run("tasks.csv", MILLION, row);
-    assert!(many < 1_200 && many < few * 5 / 4, "{few} bytes a task, then {many}");
+    assert!(many < 1_200, "{few} bytes a task, then {many}");
+    assert!(many < few * 5 / 4, "{few} bytes a task, then {many}");
 }

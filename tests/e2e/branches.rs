@@ -37,7 +37,8 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         // The page finds what the core finds: the input, and the first event that differs.
         page.type_text("m").await?;
         let said = page.says("parting", &["crash w1", "Branch 2", "w1 crashes"]).await?;
-        let (mut session, crashed) = (Session::new(link.scenario.clone()).map_err(told)?, BranchId(1));
+        let mut session = Session::new(link.scenario.clone()).map_err(told)?;
+        let crashed = BranchId(1);
         session.seek(later);
         session.seek(start);
         session.act(Input::Crash("w1".to_owned())).map_err(|rejected| told(rejected.0))?;
@@ -46,7 +47,8 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         ensure!(session.branch() == crashed);
         let parting = session.parting().context("both are known beyond the crash")?.clone();
         let [here, there] = parting.events.map(|event| event.context("both branches go on"));
-        let (here, there) = (here?, there?);
+        let here = here?;
+        let there = there?;
         ensure!(matches!(here.kind, EventKind::NodeCrashed { .. }) && here.seq == there.seq);
         let marked: Option<String> = attribute(page, "parting", "seq").await?;
         ensure!(marked == Some(here.seq.0.to_string()), "the page says {said:?}, the core {}", here.seq);

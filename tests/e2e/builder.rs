@@ -65,7 +65,8 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
         bar_says("0:15").await?;
         let is_seen = "getComputedStyle(document.querySelector('[data-testid=fault-bar]')).overflow === 'visible'";
         page.holds("the name beside the bar to be seen", is_seen).await?;
-        let (duration, width) = (Some(Duration::ZERO), page.find("scrubber").await?.rectangle().await?.2);
+        let duration = Some(Duration::ZERO);
+        let width = page.find("scrubber").await?.rectangle().await?.2;
         let drag = MouseActions::new("mouse".to_owned())
             .then(PointerAction::MoveToElement { element: page.find("fault-bar").await?, duration, x: -6.0, y: 0.0 })
             .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })

@@ -18,7 +18,8 @@ const DESIGN: &str = r#"{"title":"<b>two</b>","version":"0.1.0","settings":[{"na
 #[tokio::test]
 async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
     visit("a_run_is_saved_as_a_database_and_opened_from_it", async |page| {
-        let (scenario, at) = (builtin::scenario("leader-crash").context("it is built in")?, Time(4_000_000));
+        let scenario = builtin::scenario("leader-crash").context("it is built in")?;
+        let at = Time(4_000_000);
         page.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await?;
         let _: bool = page.ask(CATCH, vec![]).await?;
         page.type_text("w").await?;

@@ -227,7 +227,9 @@ fn workload() -> String {
     let mut submit = 0;
     for job in 1..=JOBS {
         submit += rng.bits() % 90;
-        let (run, size, user) = (1 + rng.bits() % 600, 1 << (rng.bits() % 7), rng.bits() % 9);
+        let run = 1 + rng.bits() % 600;
+        let size = 1 << (rng.bits() % 7);
+        let user = rng.bits() % 9;
         let line = format!("{job} {submit} -1 {run} {size} -1 -1 {size} -1 -1 1 {user} 1 -1 -1 -1 -1 -1");
         writeln!(log, "{line}").expect("a string takes every line");
     }

@@ -49,7 +49,8 @@ async fn follow(page: &Page) -> Result<()> {
     page.open_at("leader-crash", Time(12_000_000)).await?;
     let mut native = Session::new(builtin::scenario("leader-crash").context("it is built in")?)?;
     native.seek(Time(12_000_000));
-    let (shown, native) = (fingerprint(page).await?, native.fingerprint().to_string());
+    let shown = fingerprint(page).await?;
+    let native = native.fingerprint().to_string();
     ensure!(shown == native, "Firefox comes to {shown}, natively it is {native}");
     Ok(())
 }

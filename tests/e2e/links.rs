@@ -93,7 +93,8 @@ impl Site {
 
     /// Every link that leads nowhere, and every address outside with one file that names it.
     fn check(&self) -> (Vec<String>, BTreeMap<Url, &str>) {
-        let (mut dead, mut outside) = (BTreeSet::new(), BTreeMap::new());
+        let mut dead = BTreeSet::new();
+        let mut outside = BTreeMap::new();
         for (from, said) in &self.0 {
             for (link, used) in &said.links {
                 match self.follow(from, link, *used) {

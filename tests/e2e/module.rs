@@ -66,7 +66,8 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
         for source in [shuffle.source, "fn key(task, now) { key(task, now) }", "fn key(task, now) { loop {} }"] {
             let scenario =
                 builtin::scenario("convoy-fcfs").context("it is built in")?.scripted(Role::Queue, Script::new(source));
-            let (mut world, mut fingerprint) = (World::new(&scenario)?, Fingerprint::default());
+            let mut world = World::new(&scenario)?;
+            let mut fingerprint = Fingerprint::default();
             world.run(Time::NEVER, &mut fingerprint);
             let halt = world.script_fault().map(ToString::to_string);
             let told = format!(
@@ -76,7 +77,8 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
                  return [session.fingerprint, session.scriptError ?? null, thrown];",
                 json!(scenario.to_yaml())
             );
-            let (own, theirs) = (json!([fingerprint.to_string(), halt, halt]), script(page, &told).await?);
+            let own = json!([fingerprint.to_string(), halt, halt]);
+            let theirs = script(page, &told).await?;
             ensure!(own == theirs, "{own} natively, and {theirs} in the page");
         }
         Ok(())

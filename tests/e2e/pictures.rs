@@ -42,7 +42,8 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
         page.as_a_newcomer().await?;
         page.open("").await?;
         for (key, millis) in SHOWN {
-            let (scenario, at) = (builtin::scenario(key).context("it is built in")?, Time(millis * 1_000));
+            let scenario = builtin::scenario(key).context("it is built in")?;
+            let at = Time(millis * 1_000);
             let link = link::encode(&scenario, &[], at, None);
             page.ask::<String>("return location.hash = arguments[0]", vec![json!(link)]).await?;
             shows(page, PictureKind::of(&scenario).key()).await?;

@@ -39,7 +39,8 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
             page.says(&format!("protocol-{lane}"), election).await?;
         }
         ensure!(count(page, ".seat.leader").await? == 3);
-        let (messages, outage) = (row(page, "Messages per command").await?, row(page, "Longest outage").await?);
+        let messages = row(page, "Messages per command").await?;
+        let outage = row(page, "Longest outage").await?;
         ensure!(messages[2] > messages[0] + 3.0 && outage[2] > outage[0].max(outage[1]), "{messages:?} {outage:?}");
         ensure!(row(page, "Acknowledged writes lost").await? == [0.0; 3]);
 

@@ -216,7 +216,8 @@ async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
         page.says("inspector", &["many.csv"]).await?;
         page.play(false).await?;
         page.scrub(0.01).await?;
-        let (shown, hash) = (page.moment().await?, fingerprint(page).await?);
+        let shown = page.moment().await?;
+        let hash = fingerprint(page).await?;
         page.click("share").await?;
         page.says("offer", &["Nothing was copied", " characters", "32000"]).await?;
         page.click("take-offer").await?;

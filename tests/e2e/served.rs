@@ -19,7 +19,8 @@ const ROWS: &str = "return [...document.querySelectorAll('tbody tr')].map((row) 
 #[ignore = "with --all"]
 async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
     let Some(python) = needed("Python", on_path("python3")) else { return Ok(()) };
-    let (root, store) = (root()?, scratch()?.join("served-store"));
+    let root = root()?;
+    let store = scratch()?.join("served-store");
     let program = tool(&root, "switchyard")?;
     if store.exists() {
         fs::remove_dir_all(&store)?;
@@ -31,7 +32,8 @@ async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
         let output = test.output()?;
         ensure!(output.status.code() == Some(code), "{node}: {output:?}");
     }
-    let (port, mut serve) = (free_port()?, Command::new(&program));
+    let port = free_port()?;
+    let mut serve = Command::new(&program);
     serve.args(["serve", "--no-open", &format!("--port={port}"), "--site"]).arg(site::dist(&root)).arg(&store);
     let mut server = Background::start(&mut serve)?;
     server.until(Duration::from_secs(60), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;

@@ -20,7 +20,8 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         page.choose("queue-policy", "sjf").await?;
         page.scrub(0.09).await?;
         let fingerprint = fingerprint(page).await?;
-        let (shared, known) = (page.moment().await?, page.link().await?);
+        let shared = page.moment().await?;
+        let known = page.link().await?;
         ensure!(known.inputs().len() == 2, "{:?}", known.inputs());
 
         let link = copied(page).await?;

@@ -23,7 +23,8 @@ const BUILDING: Duration = Duration::from_secs(1_200);
 #[ignore = "with --all"]
 async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Result<()> {
     let Some(program) = needed("trunk", on_path("trunk")) else { return Ok(()) };
-    let (root, dist) = (root()?, scratch()?.join("trunk"));
+    let root = root()?;
+    let dist = scratch()?.join("trunk");
     let tools = dist.with_file_name("trunk-tools");
     fs::create_dir_all(&tools)?;
     fs::copy(

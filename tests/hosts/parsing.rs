@@ -17,9 +17,12 @@ fn every_built_in_scenario_reads_back_from_its_text() {
 #[wasm_bindgen_test(unsupported = test)]
 fn a_link_keeps_numbers_of_more_than_32_bits() {
     let scenario = Scenario::parse("version: 1\nseed: 18446744073709551615\nnodes: [{}]").expect("it is sound");
-    let (at, fingerprint) = (Time(1 << 40), Some(u64::MAX));
+    let at = Time(1 << 40);
+    let fingerprint = Some(u64::MAX);
     let read = link::decode(&link::encode(&scenario, &[], at, fingerprint)).expect("it was written here");
-    assert_eq!((read.scenario.seed, read.at, read.fingerprint), (u64::MAX, at, fingerprint));
+    assert_eq!(read.scenario.seed, u64::MAX);
+    assert_eq!(read.at, at);
+    assert_eq!(read.fingerprint, fingerprint);
 }
 
 #[wasm_bindgen_test(unsupported = test)]

@@ -67,7 +67,8 @@ fn state_and_chance_leave_the_same_trace_also_after_rewinding() {
     let mut session = Session::new(scripted(Role::Balance, STATEFUL).scripted(Role::Queue, Script::new(shuffle)))
         .expect("it is sound");
     session.seek(Time::NEVER);
-    assert_eq!((session.world().script_fault(), session.world().tally().completed), (None, 60));
+    assert_eq!(session.world().script_fault(), None);
+    assert_eq!(session.world().tally().completed, 60);
     for seconds in [9, 0, 4] {
         session.seek(Time(seconds * 1_000_000));
         assert!(!session.view().over);

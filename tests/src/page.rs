@@ -253,7 +253,8 @@ impl Page {
 
     /// Presses a key while shift is held.
     pub async fn press_with_shift(&self, key: Key) -> Result<()> {
-        let (shift, key) = (char::from(Key::Shift), char::from(key));
+        let shift = char::from(Key::Shift);
+        let key = char::from(key);
         let keys = KeyActions::new("keys".to_owned())
             .then(KeyAction::Down { value: shift })
             .then(KeyAction::Down { value: key })
@@ -329,7 +330,8 @@ impl Page {
             .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
             .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
         self.client.perform_actions(clicks).await?;
-        let (wanted, pixel) = (share * reach / 1e3, reach / 1e3 / width);
+        let wanted = share * reach / 1e3;
+        let pixel = reach / 1e3 / width;
         let what = format!("a click at {} of {width} pixels from {left} to lead to {wanted} s", width * share);
         let near = |moment: &Moment| (moment.seconds() - wanted).abs() <= 2.0 * pixel;
         self.until(&what, async || Ok(Some(self.moment().await?).filter(near))).await

@@ -33,7 +33,8 @@ enum Finding {
 
 /// Tries the values of a field on one scenario, until 2 of them give different runs.
 fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
-    let (mut finding, mut first) = (Finding::Absent, None);
+    let mut finding = Finding::Absent;
+    let mut first = None;
     for value in [None].into_iter().chain(values.iter().map(Some)) {
         let mut text = base.clone();
         if !set(&mut text, field, value) {
@@ -80,7 +81,8 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
 
 /// How a field breaks the law; empty if it keeps it.
 fn breaches(book: &Book, field: &Field) -> Vec<String> {
-    let (values, mut findings) = (book.values(field), Vec::new());
+    let values = book.values(field);
+    let mut findings = Vec::new();
     for context in book.contexts(field) {
         let mut finding = Finding::Absent;
         for base in book.scenarios(context, field) {
@@ -98,12 +100,14 @@ fn breaches(book: &Book, field: &Field) -> Vec<String> {
 #[test]
 fn each_field_changes_a_run_or_gets_a_note() {
     switchyard_script::install();
-    let (book, only) = (Book::read(), std::env::var("EFFECT").unwrap_or_default());
+    let book = Book::read();
+    let only = std::env::var("EFFECT").unwrap_or_default();
     let mut fields = fields::all();
     book.check_paths(&fields);
     fields.retain(|field| field.path.starts_with(&only) && !book.is_exempt(field));
     let threads = thread::available_parallelism().map_or(1, NonZero::get);
-    let (book, fields) = (&book, &fields);
+    let book = &book;
+    let fields = &fields;
     let mut broken: Vec<_> = thread::scope(|scope| {
         let part = |first| fields.iter().skip(first).step_by(threads).flat_map(|field| breaches(book, field));
         let parts: Vec<_> = (0..threads).map(|first| scope.spawn(move || part(first).collect::<Vec<_>>())).collect();

@@ -87,19 +87,20 @@ fn figures_are_valid_and_load_nothing() {
         let child =
             |wanted: &str| root.children().find(|node| node.has_tag_name(("http://www.w3.org/2000/svg", wanted)));
         let words = |node: Option<Node>| node.and_then(|node| node.text().map(str::to_owned)).unwrap_or_default();
-        assert!(words(child("title")).len() > 10 && words(child("desc")).len() > 20, "{name}");
+        assert!(words(child("title")).len() > 10, "{name}");
+        assert!(words(child("desc")).len() > 20, "{name}");
         for node in document.descendants().filter(Node::is_element) {
             let tag = node.tag_name().name();
             assert!(ELEMENTS.contains(&tag), "{name}: {tag}");
             for attribute in node.attributes() {
-                assert!(!attribute.name().starts_with("on") && !attribute.value().contains("url("), "{name}: {tag}");
-                assert!(
-                    !attribute.value().contains("NaN") && !attribute.value().contains('–'),
-                    "{name}: {attribute:?}"
-                );
+                assert!(!attribute.name().starts_with("on"), "{name}: {tag}");
+                assert!(!attribute.value().contains("url("), "{name}: {tag}");
+                assert!(!attribute.value().contains("NaN"), "{name}: {attribute:?}");
+                assert!(!attribute.value().contains('–'), "{name}: {attribute:?}");
             }
         }
-        assert!(!words(child("style")).contains("@import") && !words(child("style")).contains("url("), "{name}");
+        assert!(!words(child("style")).contains("@import"), "{name}");
+        assert!(!words(child("style")).contains("url("), "{name}");
     }
 }
 
@@ -110,11 +111,13 @@ fn words_stand_within_the_figure() {
         let document = Document::parse(&drawn).unwrap_or_else(|error| panic!("{name}: {error}"));
         let number =
             |node: Node, name: &str| node.attribute(name).and_then(|text| text.parse::<f64>().ok()).unwrap_or(0.0);
-        let (width, height) = (number(document.root_element(), "width"), number(document.root_element(), "height"));
+        let width = number(document.root_element(), "width");
+        let height = number(document.root_element(), "height");
         let moved = |node: &Node| node.ancestors().any(|above| above.has_attribute("transform"));
         for text in document.descendants().filter(|node| node.tag_name().name() == "text" && !moved(node)) {
             let (x, y) = (number(text, "x"), number(text, "y"));
-            assert!((0.0..=width).contains(&x) && (0.0..=height).contains(&y), "{name}: {:?} at {x} {y}", text.text());
+            assert!((0.0..=width).contains(&x), "{name}: {:?} at {x} {y}", text.text());
+            assert!((0.0..=height).contains(&y), "{name}: {:?} at {x} {y}", text.text());
         }
     }
 }

@@ -37,7 +37,8 @@ enum Outcome {
 /// Tries so many cases under `--all`, else half. Both outcomes have to be common, or nothing was tried.
 fn all<S: Strategy>(cases: u32, sent: &S, outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>) {
     let cases = switchyard_support::scope::cases(cases / 2, cases);
-    let (valid, refused) = (Cell::new(0), Cell::new(0));
+    let valid = Cell::new(0);
+    let refused = Cell::new(0);
     let rng_seed = RngSeed::Fixed(1);
     let config = Config { cases, failure_persistence: None, max_shrink_iters: 200, rng_seed, ..Config::default() };
     let tried = TestRunner::new(config).run(sent, |sent| {
@@ -51,14 +52,18 @@ fn all<S: Strategy>(cases: u32, sent: &S, outcome: impl Fn(S::Value) -> Result<O
     if let Err(error) = tried {
         panic!("{error}");
     }
-    let (valid, refused) = (valid.get(), refused.get());
-    assert!(valid > cases / 20 && refused > cases / 20, "{valid} were valid and {refused} were refused");
+    let valid = valid.get();
+    let refused = refused.get();
+    assert!(valid > cases / 20, "{valid} were valid and {refused} were refused");
+    assert!(refused > cases / 20, "{valid} were valid and {refused} were refused");
 }
 
 /// What a person is told has to be words.
 fn refused(error: &str) -> Result<Outcome, TestCaseError> {
     let plain = error.chars().all(|letter| letter == '\n' || !letter.is_control());
-    prop_assert!(!error.trim().is_empty() && error.chars().count() < SENTENCE && plain, "{:?}", error);
+    prop_assert!(!error.trim().is_empty(), "{:?}", error);
+    prop_assert!(error.chars().count() < SENTENCE, "{:?}", error);
+    prop_assert!(plain, "{:?}", error);
     Ok(Outcome::Refused)
 }
 
@@ -116,7 +121,8 @@ fn a_fragment_gives_a_clear_error_or_a_valid_state() {
         prop_assert_eq!(again.as_ref(), Ok(&link));
         match (Link { at: link.at.min(FOLLOWED), ..link }).open() {
             Ok((session, _)) => {
-                prop_assert!(session.now() <= FOLLOWED && !session.branches().is_empty());
+                prop_assert!(session.now() <= FOLLOWED);
+                prop_assert!(!session.branches().is_empty());
                 Ok(Outcome::Valid)
             }
             Err(problem) => refused(&problem.to_string()),

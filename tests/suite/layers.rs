@@ -124,7 +124,9 @@ fn resolve<'a>(sources: &'a Sources, from: &[String], path: &[&str]) -> Option<&
 /// Every path of several segments, with the braces of imports multiplied out.
 fn paths(code: &str) -> Vec<Vec<&str>> {
     let tokens = tokens(code);
-    let (mut found, mut path, mut braces) = (Vec::new(), Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut path = Vec::new();
+    let mut braces = Vec::new();
     for pair in tokens.windows(2) {
         match *pair {
             ["::", "{"] => braces.push(std::mem::take(&mut path)),

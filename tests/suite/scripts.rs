@@ -23,7 +23,8 @@ impl Sink for Events {
 
 fn events(scenario: &Scenario) -> Vec<Value> {
     let most = scope::cases(200, 5_000);
-    let (mut world, mut events) = (World::new(scenario).expect("it was checked"), Events::default());
+    let mut world = World::new(scenario).expect("it was checked");
+    let mut events = Events::default();
     while events.0.len() < most && !world.run_some(Time::NEVER, 50, &mut events) {}
     assert_eq!(world.script_fault(), None, "{}", scenario.title);
     events.0.truncate(most);
@@ -41,7 +42,8 @@ fn compare(role: Role, policies: &[(&str, &str)], fits: fn(&Scenario) -> bool) -
         for (name, scenario) in &all {
             let scripted = scenario.scripted(role, Script::new(example.source));
             let Ok(builtin) = scripted.with(&[(&format!("policies.{}", role.key()), policy)]) else { continue };
-            let (ours, theirs) = (events(&scripted), events(&builtin));
+            let ours = events(&scripted);
+            let theirs = events(&builtin);
             if ours != theirs {
                 differing.push(format!("{key} on {name}: {:?}", ours.iter().zip(&theirs).find(|(a, b)| a != b)));
             }

@@ -140,9 +140,12 @@ fn location() -> Option<Location> {
 
 /// Fetches the interpreter if what the address asks for has a script, so that opening it blocks nothing.
 pub async fn preload_interpreter() {
-    switchyard_interpreter::preload_if_needed(|| match is_embedded() {
-        true => drop(embed_options().map(|wanted| wanted.has_script())),
-        false => [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::probe_for_script(text)),
+    switchyard_interpreter::preload_if_needed(|| {
+        if is_embedded() {
+            drop(embed_options().map(|wanted| wanted.has_script()))
+        } else {
+            [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::probe_for_script(text))
+        }
     })
     .await;
 }

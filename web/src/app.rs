@@ -346,7 +346,10 @@ impl Component for App {
     }
 
     fn view(&self, _cx: &Context<Self>) -> Html {
-        let (frame, ui, emit, tiles) = (self.frame.clone(), Rc::clone(&self.ui), self.emit.clone(), self.tiles.clone());
+        let frame = self.frame.clone();
+        let ui = Rc::clone(&self.ui);
+        let emit = self.emit.clone();
+        let tiles = self.tiles.clone();
         let scene = Scene { frame, ui, knob_comparison: self.knob_comparison.clone(), emit, tiles };
         let dialog = match self.ui.dialog {
             // The view of a cluster lays its own.
@@ -369,7 +372,8 @@ impl Component for App {
             Dialog::SavedRuns => html! { <SavedRunsDialog ..scene.clone() /> },
         };
         let is_covered = self.ui.race.is_some() || self.frame.compared.is_some() || self.ui.editor.is_some();
-        let (embed, task) = (self.ui.embed, self.ui.exercise.as_ref().filter(|_| !is_covered));
+        let embed = self.ui.embed;
+        let task = self.ui.exercise.as_ref().filter(|_| !is_covered);
         if let Some(room) = self.ui.presentation {
             return html! {
                 <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
@@ -583,7 +587,8 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
 }
 
 fn on_drag(scene: &Scene, over: bool) -> Callback<DragEvent> {
-    let (emit, dropping) = (scene.emit.clone(), scene.ui.is_dragging_file);
+    let emit = scene.emit.clone();
+    let dropping = scene.ui.is_dragging_file;
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
         // Leaving a part of the page for another part of it is not leaving.

@@ -105,7 +105,8 @@ impl BackgroundWorker {
     }
 
     fn new(tell: &Callback<WorkerMessage>) -> Result<Self, String> {
-        let (heard, failed) = (tell.clone(), tell.clone());
+        let heard = tell.clone();
+        let failed = tell.clone();
         let on_message = move |data: JsValue| match data.as_string().map(|text| from_text(&text)) {
             None => heard
                 .emit(WorkerMessage::Written(data.unchecked_into::<Array>().get(0).as_string().unwrap_or_default())),
@@ -197,7 +198,9 @@ mod tests {
         else {
             panic!("no sweep")
         };
-        assert_eq!((&*read, &rhos, seeds), (&scenario, &vec![0.2, 0.4], 1));
+        assert_eq!(&*read, &scenario);
+        assert_eq!(&rhos, &vec![0.2, 0.4]);
+        assert_eq!(seeds, 1);
         assert_eq!(settings, asked);
         let mut sweep = race::Sweep::new(&read, &settings, rhos, seeds).unwrap();
         while !sweep.advance(u64::MAX).unwrap() {}

@@ -97,7 +97,8 @@ fn pin(scene: &Scene) -> Html {
             </span>
         };
     }
-    let (emit, chosen) = (scene.emit.clone(), scene.ui.tab);
+    let emit = scene.emit.clone();
+    let chosen = scene.ui.tab;
     let next = available_tabs(scene).into_iter().find(|tab| *tab != chosen);
     let onclick = move |_| {
         emit.emit(Command::PinPanel(Some(chosen)));

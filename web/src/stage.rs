@@ -122,7 +122,8 @@ pub fn scene_view(scene: &Scene) -> Html {
 
 /// How heavy the edge between the control plane and many workers is: by the messages of the last second.
 fn weight(scene: &Scene) -> f64 {
-    let (trace, now) = (scene.frame.trace(), scene.frame.view.now);
+    let trace = scene.frame.trace();
+    let now = scene.frame.view.now;
     let recent = trace.until(scene.frame.view.next).rev().take_while(|event| event.at.0 + SECOND > now.0);
     let passes = |event: &&Event| match event.kind {
         EventKind::MessageSent { to, .. } => matches!((event.site, to), (Site::Worker(_), _) | (_, Site::Worker(_))),

@@ -21,9 +21,10 @@ pub struct Candidate {
 
 /// To the last digit where people read; elsewhere the nearest number of those that every program has.
 fn whole<S: Serializer>(number: &i64, serializer: S) -> Result<S::Ok, S::Error> {
-    match serializer.is_human_readable() {
-        true => serializer.serialize_i64(*number),
-        false => serializer.serialize_f64(*number as f64),
+    if serializer.is_human_readable() {
+        serializer.serialize_i64(*number)
+    } else {
+        serializer.serialize_f64(*number as f64)
     }
 }
 

@@ -170,7 +170,9 @@ type Term = (f64, Option<f64>);
 /// needs a unit that is smaller than the one before: `1h30` and `1m 5m` are slips.
 #[doc(hidden)]
 pub fn sum_of_terms(text: &str, bare: f64, term: &dyn Fn(&str) -> Option<Term>) -> Option<f64> {
-    let (mut rest, mut sum, mut last_unit) = (text.trim(), 0.0, None);
+    let mut rest = text.trim();
+    let mut sum = 0.0;
+    let mut last_unit = None;
     loop {
         let ends_unit = |before: &str| {
             let is_exponent = before.strip_suffix(['e', 'E']).is_some_and(|it| !it.ends_with(char::is_alphabetic));
@@ -181,7 +183,9 @@ pub fn sum_of_terms(text: &str, bare: f64, term: &dyn Fn(&str) -> Option<Term>) 
         match term(first.trim_end())? {
             (number, unit) if last_unit.is_none() && next.is_empty() => return Some(number * unit.unwrap_or(bare)),
             (number, Some(unit)) if number >= 0.0 && last_unit.is_none_or(|last| unit < last) => {
-                (rest, sum, last_unit) = (next, sum + number * unit, Some(unit));
+                rest = next;
+                sum += number * unit;
+                last_unit = Some(unit);
             }
             _ => return None,
         }
@@ -229,7 +233,8 @@ impl fmt::Display for Duration {
             return write!(f, "{whole}{unit}");
         }
         while rest.is_multiple_of(10) {
-            (rest, digits) = (rest / 10, digits - 1);
+            rest = rest / 10;
+            digits -= 1;
         }
         write!(f, "{whole}.{rest:0digits$}{unit}")
     }
@@ -305,7 +310,8 @@ mod tests {
             ("1.000001s", 1_000_001, "1.000001s"),
         ] {
             let parsed: Duration = text.parse().unwrap();
-            assert_eq!((parsed.0, parsed.to_string().as_str()), (micros, shown), "{text}");
+            assert_eq!(parsed.0, micros, "{text}");
+            assert_eq!(parsed.to_string().as_str(), shown, "{text}");
             assert_eq!(shown.parse(), Ok(parsed), "{text}");
         }
     }
@@ -322,7 +328,8 @@ mod tests {
     #[test]
     fn a_time_that_is_too_long_is_told_the_bound() {
         let said = |text: &str| text.parse::<Duration>().unwrap_err().to_string();
-        assert!("104166d".parse::<Duration>().is_ok() && said("104167d").contains("expected at most 104166d"));
+        assert!("104166d".parse::<Duration>().is_ok());
+        assert!(said("104167d").contains("expected at most 104166d"));
         assert!(said("-104167d").contains("is not a time"));
     }
 }

@@ -135,16 +135,18 @@ impl Distribution {
             Self::Uniform { low, high } => check_ordered(low, high),
             Self::Lognormal { mean, sigma } => {
                 check_positive("mean", mean)?;
-                match (0.0..=SIGMA_MAX).contains(&sigma) {
-                    true => Ok(()),
-                    false => fault("sigma", format!("sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}")),
+                if (0.0..=SIGMA_MAX).contains(&sigma) {
+                    Ok(())
+                } else {
+                    fault("sigma", format!("sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}"))
                 }
             }
             Self::Pareto { scale, shape } => {
                 check_positive("scale", scale)?;
-                match shape.is_finite() && shape >= SHAPE_MIN {
-                    true => Ok(()),
-                    false => fault("shape", format!("shape is {shape}: expected a number from {SHAPE_MIN} up")),
+                if shape.is_finite() && shape >= SHAPE_MIN {
+                    Ok(())
+                } else {
+                    fault("shape", format!("shape is {shape}: expected a number from {SHAPE_MIN} up"))
                 }
             }
             Self::Hyperexponential { p, mean1, mean2 } => {
@@ -186,23 +188,26 @@ fn fault(param: &'static str, message: String) -> Result<(), Fault> {
 }
 
 fn check_positive(what: &'static str, length: Duration) -> Result<(), Fault> {
-    match length.is_zero() {
-        true => fault(what, format!("{what} is 0: expected a length of time above 0")),
-        false => check_bounds(what, length),
+    if length.is_zero() {
+        fault(what, format!("{what} is 0: expected a length of time above 0"))
+    } else {
+        check_bounds(what, length)
     }
 }
 
 fn check_ordered(low: Duration, high: Duration) -> Result<(), Fault> {
-    match low <= high {
-        true => check_bounds("high", high),
-        false => fault("low", format!("low is {low} and high is {high}: expected low to be at most high")),
+    if low <= high {
+        check_bounds("high", high)
+    } else {
+        fault("low", format!("low is {low} and high is {high}: expected low to be at most high"))
     }
 }
 
 fn check_bounds(what: &'static str, length: Duration) -> Result<(), Fault> {
-    match length.0 <= LONGEST {
-        true => Ok(()),
-        false => fault(what, format!("{length} is too long: expected at most {}", Time(LONGEST))),
+    if length.0 <= LONGEST {
+        Ok(())
+    } else {
+        fault(what, format!("{length} is too long: expected at most {}", Time(LONGEST)))
     }
 }
 

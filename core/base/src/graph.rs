@@ -219,7 +219,8 @@ mod tests {
         let graph = graph("d:b,c b:a c:a a").unwrap();
         assert_eq!(graph.order(), [3, 1, 2, 0]);
         assert_eq!(graph.levels(), [2, 1, 1, 0]);
-        assert_eq!((graph.before(0), graph.after(3)), (&[1, 2][..], &[1, 2][..]));
+        assert_eq!(graph.before(0), &[1, 2][..]);
+        assert_eq!(graph.after(3), &[1, 2][..]);
     }
 
     #[test]

@@ -118,7 +118,8 @@ pub struct EventQueue<T> {
 
 impl<T: Copy> Default for EventQueue<T> {
     fn default() -> Self {
-        let (heap, lanes) = (Heap::EMPTY, [SliceQueue::EMPTY; 2]);
+        let heap = Heap::EMPTY;
+        let lanes = [SliceQueue::EMPTY; 2];
         Self {
             heap,
             lanes,
@@ -200,7 +201,8 @@ impl<T: Copy> EventQueue<T> {
         self.len -= 1;
         let order = self.next_order(rank) | id.0 & SLOT_MASK;
         let holder = &mut self.owners[slot_of(order)];
-        (holder.at, holder.order) = (at.0, order);
+        holder.at = at.0;
+        holder.order = order;
         if self.heap.top().is_some_and(|top| top.order == queued) {
             self.settle_top();
         }
@@ -231,7 +233,8 @@ impl<T: Copy> EventQueue<T> {
             if let Some(first) = self.lanes[lane as usize].first()
                 && earliest.is_none_or(|earliest| first.is_before(earliest))
             {
-                (earliest, self.peeked_lane) = (Some(first), Some(lane));
+                earliest = Some(first);
+                self.peeked_lane = Some(lane);
             }
         }
         earliest.map(|entry| Time(entry.at))
@@ -298,7 +301,8 @@ impl<T: Copy> EventQueue<T> {
         {
             if holder.queued_order == top.order {
                 let SlotOwner { at, order, .. } = *holder;
-                (holder.queued_at, holder.queued_order) = (at, order);
+                holder.queued_at = at;
+                holder.queued_order = order;
                 self.heap.replace_top(Entry { at, order, ..top });
             } else {
                 self.cancelled_count -= 1;
@@ -343,7 +347,9 @@ mod tests {
     #[test]
     fn agrees_with_a_sorted_list() {
         let mut rng = Rng::stream(1, "pending");
-        let (mut pending, mut alive, mut ids) = (EventQueue::default(), Vec::new(), Vec::new());
+        let mut pending = EventQueue::default();
+        let mut alive = Vec::new();
+        let mut ids = Vec::new();
         let rank_of = |item: u32| [Rank::Arrival, Rank::Timer][item as usize % 2];
         for item in 0..20_000_u32 {
             // The queue fills and runs empty in turns.

@@ -134,7 +134,8 @@ impl<F: Family> Policy<F> {
     /// The policy that a script describes; `None` when the family takes no scripts. A script with an error stops the run
     /// when it is first called.
     pub fn scripted(script: Script) -> Option<Self> {
-        let (index, values) = (script::INDEX, Values(Vec::new()));
+        let index = script::INDEX;
+        let values = Values(Vec::new());
         F::SCRIPTED.map(|_| Self { index, values, script: Some(script), family: PhantomData })
     }
 
@@ -180,12 +181,11 @@ impl<F: Family> Policy<F> {
         let params = self.entry().params;
         params.iter().position(|param| param.key == key).ok_or_else(|| {
             let known: Vec<_> = params.iter().map(|param| param.key).collect();
-            match known.is_empty() {
-                true => format!("{} has no parameters, so not {key:?}", self.key()),
-                false => {
-                    let hint = hint(key, &known);
-                    format!("{} has no parameter {key:?}: expected one of {}{hint}", self.key(), known.join(", "))
-                }
+            if known.is_empty() {
+                format!("{} has no parameters, so not {key:?}", self.key())
+            } else {
+                let hint = hint(key, &known);
+                format!("{} has no parameter {key:?}: expected one of {}{hint}", self.key(), known.join(", "))
             }
         })
     }

@@ -41,9 +41,10 @@ pub fn deserialize_any<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64
 /// The schema of such a field, which is always written as a number.
 #[cfg(feature = "schema")]
 pub fn schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-    match generator.contract().is_serialize() {
-        true => schemars::json_schema!({"type": "number"}),
-        false => schemars::json_schema!({"anyOf": [{"type": "number"}, {"type": "string", "pattern": "^-?[0-9.]"}]}),
+    if generator.contract().is_serialize() {
+        schemars::json_schema!({"type": "number"})
+    } else {
+        schemars::json_schema!({"anyOf": [{"type": "number"}, {"type": "string", "pattern": "^-?[0-9.]"}]})
     }
 }
 

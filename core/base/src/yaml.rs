@@ -90,7 +90,8 @@ impl<'a> Node<'a> {
             if next.mark.line == 0 {
                 break;
             }
-            (here, path) = (next, rest);
+            here = next;
+            path = rest;
         }
         here.mark
     }
@@ -141,7 +142,9 @@ pub fn documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
 
 /// The keys of the first document that has any, as far as the text can be read: enough to see what it is.
 pub fn top_keys(text: &str) -> Vec<String> {
-    let (mut depth, mut is_key, mut keys) = (0, true, Vec::new());
+    let mut depth = 0;
+    let mut is_key = true;
+    let mut keys = Vec::new();
     for event in parser(text).map_while(Result::ok) {
         match &event.0 {
             Event::Scalar { value, .. } if depth == 1 && is_key => keys.push(value.to_string()),
@@ -365,10 +368,7 @@ impl<'a> Builder<'a> {
 
     fn count(&mut self, more: u32, mark: Mark) -> Result<(), ReadError> {
         self.values = self.values.saturating_add(more);
-        match self.values > self.max {
-            true => Err(ReadError::at(mark, format!("more than {} values", self.max))),
-            false => Ok(()),
-        }
+        if self.values > self.max { Err(ReadError::at(mark, format!("more than {} values", self.max))) } else { Ok(()) }
     }
 }
 
@@ -385,9 +385,10 @@ fn merge<'a>(pairs: &mut Vec<Pair<'a>>, defaults: Node<'a>) -> Result<(), ReadEr
                     pairs.push(pair);
                 }
             }
-            match pairs.len() > KEYS_MAX {
-                true => Err(ReadError::at(defaults.mark, format!("more than {KEYS_MAX} entries in one map"))),
-                false => Ok(()),
+            if pairs.len() > KEYS_MAX {
+                Err(ReadError::at(defaults.mark, format!("more than {KEYS_MAX} entries in one map")))
+            } else {
+                Ok(())
             }
         }
         Value::List(all) => all.into_iter().try_for_each(|node| merge(pairs, node)),

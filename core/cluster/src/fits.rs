@@ -88,7 +88,8 @@ impl Snapshot {
         if stuck.is_none() && pod.hold_reason.is_none() {
             place_all(&mut scheduler, pod.template);
         }
-        let (cluster, groups) = (scheduler.cluster(), Alike::all(&scheduler, pod.template));
+        let cluster = scheduler.cluster();
+        let groups = Alike::all(&scheduler, pod.template);
         let added = |id: NodeId| cluster.pods_on(id).len() - self.cluster().pods_on(id).len();
         let nodes = cluster.nodes().map(|(id, node)| Group { name: node.name.clone(), count: added(id) });
         let mut nodes: Vec<Group> = nodes.filter(|node| node.count > 0).collect();

@@ -61,7 +61,8 @@ impl Obstacles<'_> {
     }
 
     fn describe(&self, said: Sentence, id: NodeId, reason: &Reason) -> Sentence {
-        let (node, pod) = (node::get(self.cluster, id), self.template());
+        let node = node::get(self.cluster, id);
+        let pod = self.template();
         let (detail, what) = match reason {
             Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => return said,
             Reason::Unschedulable => (Detail::Cordoned, String::new()),
@@ -116,7 +117,8 @@ impl Obstacles<'_> {
 
     /// The pods in a node's domain between which and the pod there is an anti-affinity.
     fn describe_conflicting_pods(&self, said: Sentence, id: NodeId, key: &str) -> Sentence {
-        let (cluster, pod) = (self.cluster, self.template());
+        let cluster = self.cluster;
+        let pod = self.template();
         let domain = |id| node::get(cluster, id).labels.get(key);
         let avoids = |own: &PodTemplate, other: &PodTemplate| {
             own.anti_affinity.iter().any(|term: &PodTerm| term.topology_key == key && term.covers(cluster, own, other))

@@ -88,7 +88,8 @@ impl Snapshot {
     }
 
     fn pending_groups(&self) -> Vec<Pending> {
-        let (mut groups, mut places) = (Vec::<Pending>::new(), BTreeMap::new());
+        let mut groups = Vec::<Pending>::new();
+        let mut places = BTreeMap::new();
         for pod in self.pods.iter().filter(|pod| pod.is_unscheduled()) {
             let place =
                 *places.entry((pod.template, pod.hold_reason.as_ref().map(|hold| &hold.text))).or_insert(groups.len());
@@ -101,7 +102,8 @@ impl Snapshot {
     }
 
     fn usage(&self) -> Vec<Usage> {
-        let (cluster, mut totals) = (self.cluster(), Quantities::new());
+        let cluster = self.cluster();
+        let mut totals = Quantities::new();
         for (name, amount) in
             cluster.nodes().flat_map(|(_, node)| &node.allocatable).filter(|(name, _)| is_physical(name))
         {

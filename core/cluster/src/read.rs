@@ -159,7 +159,8 @@ fn refuse_foreign(file: &File) -> Result<(), Refusal> {
 }
 
 fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
-    let (mut texts, mut left) = (Vec::new(), DUMP_LIMIT);
+    let mut texts = Vec::new();
+    let mut left = DUMP_LIMIT;
     for File { name, bytes } in files {
         let too_large = || Phrase::TooLarge.with(&[&(DUMP_LIMIT / 1_000_000)]);
         let text = if bytes.starts_with(b"\x1f\x8b") {
@@ -189,7 +190,8 @@ fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, Sc
 }
 
 fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'a>>, Refusal> {
-    let (mut items, mut places) = (Vec::new(), BTreeMap::new());
+    let mut items = Vec::new();
+    let mut places = BTreeMap::new();
     for (file, documents) in files.iter().zip(trees) {
         for object in object::objects(documents).map_err(|error| refusal(&file.name, &error.into()))? {
             // Operators have kinds of the same names in groups of their own.

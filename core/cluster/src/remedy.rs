@@ -59,7 +59,8 @@ pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str
 
 /// The preemption that is under way, if the pod fits on its nominated node once the victims are gone.
 pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
-    let ((node, victims), mut scheduler) = (snapshot.victims(pod)?, snapshot.scheduler.clone());
+    let (node, victims) = snapshot.victims(pod)?;
+    let mut scheduler = snapshot.scheduler.clone();
     for victim in &victims {
         scheduler.unbind(victim.bound_id?);
     }
@@ -75,9 +76,10 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
 
 /// An amount that is needed: [`amount`] rounds bytes down.
 fn at_least(resource: &str, value: i64) -> String {
-    match is_bytes(resource) && (value % (256 * MEBIBYTE) != 0 || value >= 1 << 40) {
-        true => format!("{}Mi", value.unsigned_abs().div_ceil(MEBIBYTE as u64)),
-        false => amount(resource, value),
+    if is_bytes(resource) && (value % (256 * MEBIBYTE) != 0 || value >= 1 << 40) {
+        format!("{}Mi", value.unsigned_abs().div_ceil(MEBIBYTE as u64))
+    } else {
+        amount(resource, value)
     }
 }
 
@@ -174,7 +176,8 @@ impl<'a> Trial<'a> {
 
     fn drop_selector(&self) -> Option<Remedy> {
         self.failing_only(Gate::Labels).next()?;
-        let (template, effect) = (self.template, || Phrase::OtherNodes.with(&[]));
+        let template = self.template;
+        let effect = || Phrase::OtherNodes.with(&[]);
         let one = template.node_selector.iter().take(TRIALS_MAX).find_map(|(key, value)| {
             self.confirm(&|pod| drop(pod.node_selector.remove(key)), Phrase::DropSelector.with(&[key, value]), effect())
         });
@@ -226,7 +229,8 @@ impl<'a> Trial<'a> {
 
     /// Preemption chooses the victims of the lowest priority, so one trial at the highest priority finds the least that does.
     fn preempt(&self) -> Option<Remedy> {
-        let (snapshot, own) = (self.snapshot, self.template.priority);
+        let snapshot = self.snapshot;
+        let own = self.template.priority;
         let budgets: Vec<_> = snapshot.budgets.iter().map(Budget::for_scheduler).collect();
         let attempt = |mut scheduler: Scheduler, priority| {
             let template = scheduler.template(PodTemplate { never_preempts: false, priority, ..self.template.clone() });
@@ -238,9 +242,13 @@ impl<'a> Trial<'a> {
         let highest = victims.iter().map(|pod| snapshot.cluster().pod_template(pod.template).priority).max()?;
         let names = join_distinct(victims.iter().map(|pod| node::short_key(&pod.name)));
         let effect = if found.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
-        let (effect, node) = (effect.with(&[&victims.len()]), Some(snapshot.node(found.node).name.clone()));
+        let effect = effect.with(&[&victims.len()]);
+        let node = Some(snapshot.node(found.node).name.clone());
         if highest >= own {
-            let edit = |pod: &mut PodTemplate| (pod.priority, pod.never_preempts) = (highest + 1, false);
+            let edit = |pod: &mut PodTemplate| {
+                pod.priority = highest + 1;
+                pod.never_preempts = false;
+            };
             let remedy = self.confirm(&edit, Phrase::RaisePriority.with(&[&names, &highest]), effect)?;
             return Some(Remedy { node, ..remedy });
         }

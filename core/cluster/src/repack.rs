@@ -62,8 +62,11 @@ impl Snapshot {
             let used = self.dominant_share(*id, |resource| self.cluster().requested(*id, resource));
             (self.movable_pods(*id).next().map_or(0, |_| used + 1), 0)
         });
-        let (mut freed, mut kept, mut has_received) = (Vec::new(), Vec::new(), vec![false; nodes.len()]);
-        let (mut now, mut sizes) = (0, [0_i64; 2]);
+        let mut freed = Vec::new();
+        let mut kept = Vec::new();
+        let mut has_received = vec![false; nodes.len()];
+        let mut now = 0;
+        let mut sizes = [0_i64; 2];
         for id in nodes {
             if has_received[id.0 as usize] {
                 continue;
@@ -76,9 +79,11 @@ impl Snapshot {
                 Ok(placed) => {
                     let step = |(pod, to): (&Pod, NodeId)| {
                         has_received[to.0 as usize] = true;
-                        let (down, bound) = (now, now + u64::from(pod.grace_seconds));
+                        let down = now;
+                        let bound = now + u64::from(pod.grace_seconds);
                         now = bound + u64::from(pod.startup_seconds);
-                        let (from, to) = (Some(node.name.clone()), self.node(to).name.clone());
+                        let from = Some(node.name.clone());
+                        let to = self.node(to).name.clone();
                         Move { pod: pod.name.clone(), from, to, down, bound, ready: now, note: None }
                     };
                     freed.push(Freed { node: node.name.clone(), moves: placed.into_iter().map(step).collect() });
@@ -158,7 +163,8 @@ impl Snapshot {
             (!self.dominant_share(id, asked), 0)
         });
         node::edit(scheduler, id, node::cordon);
-        let (mut placed, mut ids) = (Vec::new(), Vec::new());
+        let mut placed = Vec::new();
+        let mut ids = Vec::new();
         for pod in &movers {
             scheduler.unbind(pod.bound_id.expect("it is on the node"));
             let next = pod.replacement_pod().template;

@@ -83,7 +83,8 @@ impl<'a> Rollout<'a> {
 
     /// With the Deployment's own bounds, or else with the least `maxUnavailable` that is found to do.
     fn deployment(&self, change: Sentence, surge: usize, unavailable: usize) -> Option<(State<'_>, Sentence)> {
-        let (all, unavailable) = (self.replicas, unavailable.max(usize::from(surge == 0)));
+        let all = self.replicas;
+        let unavailable = unavailable.max(usize::from(surge == 0));
         let own = self.rolling(surge, unavailable);
         if own.new.len() == all {
             return Some((own, change));
@@ -95,9 +96,10 @@ impl<'a> Rollout<'a> {
             let (state, bound) = tried.find(|(state, _)| state.new.len() == all).unwrap_or((boldest, all));
             return Some((state, change.with_detail(Detail::WithUnavailable, &[&bound])));
         }
-        let (state, change) = match own.running() > self.before {
-            true => (own, change),
-            false => (boldest, change.with_detail(Detail::WithUnavailable, &[&all])),
+        let (state, change) = if own.running() > self.before {
+            (own, change)
+        } else {
+            (boldest, change.with_detail(Detail::WithUnavailable, &[&all]))
         };
         let running = state.running();
         (running > self.before).then(|| (state, change.with_detail(Detail::Partly, &[&running, &all])))
@@ -154,7 +156,8 @@ impl<'a> Rollout<'a> {
     }
 
     fn begin(&self) -> State<'_> {
-        let (scheduler, quotas) = (self.snapshot.scheduler.clone(), self.snapshot.quotas.clone());
+        let scheduler = self.snapshot.scheduler.clone();
+        let quotas = self.snapshot.quotas.clone();
         let old = self.siblings.iter().map(|pod| (*pod, pod.bound_id)).collect();
         State { rollout: self, scheduler, quotas, old, new: Vec::new(), victims: 0 }
     }

@@ -115,7 +115,8 @@ impl Snapshot {
     /// nominated for.
     pub(super) fn with_nominated_bound(&self, pod: &Pod) -> Cow<'_, Self> {
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
-        let (mut seen, mut bound) = (Cow::Borrowed(self), self.bound().count());
+        let mut seen = Cow::Borrowed(self);
+        let mut bound = self.bound().count();
         for (place, other) in self.pods.iter().enumerate().skip(bound) {
             if let Some(node) =
                 other.nominated_node.filter(|_| other.name != pod.name && priority(other) >= priority(pod))
@@ -160,7 +161,8 @@ impl Snapshot {
             Some(("pool", pool)) => node::pool(node) == Some(pool),
             _ => node.name == target.strip_prefix("node/").unwrap_or(target),
         };
-        let (targets, nodes) = (|| targets.split(',').map(str::trim), || self.cluster().nodes());
+        let targets = || targets.split(',').map(str::trim);
+        let nodes = || self.cluster().nodes();
         if let Some(unknown) = targets().find(|target| !nodes().any(|(_, node)| means(target, node))) {
             return Err(not_found(
                 &nodes().map(|(_, node)| node.name.as_str()).collect::<Vec<_>>(),
@@ -178,7 +180,8 @@ fn find(names: &[&str], asked: &str, none: Phrase) -> Result<usize, Sentence> {
         return Ok(place);
     }
     let is_match = |name: &str| {
-        let (mut own, mut asked) = (name.rsplit('/'), asked.rsplit('/'));
+        let mut own = name.rsplit('/');
+        let mut asked = asked.rsplit('/');
         own.next() == asked.next() && asked.all(|part| own.any(|own| own == part))
     };
     match &(0..names.len()).filter(|place| is_match(names[*place])).collect::<Vec<_>>()[..] {

@@ -92,7 +92,8 @@ impl Snapshot {
     /// # Errors
     /// When it names nodes or a workload that the cluster does not have, or too many replicas.
     pub fn what_if(&self, change: &Change) -> Result<WhatIf, Refusal> {
-        let (mut run, mut progress) = (Run::new(self), None);
+        let mut run = Run::new(self);
+        let mut progress = None;
         match change {
             Change::Drain(nodes) => drop(run.drain(&self.find_nodes(nodes)?)),
             Change::Lose(nodes) => run.lose(&self.find_nodes(nodes)?),

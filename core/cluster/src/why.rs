@@ -158,7 +158,8 @@ impl Snapshot {
 
     /// The node that a pod is nominated for and the pods of lower priority that are leaving it, if there are any.
     pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
-        let (node, priority) = (pod.nominated_node?, |pod: &Pod| self.cluster().pod_template(pod.template).priority);
+        let node = pod.nominated_node?;
+        let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
         let victims = self.pods_on(node).filter(|it| it.phase == Phase::Terminating && priority(it) < priority(pod));
         Some((node, victims.collect::<Vec<_>>())).filter(|(_, victims)| !victims.is_empty())
     }
@@ -197,8 +198,8 @@ impl Snapshot {
     }
 
     fn row(&self, pod: &Pod, gate: Gate, left: usize) -> Row {
-        let (template, mut requests) =
-            (self.cluster().pod_template(pod.template), self.cluster().requests(pod.template));
+        let template = self.cluster().pod_template(pod.template);
+        let mut requests = self.cluster().requests(pod.template);
         let asks = |what: String| (!what.is_empty()).then(|| Phrase::AsksFor.with(&[&what]));
         let (title, detail) = match gate {
             Gate::Cordon => (Phrase::RowCordon.with(&[]), None),

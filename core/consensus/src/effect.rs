@@ -118,7 +118,8 @@ impl<P: Protocol> Outbox<P> {
 
     /// Keeps from here on what another one does.
     pub(super) fn copy_options<Q: Protocol>(&mut self, other: &Outbox<Q>) {
-        (self.keeps_notes, self.keeps_all) = (other.keeps_notes, other.keeps_all);
+        self.keeps_notes = other.keeps_notes;
+        self.keeps_all = other.keeps_all;
     }
 
     /// False when only messages and answers are kept, so that nothing else need be made.

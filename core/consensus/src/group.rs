@@ -56,7 +56,8 @@ impl Acks {
     }
 
     pub fn views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
-        let (next_index, flow) = (last.next(), super::Flow::Replicate);
+        let next_index = last.next();
+        let flow = super::Flow::Replicate;
         peers.iter().map(|id| PeerView { id, next_index, match_index: self.of(id), flow, active: true }).collect()
     }
 }

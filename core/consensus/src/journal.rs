@@ -77,9 +77,10 @@ impl<C: Value, S: Value> Journal<C, S> {
                 self.log.append(suffix.previous, suffix.entries);
             }
             Edit::Compact(checkpoint) => {
-                match self.log.matches(checkpoint.index, checkpoint.term) {
-                    true => self.log.compact(checkpoint.index),
-                    false => self.log = Log::after(checkpoint.index, checkpoint.term),
+                if self.log.matches(checkpoint.index, checkpoint.term) {
+                    self.log.compact(checkpoint.index)
+                } else {
+                    self.log = Log::after(checkpoint.index, checkpoint.term);
                 }
                 self.checkpoint = Some(checkpoint);
             }

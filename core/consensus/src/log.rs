@@ -207,7 +207,8 @@ impl<C> Log<C> {
             self.terms.clear();
         }
         self.memberships.drain(..self.memberships.partition_point(|(place, _)| *place <= index));
-        (self.base_index, self.base_term) = (index, term);
+        self.base_index = index;
+        self.base_term = term;
     }
 
     /// The run that holds `index`.
@@ -251,16 +252,19 @@ impl<C: Clone> Log<C> {
     #[inline]
     fn append_any(&mut self, previous: Index, entries: Entries<C>) -> bool {
         let mut members = previous < self.last_index && self.truncate(previous);
-        let (first, all, commands_of) = (self.last_index.next(), &entries[..], entries.commands_of());
+        let first = self.last_index.next();
+        let all = &entries[..];
+        let commands_of = entries.commands_of();
         // Looking at each entry costs less than noting it.
         let continues = |term: &Term| all.iter().all(|entry| entry.term == *term && entry.command().is_some());
         members |= match commands_of.or_else(|| self.terms.last().map(|(_, term)| *term).filter(continues)) {
             Some(term) => self.track_commands(term, all.len()),
             None => all.iter().fold(false, |members, entry| self.track_entry(entry) | members),
         };
-        match all.len() < commands_of.map_or(OWN_RUN_MAX, |_| SHARED_RUN_MIN) {
-            true => self.copy_entries(first, all),
-            false => self.runs.push((first, Run::Shared(entries))),
+        if all.len() < commands_of.map_or(OWN_RUN_MAX, |_| SHARED_RUN_MIN) {
+            self.copy_entries(first, all)
+        } else {
+            self.runs.push((first, Run::Shared(entries)))
         }
         members
     }

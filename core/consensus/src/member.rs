@@ -47,10 +47,7 @@ impl ReplicaSet {
     /// Without `id`.
     #[must_use]
     pub const fn without(self, id: ReplicaId) -> Self {
-        match self.contains(id) {
-            true => Self(self.0 & !(1 << id.0)),
-            false => self,
-        }
+        if self.contains(id) { Self(self.0 & !(1 << id.0)) } else { self }
     }
 
     /// Those of either.

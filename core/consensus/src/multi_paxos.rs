@@ -194,7 +194,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Sets the state that an exercise starts from: this role, in the promised ballot.
     #[doc(hidden)]
     pub fn assume(&mut self, role: Role, out: &mut Outbox<Self>) {
-        (self.role, self.promises, self.last_sent) = (role, self.group.only_self(), self.state.last());
+        self.role = role;
+        self.promises = self.group.only_self();
+        self.last_sent = self.state.last();
         self.execute(out);
     }
 

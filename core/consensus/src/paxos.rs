@@ -98,7 +98,8 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let (group, params) = (Group::of(&boot), boot.params);
+        let group = Group::of(&boot);
+        let params = boot.params;
         let mut chosen = Executor::start(boot.storage.chosen, params.common.snapshot_entries, out);
         chosen.execute(chosen.last(), out);
         out.note(Why::Started { lock: Ballot(chosen.log().last_term()) });
@@ -107,7 +108,8 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         for (index, acceptor) in boot.storage.acceptors {
             decrees.insert(index, Decree::new(group, params.mistake, acceptor));
         }
-        let (stored_index, waiting) = (chosen.last(), CommitWaiters::default());
+        let stored_index = chosen.last();
+        let waiting = CommitWaiters::default();
         Self {
             group,
             params,

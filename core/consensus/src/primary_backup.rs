@@ -98,7 +98,8 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let (group, params) = (Group::of(&boot), boot.params);
+        let group = Group::of(&boot);
+        let params = boot.params;
         let (durable, journal) = boot.storage;
         let log = Executor::start(journal, params.snapshot_entries, out);
         out.note(Why::Started { view: durable.view.number });
@@ -117,9 +118,10 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             silence: Silence::default(),
             waiting: CommitWaiters::default(),
         };
-        match node.is_service() {
-            true => node.start_service(out),
-            false => node.start_server(out),
+        if node.is_service() {
+            node.start_service(out)
+        } else {
+            node.start_server(out)
         }
         node
     }
@@ -193,9 +195,10 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     }
 
     fn lease(&self) -> Option<Timer> {
-        match self.is_service() {
-            true => self.service.leased.then_some(Timer::Lease),
-            false => self.lease.is_running().then_some(Timer::Hold(self.lease.granted_ping)),
+        if self.is_service() {
+            self.service.leased.then_some(Timer::Lease)
+        } else {
+            self.lease.is_running().then_some(Timer::Hold(self.lease.granted_ping))
         }
     }
 
@@ -222,13 +225,18 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             durable.push(("lastIndex", self.log.last().into()));
             volatile.push(("commit", self.log.commit().into()));
         }
-        let part = match () {
-            () if self.is_service() => "view service",
-            () if self.serving => "primary",
-            () if !self.durable.view.members().contains(self.group.id) => "spare",
-            () if !self.is_view_acked() => "syncing",
-            () if self.is_primary() => "no lease",
-            () => "backup",
+        let part = if self.is_service() {
+            "view service"
+        } else if self.serving {
+            "primary"
+        } else if !self.durable.view.members().contains(self.group.id) {
+            "spare"
+        } else if !self.is_view_acked() {
+            "syncing"
+        } else if self.is_primary() {
+            "no lease"
+        } else {
+            "backup"
         };
         Some(Details { part, durable, volatile, chosen: Vec::new() })
     }

@@ -46,12 +46,13 @@ pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> O
 /// The highest index that a quorum of `membership` has reached; `None`, standing for any index, when there is no voter.
 pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     let incoming = reached_by(membership.voters, &reached);
-    match membership.is_joint() {
-        false => incoming,
-        true => match (incoming, reached_by(membership.outgoing, &reached)) {
+    if membership.is_joint() {
+        match (incoming, reached_by(membership.outgoing, &reached)) {
             (Some(incoming), Some(outgoing)) => Some(incoming.min(outgoing)),
             (one, other) => one.or(other),
-        },
+        }
+    } else {
+        incoming
     }
 }
 

@@ -317,7 +317,8 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Stores term and vote.
     fn persist_vote(&mut self, current_term: Term, voted_for: Option<ReplicaId>, out: &mut RaftOutbox<C, S>) {
-        (self.storage.current_term, self.storage.voted_for) = (current_term, voted_for);
+        self.storage.current_term = current_term;
+        self.storage.voted_for = voted_for;
         let voted_for = voted_for.filter(|_| self.params.rules.vote_persisted);
         out.persist(Write::Vote { current_term, voted_for });
     }
@@ -339,10 +340,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Whose majorities decide.
     fn quorum_membership(&self) -> Membership {
-        match self.params.rules.joint_majorities {
-            true => self.membership,
-            false => self.membership.settled(),
-        }
+        if self.params.rules.joint_majorities { self.membership } else { self.membership.settled() }
     }
 
     /// A message of another term: in a later one this replica follows; false when the message is of a term that is over. What

@@ -69,11 +69,10 @@ pub(super) trait Serve: Protocol {
     #[inline]
     fn serve(&mut self, request: Request<Self::Command, Self::Snapshot>, reads: Reads, out: &mut Outbox<Self>) {
         let Status { role, term, leader, .. } = self.status();
-        let (leads, index) = (role == Role::Leader, self.next_index());
-        let answer = |id, index| match leads {
-            true => Response::Proposed { id, term, index },
-            false => Response::NotLeader { id, leader },
-        };
+        let leads = role == Role::Leader;
+        let index = self.next_index();
+        let answer =
+            |id, index| if leads { Response::Proposed { id, term, index } } else { Response::NotLeader { id, leader } };
         let entries = match request {
             Request::Propose(one) => {
                 out.respond(answer(one.id, index));

@@ -198,7 +198,8 @@ mod tests {
         assert_eq!(sessions.open(SessionId(3)), Some(SessionId(2)));
         assert_eq!(sessions.admit(stamp(2, 1, 1)), Admission::Unknown, "it may have been applied, or not");
         assert_eq!(sessions.admit(stamp(1, 1, 1)), Admission::Duplicate(&"busy"));
-        assert_eq!((sessions.open(SessionId(3)), sessions.len()), (None, 2));
+        assert_eq!(sessions.open(SessionId(3)), None);
+        assert_eq!(sessions.len(), 2);
     }
 
     #[test]

@@ -179,7 +179,8 @@ impl Plan {
             AnyParams::PrimaryBackup(params) => Some(params.drift_ppm),
             // The lease on a clock at 1 − d is as long as the shortest election timeout on one at 1 + d.
             AnyParams::Raft(params) if params.reads == Reads::Lease && params.leader_stickiness => {
-                let (wait, lease) = (params.election_timeout_min.0, params.lease.0);
+                let wait = params.election_timeout_min.0;
+                let lease = params.lease.0;
                 Some((wait.saturating_sub(lease) * 1_000_000 / (wait + lease).max(1)) as u32)
             }
             _ => None,

@@ -93,10 +93,13 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let (group, params) = (Group::of(&boot), boot.params);
+        let group = Group::of(&boot);
+        let params = boot.params;
         let (numbers, journal) = boot.storage;
         let log = Executor::start(journal, params.common.snapshot_entries, out);
-        let (acks, responses, waiting) = (Acks::default(), Responses::default(), CommitWaiters::default());
+        let acks = Acks::default();
+        let responses = Responses::default();
+        let waiting = CommitWaiters::default();
         let mut replica = Self { group, params, numbers, mode: Mode::Normal, log, acks, responses, waiting };
         replica.resume(out);
         replica

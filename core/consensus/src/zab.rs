@@ -106,7 +106,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let (group, params) = (Group::of(&boot), boot.params);
+        let group = Group::of(&boot);
+        let params = boot.params;
         let Storage { accepted_epoch, current_epoch, history, last_zxid } = boot.storage;
         out.set_timer(Timer::Failure, Duration::ZERO, Duration::ZERO);
         Self {
@@ -255,7 +256,8 @@ impl<C: Value, S: Value> Zab<C, S> {
     /// Sets the state that an exercise starts from.
     #[doc(hidden)]
     pub fn assume(&mut self, leader: Option<ReplicaId>, phase: Phase, commit: Index, followers: ReplicaSet) {
-        (self.leader, self.phase) = (leader, phase);
+        self.leader = leader;
+        self.phase = phase;
         self.history.execute(commit, &mut Outbox::<Self>::of_messages());
         let synchronized = followers.without(self.group.id);
         let has_epoch = phase > Phase::Discovery;

@@ -54,12 +54,15 @@ impl Axis {
     /// Labels below the height `y`, where there is room.
     pub fn draw(&self, pen: &mut Canvas, clock: TimeFormat, y: f64) {
         let font = Font::plain(11.5);
-        let (first, last) = (self.knots[0], self.knots[self.knots.len() - 1]);
+        let first = self.knots[0];
+        let last = self.knots[self.knots.len() - 1];
         let most = (((self.right - self.left) / 56.0) as usize).max(2);
         let ticks = if self.is_to_scale() { tick_times(first, last, most) } else { self.knots.clone() };
-        let (mut free, mut before) = (f64::MIN, String::new());
+        let mut free = f64::MIN;
+        let mut before = String::new();
         for tick in ticks {
-            let (x, label) = (self.x(tick), clock.rough_tick(tick, (first, last)));
+            let x = self.x(tick);
+            let label = clock.rough_tick(tick, (first, last));
             let half = font.width(&label) / 2.0;
             if x - half >= free && label != before && pen.label(&[(x, y + 13.0)], font, Colour::Soft, &label) {
                 before = label;
@@ -72,7 +75,8 @@ impl Axis {
 
 /// The multiples of 1, 2 or 5 times a power of ten that part the range into at most `most` pieces.
 fn tick_times(first: i64, last: i64, most: usize) -> Vec<i64> {
-    let (first, last) = (i128::from(first), i128::from(last));
+    let first = i128::from(first);
+    let last = i128::from(last);
     let mut steps = (0..20).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i128.pow(power)));
     let step = steps.find(|step| step * most as i128 >= last - first).unwrap_or(i128::from(i64::MAX));
     let multiples = ((first + step - 1).div_euclid(step)..=last.div_euclid(step)).map(|factor| factor * step);

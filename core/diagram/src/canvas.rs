@@ -104,7 +104,8 @@ impl Canvas {
 
     /// What `draw` draws, as the element of a stop.
     pub fn stop(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
-        let (first, children) = (self.count(), vec![Element::saying("title", &stop.sentence)]);
+        let first = self.count();
+        let children = vec![Element::saying("title", &stop.sentence)];
         draw(self);
         self.gather(first, Element { children, ..Element::new("g").with("data-stop", stop.id.to_string()) });
     }

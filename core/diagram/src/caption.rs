@@ -66,14 +66,17 @@ pub(crate) fn of_recording(recording: &Recording, judged: Option<Caption>, langu
 
 /// The story of a history alone.
 pub(crate) fn of_verdict(words: &Labels, criterion: Criterion, verdict: &Verdict) -> Caption {
-    let (language, consistency) = (words.language, criterion.consistency());
+    let language = words.language;
+    let consistency = criterion.consistency();
     let (name, sentence) = definition_of(criterion);
-    let (name, called) = (name.of(language), criterion.words().1);
+    let name = name.of(language);
+    let called = criterion.words().1;
     // Most models have an adjective in English; the others are satisfied or violated.
     let has_adjective = !matches!(consistency, Consistency::Session([_, ..])) && !called.ends_with("memory");
-    let not = match has_adjective {
-        true => translate!(language, "Not {called}", "不满足{name}"),
-        false => translate!(language, "{name} is violated", "不满足{name}"),
+    let not = if has_adjective {
+        translate!(language, "Not {called}", "不满足{name}")
+    } else {
+        translate!(language, "{name} is violated", "不满足{name}")
     };
     let not =
         if consistency == Consistency::Fencing { translate!(language, "Not fenced", "防护失效") } else { not };
@@ -130,9 +133,11 @@ fn facts(words: &Labels, consistency: Consistency, verdict: &Verdict) -> Vec<Str
 }
 
 fn message_summary(recording: &Recording, language: Language) -> String {
-    let (messages, lanes) = (recording.messages.len(), recording.lanes.len());
+    let messages = recording.messages.len();
+    let lanes = recording.lanes.len();
 
-    let (sent, nodes) = (count(messages, "message"), count(lanes, "node"));
+    let sent = count(messages, "message");
+    let nodes = count(lanes, "node");
     match recording.messages.iter().filter(|message| message.arrived.is_none()).count() {
         0 => translate!(language, "{nodes}, {sent}.", "{lanes} 个节点，{messages} 条消息。"),
         open => translate!(
@@ -144,9 +149,12 @@ fn message_summary(recording: &Recording, language: Language) -> String {
 }
 
 fn operation_summary(words: &Labels) -> String {
-    let (history, language) = (words.history, words.language);
-    let (operations, clients) = (history.operations.len(), history.clients.len());
-    let (all, of) = (count(operations, "operation"), count(clients, "client"));
+    let history = words.history;
+    let language = words.language;
+    let operations = history.operations.len();
+    let clients = history.clients.len();
+    let all = count(operations, "operation");
+    let of = count(clients, "client");
     let mut sentence = translate!(language, "{all} of {of}", "{clients} 个客户端，{operations} 个操作");
     let with = |outcome| history.operations.iter().filter(|operation| operation.outcome == outcome).count();
     if let failed @ 1.. = with(Outcome::Failed) {

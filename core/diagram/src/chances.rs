@@ -35,7 +35,8 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let (Some(first), Some(last)) = (curve.first(), curve.last()) else {
         return frame::finish(Picture::empty(options, &story.headline), &story, options);
     };
-    let (mut pen, whole) = (frame::new_canvas(options), (first.at, last.at));
+    let mut pen = frame::new_canvas(options);
+    let whole = (first.at, last.at);
     let axis = Axis::to_scale(whole, (44.0, pen.width - 10.0));
     let point = |chance: &Chance| (axis.x(chance.at), BOTTOM - (BOTTOM - TOP) * hit_rate(chance));
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
@@ -88,35 +89,33 @@ fn draw_turning_point(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: Tim
 }
 
 fn turning_point_name(chance: &Chance, language: Language) -> String {
-    match is_certain(chance) {
-        true => translate!(language, "point of no return", "不可挽回点"),
-        false => translate!(language, "steepest rise", "升幅最大处"),
+    if is_certain(chance) {
+        translate!(language, "point of no return", "不可挽回点")
+    } else {
+        translate!(language, "steepest rise", "升幅最大处")
     }
 }
 
 fn caption(curve: &[Chance], turn: Option<usize>, clock: TimeFormat) -> Caption {
     let language = clock.language;
     let Some(turn) = turn else {
-        let headline = match curve.is_empty() {
-            true => translate!(language, "No futures were sampled.", "没有抽样任何后续运行。"),
-            false => translate!(language, "The probability never rises.", "出错的概率始终没有上升。"),
+        let headline = if curve.is_empty() {
+            translate!(language, "No futures were sampled.", "没有抽样任何后续运行。")
+        } else {
+            translate!(language, "The probability never rises.", "出错的概率始终没有上升。")
         };
         return Caption { headline, ..Caption::default() };
     };
-    let (chance, moment) = (&curve[turn], clock.moment(curve[turn].at));
-    let headline = match is_certain(chance) {
-        true => translate!(
+    let chance = &curve[turn];
+    let moment = clock.moment(curve[turn].at);
+    let headline = if is_certain(chance) {
+        translate!(
             language,
             "From {moment} on, every sampled future goes wrong.",
             "从 {moment} 起，抽样的后续运行全部出错。"
-        ),
-        false => {
-            translate!(
-                language,
-                "The probability rises most just before {moment}.",
-                "出错的概率在 {moment} 之前升幅最大。"
-            )
-        }
+        )
+    } else {
+        translate!(language, "The probability rises most just before {moment}.", "出错的概率在 {moment} 之前升幅最大。")
     };
     let before = turn.checked_sub(1).map(|before| odds(&curve[before], clock));
     let summary = language.paragraph(before.into_iter().chain([odds(chance, clock)]));
@@ -126,7 +125,9 @@ fn caption(curve: &[Chance], turn: Option<usize>, clock: TimeFormat) -> Caption 
 }
 
 fn odds(chance: &Chance, clock: TimeFormat) -> String {
-    let (moment, hits, samples) = (clock.moment(chance.at), chance.hits.min(chance.samples), chance.samples);
+    let moment = clock.moment(chance.at);
+    let hits = chance.hits.min(chance.samples);
+    let samples = chance.samples;
     translate!(
         clock.language,
         "From {moment}, {hits} of {samples} futures go wrong.",

@@ -37,7 +37,8 @@ pub(crate) fn new_canvas(options: &Options) -> Canvas {
 
 pub(crate) fn finish(picture: Picture, story: &Caption, options: &Options) -> Drawing {
     let legend = options.language.paragraph(picture.legend);
-    let (width, title) = (width(options), escaped(&story.headline));
+    let width = width(options);
+    let title = escaped(&story.headline);
     let (height, attributes, content) = if options.theme == Theme::Page {
         (picture.height, format!(r#" aria-label="{title}""#), picture.pen.written())
     } else {
@@ -55,14 +56,18 @@ pub(crate) fn finish(picture: Picture, story: &Caption, options: &Options) -> Dr
         ground.rect(Area::new(0.0, 0.0, width, height.ceil()), 0.0, Style::fill(Colour::Ground));
         let reasons = story.reasons.iter().flat_map(|(question, answer)| [question.clone(), answer.clone()]);
         let description = escaped(&options.language.paragraph([story.summary.clone()].into_iter().chain(reasons)));
-        let (ground, words, inside, top) = (ground.written(), pen.written(), picture.pen.written(), number(top));
+        let ground = ground.written();
+        let words = pen.written();
+        let inside = picture.pen.written();
+        let top = number(top);
         let content = format!(
             "<title>{title}</title>\n<desc>{description}</desc>\n{ground}\n<g transform=\"translate({MARGIN} 0)\">{words}</g>\n\
              <g transform=\"translate({MARGIN} {top})\">{inside}</g>"
         );
         (height, String::new(), content)
     };
-    let (width, height) = (number(width), number(height.ceil()));
+    let width = number(width);
+    let height = number(height.ceil());
     let language = if options.language == Language::En { "en" } else { "zh-Hans" };
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
@@ -77,7 +82,8 @@ fn width(options: &Options) -> f64 {
 
 /// Questions stand beside their answers where there is room, and above them elsewhere.
 fn footer(pen: &mut Canvas, mut y: f64, story: &Caption, legend: &str, language: Language) -> f64 {
-    let (asks, answers) = (Font::bold(13.5), Font::plain(13.5));
+    let asks = Font::bold(13.5);
+    let answers = Font::plain(13.5);
     let reasons = &story.reasons[..story.reasons.len().min(ITEMS_MAX)];
     let column = reasons.iter().map(|(question, _)| asks.width(question) + 16.0).fold(0.0, f64::max);
     let width = pen.width;

@@ -106,7 +106,8 @@ impl Judged {
 
     /// A picture. Where the view has nothing to show, it is a sentence that says so.
     pub fn draw(&self, options: &Options) -> Drawing {
-        let (language, case) = (options.language, self.judged_history(options.language));
+        let language = options.language;
+        let case = self.judged_history(options.language);
         let picture = match (options.view, case) {
             (View::Operations, Some(case)) if !self.index.keys.is_empty() => {
                 operations::draw(&self.recording, &case, options)
@@ -141,8 +142,9 @@ impl Judged {
     }
 
     fn judged_history(&self, language: Language) -> Option<JudgedHistory<'_>> {
-        let (history, verdict, consistency) =
-            (self.recording.history.as_ref()?, self.explained.as_ref()?, self.consistency?);
+        let history = self.recording.history.as_ref()?;
+        let verdict = self.explained.as_ref()?;
+        let consistency = self.consistency?;
         let keyed = self.index.keys.len() > 1 && labels::spans_keys(consistency);
         let words = Labels { history, clock: TimeFormat::of(&self.recording, language), language, keyed };
         Some(JudgedHistory { words, consistency, verdict, index: &self.index })

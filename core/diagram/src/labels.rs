@@ -57,7 +57,8 @@ impl<'h> Labels<'h> {
 
     /// Such as `B's read 2`.
     pub fn name(&self, index: usize) -> String {
-        let (client, label) = (self.client(index), self.label(index));
+        let client = self.client(index);
+        let label = self.label(index);
         match self.operation(index).action {
             Action::Transaction(_) => translate!(self.language, "{client}'s [{label}]", "{client} 的事务“{label}”"),
             _ => translate!(self.language, "{client}'s {label}", "{client} 的“{label}”"),
@@ -70,19 +71,23 @@ impl<'h> Labels<'h> {
         if let Action::Transaction(accesses) = &operation.action {
             return self.accesses(operation, accesses);
         }
-        let (verb, object) = (self.verb(operation), self.object(index));
+        let verb = self.verb(operation);
+        let object = self.object(index);
         let has_only_an_answer =
             matches!(operation.action, Action::Acquire | Action::Release) && object == self.value(index);
-        match object.is_empty() {
-            true => verb.to_owned(),
-            false if has_only_an_answer => format!("{verb}, {object}"),
-            false => format!("{verb} {object}"),
+        if object.is_empty() {
+            verb.to_owned()
+        } else if has_only_an_answer {
+            format!("{verb}, {object}")
+        } else {
+            format!("{verb} {object}")
         }
     }
 
     /// The label without its verb.
     pub fn object(&self, index: usize) -> String {
-        let (operation, value) = (self.operation(index), self.value(index));
+        let operation = self.operation(index);
+        let value = self.value(index);
         if !self.keyed || operation.key == Value::Nil {
             return value;
         }

@@ -35,7 +35,8 @@ struct Diagram<'r> {
 
 /// `cited` are the operations that the story names, as marks; `focus` has their times.
 pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, options: &Options) -> Picture {
-    let (mut pen, language) = (frame::new_canvas(options), options.language);
+    let mut pen = frame::new_canvas(options);
+    let language = options.language;
     let Some(scene) = Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty()) else {
         return Picture::empty(options, &translate!(language, "There are no messages.", "没有消息。"));
     };
@@ -59,7 +60,8 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
     let stops = diagram.draw_stops(&mut pen);
     diagram.draw_labels(&mut pen);
     let height = if bottom > SCREEN_HEIGHT { draw_names(&mut pen, columns, &names, bottom) } else { bottom };
-    let (window, whole) = (diagram.scene.window, diagram.scene.whole);
+    let window = diagram.scene.window;
+    let whole = diagram.scene.whole;
     Picture { pen, height, stops, window, whole, legend: diagram.legend() }
 }
 
@@ -78,7 +80,8 @@ fn draw_names(pen: &mut Canvas, columns: Columns, names: &[String], y: f64) -> f
 
 impl Diagram<'_> {
     fn draw_grid(&self, pen: &mut Canvas, top: f64) {
-        let (mut free, mut before) = (0.0, String::new());
+        let mut free = 0.0;
+        let mut before = String::new();
         let has_rules = self.clock.scale == Scale::Steps && self.layout.moments.len() <= 60;
         for &(time, y) in &self.layout.moments {
             let tick = self.clock.rough_tick(time, self.scene.window);
@@ -98,7 +101,8 @@ impl Diagram<'_> {
 
     /// Stops are numbered by time, and drawn with the notes over the arrows.
     fn draw_stops(&self, pen: &mut Canvas) -> Vec<Stop> {
-        let (mut events, mut stops) = (Vec::new(), Vec::new());
+        let mut events = Vec::new();
+        let mut stops = Vec::new();
         for &(at, event) in &self.layout.events {
             if let Some((lane, sentence)) = self.describe(event) {
                 let row = lane.map_or(0, |lane| self.scene.column(lane));
@@ -123,7 +127,9 @@ impl Diagram<'_> {
 
     /// The lane and the sentence of an event that is a stop.
     fn describe(&self, event: Event) -> Option<(Option<usize>, String)> {
-        let (scene, clock, language) = (&self.scene, self.clock, self.clock.language);
+        let scene = &self.scene;
+        let clock = self.clock;
+        let language = self.clock.language;
         let name = |lane: usize| shortened(&self.recording.lanes[lane], 60);
         let words = |text: &Text| shortened(text.of(language).trim_end_matches(['.', '。']), 300);
         match event {
@@ -135,13 +141,17 @@ impl Diagram<'_> {
             }
             Event::Mark(index) => {
                 let mark = scene.marks[index];
-                let (at, name, text) = (clock.moment(mark.at), name(mark.lane), words(&mark.text));
+                let at = clock.moment(mark.at);
+                let name = name(mark.lane);
+                let text = words(&mark.text);
                 Some((Some(mark.lane), translate!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。")))
             }
             Event::Begin(index) => {
                 let span = scene.spans[index];
-                let (from, to, name, text) =
-                    (clock.moment(span.from), clock.moment(span.to), name(span.lane), words(&span.text));
+                let from = clock.moment(span.from);
+                let to = clock.moment(span.to);
+                let name = name(span.lane);
+                let text = words(&span.text);
                 let duration = clock.span_duration(span).map(|it| translate!(language, ", {it}", "，历时 {it}"));
                 let text = text + &duration.unwrap_or_default();
                 Some((
@@ -161,7 +171,8 @@ impl Diagram<'_> {
         let x = self.columns.x(self.scene.column(span.lane)) + 4.0 * around.count().min(3) as f64;
         let from = self.layout.heights[&Event::Begin(index)];
         let to = self.layout.heights.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
-        let (area, colour) = (Area::new(x - 4.0, from, 8.0, to - from), Colour::of(span.tone));
+        let area = Area::new(x - 4.0, from, 8.0, to - from);
+        let colour = Colour::of(span.tone);
         pen.rect(area, 1.0, Style::fill(Colour::Panel));
         pen.rect(area, 1.0, Style::fill(colour).opacity(0.22));
         pen.rect(area, 1.0, notes::outline(Style::default(), span.tone));
@@ -189,8 +200,10 @@ impl Diagram<'_> {
     }
 
     fn legend(&self) -> Vec<String> {
-        let (scene, language) = (&self.scene, self.clock.language);
-        let (undelivered, others) = (scene.undelivered_left_out, scene.others_left_out);
+        let scene = &self.scene;
+        let language = self.clock.language;
+        let undelivered = scene.undelivered_left_out;
+        let others = scene.others_left_out;
         let time = match self.clock.scale {
             Scale::Steps => translate!(language, "Steps run downwards.", "步骤自上而下。"),
             _ => translate!(language, "Time runs downwards, not to scale.", "时间自上而下，不按比例。"),

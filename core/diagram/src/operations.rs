@@ -66,7 +66,8 @@ impl<'h> JudgedHistory<'h> {
         let mark = |&operation: &usize| {
             let client = words.row(words.operation(operation).client);
             let tone = if self.index.culprits.contains(&operation) { Severity::Bad } else { Severity::Plain };
-            let (at, text) = (scene::end(words.operation(operation)), Text::untranslated(words.label(operation)));
+            let at = scene::end(words.operation(operation));
+            let text = Text::untranslated(words.label(operation));
             Some(Mark { lane: lanes.iter().position(|lane| *lane == client)?, at, text, tone })
         };
         let named: BTreeSet<_> = self.index.witnesses.iter().chain(&self.index.culprits).collect();
@@ -88,7 +89,8 @@ pub(crate) fn draw(recording: &Recording, case: &JudgedHistory, options: &Option
     let plan = RowLayout::new(case, &mut scene);
     let mut colours: Vec<_> = scene.bars.iter().map(|bar| case.index.colours[bar.operation]).collect();
     let band = order::band(case, &scene, &plan.points, &mut colours);
-    let (left, right) = (scene.axis.left, scene.axis.right);
+    let left = scene.axis.left;
+    let right = scene.axis.right;
     let floor = plan.bottom + if band.is_empty() { 0.0 } else { 32.0 };
     let line = scene.line.filter(|line| *line <= scene.window.1);
     let end = line.map_or(right, |line| scene.axis.x(line));
@@ -173,22 +175,24 @@ fn draw_points(pen: &mut Canvas, scene: &Scene, plan: &RowLayout) {
     // An operation without an answer can take effect after its client has gone on.
     for (point, area) in plan.points.iter().map(|point| (point, scene.bars[point.bar].area)) {
         if point.x > area.right() + 1.0 {
-            let (x, y) = (area.middle().0, area.bottom() + if plan.has_numbers { 10.5 } else { 4.0 });
+            let x = area.middle().0;
+            let y = area.bottom() + if plan.has_numbers { 10.5 } else { 4.0 };
             pen.polyline(&[(x, area.bottom()), (x, y), (point.x, y)], Style::line(Colour::Text, 1.0).dash("4 3"));
         }
     }
     for point in &plan.points {
         let y = scene.bars[point.bar].area.bottom();
-        match plan.has_numbers && point.has_room {
-            true => order::draw_number(pen, (point.x, y + 2.0 + NUMBER_HEIGHT / 2.0), point.number),
-            false => pen.circle((point.x, y + 1.0), 2.6, Style::fill(Colour::Text).edge(Colour::Panel, 0.8)),
+        if plan.has_numbers && point.has_room {
+            order::draw_number(pen, (point.x, y + 2.0 + NUMBER_HEIGHT / 2.0), point.number)
+        } else {
+            pen.circle((point.x, y + 1.0), 2.6, Style::fill(Colour::Text).edge(Colour::Panel, 0.8))
         }
     }
 }
 
 fn draw_line(pen: &mut Canvas, case: &JudgedHistory, (time, x): (i64, f64), (top, floor): (f64, f64)) {
-    let (font, words) =
-        (Font::bold(12.5), translate!(case.words.language, "from here no order is left", "此后再无可行的顺序"));
+    let font = Font::bold(12.5);
+    let words = translate!(case.words.language, "from here no order is left", "此后再无可行的顺序");
     pen.polyline(&[(x, top - 4.0), (x, floor + 6.0)], Style::line(Colour::Bad, 2.5));
     pen.label(&[(x, top - 13.0)], font, Colour::Bad, &words);
     pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Colour::Bad, &case.words.clock.tick(time));
@@ -197,11 +201,15 @@ fn draw_line(pen: &mut Canvas, case: &JudgedHistory, (time, x): (i64, f64), (top
 fn draw_callouts(pen: &mut Canvas, case: &JudgedHistory, scene: &Scene, plan: &RowLayout) {
     for bar in plan.callouts.iter().map(|&bar| &scene.bars[bar]) {
         let label = bars::FONT.cut(&bars::label(case, bar.operation), (pen.width * 0.7).min(320.0));
-        let (half, y) = (bars::FONT.width(&label) / 2.0, bar.area.y - 11.0);
-        let (middle, ends, begins) = (bar.area.middle().0, bar.area.right() - half - 4.0, bar.area.x + half);
-        let (colour, places) = match case.index.culprits.contains(&bar.operation) {
-            true => (Colour::Bad, if scene.line.is_some() { [ends, middle, begins] } else { [middle, ends, begins] }),
-            false => (Colour::Text, [middle, ends, begins]),
+        let half = bars::FONT.width(&label) / 2.0;
+        let y = bar.area.y - 11.0;
+        let middle = bar.area.middle().0;
+        let ends = bar.area.right() - half - 4.0;
+        let begins = bar.area.x + half;
+        let (colour, places) = if case.index.culprits.contains(&bar.operation) {
+            (Colour::Bad, if scene.line.is_some() { [ends, middle, begins] } else { [middle, ends, begins] })
+        } else {
+            (Colour::Text, [middle, ends, begins])
         };
         // A label that meets another one yields to a shorter form of itself.
         let short = bars::FONT.cut(&label, bar.area.width.max(half));

@@ -47,7 +47,8 @@ pub fn read(text: &str) -> Result<Recording, Error> {
 /// # Errors
 /// As [`read()`], and when the text has no such execution.
 pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> {
-    let (text, is_plain) = (text.trim_start_matches('\u{feff}'), *selection == Selection::default());
+    let text = text.trim_start_matches('\u{feff}');
+    let is_plain = *selection == Selection::default();
     let reader: &dyn Fn(&str) -> Result<Recording, Error> = if is_plain && recorded::is_recording(text) {
         &recorded::read
     } else if is_plain && otlp::is_trace(text) {
@@ -69,7 +70,8 @@ pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> 
 
 /// A fact about the lines of a file that are no part of what is shown.
 fn skipped_lines_note(lines: &[usize]) -> Option<Text> {
-    let (count, first) = (lines.len(), lines.first()?);
+    let count = lines.len();
+    let first = lines.first()?;
     Some(text!(
         "Lines of the file that are left out: {count}, of which line {first} is the first.",
         "文件中有 {count} 行未被采用，最早的是第 {first} 行。"

@@ -79,6 +79,7 @@ fn format_decimal(number: i128, decimals: u32) -> String {
     let decimals = decimals.min(18) as usize;
     let digits = format!("{:0width$}", number.abs(), width = decimals + 1);
     let (whole, fraction) = digits.split_at(digits.len() - decimals);
-    let (sign, fraction) = (if number < 0 { "−" } else { "" }, fraction.trim_end_matches('0'));
+    let sign = if number < 0 { "−" } else { "" };
+    let fraction = fraction.trim_end_matches('0');
     format!("{sign}{whole}{}{fraction}", if fraction.is_empty() { "" } else { "." })
 }

@@ -27,8 +27,10 @@ impl WindowBudget {
             (if first == 0 { whole.0 } else { starts[first] }, starts.get(end).copied().unwrap_or(whole.1))
         };
         if let Some((one, other)) = asked {
-            let (from, to) = (one.min(other).clamp(whole.0, whole.1), one.max(other).clamp(whole.0, whole.1));
-            let (first, end) = (before(from), up_to(to));
+            let from = one.min(other).clamp(whole.0, whole.1);
+            let to = one.max(other).clamp(whole.0, whole.1);
+            let first = before(from);
+            let end = up_to(to);
             let excess = (end - first).saturating_sub(self.max);
             return if excess == 0 {
                 (from, to)
@@ -61,13 +63,16 @@ pub(crate) fn pages(mut starts: Vec<i64>, size: usize, whole: (i64, i64)) -> Vec
 
 /// A sentence for the legend; empty when all is shown.
 pub(crate) fn describe(clock: TimeFormat, window: (i64, i64), whole: (i64, i64)) -> String {
-    let (from, to, end) = (clock.moment(window.0), clock.moment(window.1), clock.moment(whole.1));
-    match window == whole {
-        true => String::new(),
-        false => translate!(
+    let from = clock.moment(window.0);
+    let to = clock.moment(window.1);
+    let end = clock.moment(whole.1);
+    if window == whole {
+        String::new()
+    } else {
+        translate!(
             clock.language,
             "Shown: {from} to {to}; the end is at {end}.",
             "图中为 {from} 至 {to}，全程到 {end} 为止。"
-        ),
+        )
     }
 }

@@ -99,7 +99,8 @@ impl Paxos {
     #[inline(always)]
     fn deliver(&self, state: &State, envelope: &Envelope) -> Option<(State, Outbox)> {
         let to = usize::from(envelope.to);
-        let (mut server, mut clients) = (state.servers.get(to).copied(), state.clients);
+        let mut server = state.servers.get(to).copied();
+        let mut clients = state.clients;
         let outbox = match &mut server {
             Some(server) => server.on_message(self, envelope)?,
             None => clients.on_message(envelope)?,

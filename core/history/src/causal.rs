@@ -67,7 +67,8 @@ type Clocks = Vec<Vec<u32>>;
 impl<'t> Checker<'t> {
     fn new(traced: &'t TracedHistory) -> Self {
         let mut causal_order = Graph::new(traced.reads.len());
-        let (mut session_of, mut writes) = (vec![0; traced.reads.len()], vec![BTreeMap::new(); traced.key_count]);
+        let mut session_of = vec![0; traced.reads.len()];
+        let mut writes = vec![BTreeMap::new(); traced.key_count];
         for (number, session) in traced.sessions.iter().enumerate() {
             session.windows(2).for_each(|pair| causal_order.add(pair[0], pair[1], pair[0]));
             for &operation in session {
@@ -101,7 +102,8 @@ impl<'t> Checker<'t> {
 
     fn check_memory(&self, session: &[usize], causal: &Clocks, work: &mut Work) -> Result<(), Stop> {
         work.spend(16 * causal.len())?;
-        let (mut seen, mut widened) = (self.causal_order.clone(), None);
+        let mut seen = self.causal_order.clone();
+        let mut widened = None;
         while self.order_competing_writes(
             session.iter().copied(),
             widened.as_ref().unwrap_or(causal),
@@ -143,7 +145,8 @@ impl<'t> Checker<'t> {
 
     fn clocks(&self, graph: &Graph, work: &mut Work) -> Result<Clocks, Stop> {
         check_acyclic(graph, work)?;
-        let (count, width) = (self.session_of.len(), self.traced.sessions.len().max(1));
+        let count = self.session_of.len();
+        let width = self.traced.sessions.len().max(1);
         work.spend(count.saturating_mul(width + 8))?;
         let mut clocks = vec![vec![0; width]; count];
         for operation in graph.reverse_postorder() {

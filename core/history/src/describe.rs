@@ -82,7 +82,8 @@ impl Describer<'_> {
     }
 
     fn order(&self, verdict: &Verdict) -> Vec<String> {
-        let (length, fit) = (verdict.order.len(), pluralise(verdict.order.len(), "operation"));
+        let length = verdict.order.len();
+        let fit = pluralise(verdict.order.len(), "operation");
         let (hidden, head) = match verdict.holds {
             _ if length == 0 => return Vec::new(),
             Holds::Yes if length > ORDER_MAX => return vec![format!("One order of {fit} explains every answer.")],
@@ -92,7 +93,8 @@ impl Describer<'_> {
             }
             _ => (0, "Up to there this order explains the answers:".to_owned()),
         };
-        let (mut states, mut rows) = (BTreeMap::new(), Vec::new());
+        let mut states = BTreeMap::new();
+        let mut rows = Vec::new();
         for (place, &Point { operation: index, .. }) in verdict.order.iter().enumerate() {
             let operation = &self.history.operations[index];
             let state = states.entry(&operation.key).or_insert_with(|| self.history.start(&operation.key));
@@ -115,9 +117,10 @@ impl Describer<'_> {
         let mut lines = Vec::from_iter(ends);
         let Some(needs) = &misfit.needs else { return lines };
         let needs = self.state(key, needs);
-        lines.push(match misfit.alternatives.is_empty() {
-            true => format!("It needs {needs}, and no operation produces that."),
-            false => format!("It needs {needs}. Where could that come from?"),
+        lines.push(if misfit.alternatives.is_empty() {
+            format!("It needs {needs}, and no operation produces that.")
+        } else {
+            format!("It needs {needs}. Where could that come from?")
         });
         for &Alternative { source, obstacle } in &misfit.alternatives {
             let why = match obstacle {

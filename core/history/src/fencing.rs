@@ -16,7 +16,8 @@ type Tokens<'h> = BTreeMap<&'h Value, Vec<(usize, i64)>>;
 /// # Errors
 /// At a grant whose answer is no token.
 pub fn check(history: &History) -> Result<Verdict, Error> {
-    let (mut grants, mut writes) = (Tokens::new(), Tokens::new());
+    let mut grants = Tokens::new();
+    let mut writes = Tokens::new();
     let mut held = vec![0; history.clients.len()];
     for (index, operation) in history.operations.iter().enumerate().filter(|(_, operation)| !operation.was_refused()) {
         match (&operation.action, operation.answer()) {
@@ -52,7 +53,8 @@ fn find_decrease(history: &History, tokens: &[(usize, i64)]) -> Option<[(usize, 
     let operations = &history.operations;
     let mut by_answer = tokens.to_vec();
     by_answer.sort_by_key(|(index, _)| operations[*index].answered);
-    let (mut answered, mut highest) = (by_answer.into_iter().peekable(), None);
+    let mut answered = by_answer.into_iter().peekable();
+    let mut highest = None;
     tokens.iter().find_map(|&(index, token)| {
         while let Some(earlier) = answered.next_if(|(earlier, _)| operations[*earlier].precedes(&operations[index])) {
             highest = highest.into_iter().chain([earlier]).max_by_key(|(_, token)| *token);

@@ -25,7 +25,8 @@ impl Graph {
 
     /// The nodes by falling time of finishing, depth first: without a cycle, every edge points forward.
     pub(crate) fn reverse_postorder(&self) -> Vec<usize> {
-        let (mut seen, mut finished) = (vec![false; self.out.len()], Vec::with_capacity(self.out.len()));
+        let mut seen = vec![false; self.out.len()];
+        let mut finished = Vec::with_capacity(self.out.len());
         let mut stack = Vec::new();
         for root in (0..self.out.len()).rev() {
             if !std::mem::replace(&mut seen[root], true) {
@@ -85,7 +86,8 @@ impl Graph {
         components: &[usize],
         work: &mut Work,
     ) -> Result<Option<Vec<usize>>, Exhausted> {
-        let (mut came, mut queue) = (BTreeMap::new(), VecDeque::from([start]));
+        let mut came = BTreeMap::new();
+        let mut queue = VecDeque::from([start]);
         while let Some(mut node) = queue.pop_front() {
             if node == goal {
                 let mut path = Vec::new();

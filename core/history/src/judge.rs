@@ -183,6 +183,9 @@ fn search_serializable(history: &History, work: Work) -> Result<Verdict, Error> 
     apart.operations.iter_mut().enumerate().for_each(|(client, operation)| operation.client = client);
     let mut verdict = order::sequential(&apart, Work(work.0 / 4))?;
     // Its alternatives argue with the order of clients.
-    verdict.misfit.iter_mut().for_each(|misfit| (misfit.needs, misfit.alternatives) = (None, Vec::new()));
+    verdict.misfit.iter_mut().for_each(|misfit| {
+        misfit.needs = None;
+        misfit.alternatives = Vec::new();
+    });
     Ok(verdict)
 }

@@ -46,7 +46,8 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
         keys.entry((key.sort_prefix(), key)).or_insert_with(|| Vec::with_capacity(16)).push(index);
     }
     let mut open: Vec<_> = keys.values().map(|chosen| (&chosen[..], None::<KeySearch>)).collect();
-    let (mut order, mut share) = (Vec::with_capacity(history.operations.len()), FIRST_ROUND);
+    let mut order = Vec::with_capacity(history.operations.len());
+    let mut share = FIRST_ROUND;
     let answered = |end: &DeadEnd| history.operations[end.operation].answered;
     while !open.is_empty() {
         let mut first: Option<DeadEnd> = None;
@@ -109,7 +110,8 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
     let mut relevant = Vec::with_capacity(history.operations.len());
     for (index, operation) in history.operations.iter().enumerate() {
         if !history.model.knows(&operation.action) {
-            let (model, name) = (history.model.name(), operation.name);
+            let model = history.model.name();
+            let name = operation.name;
             return Err(operation.place.error(format!("the model {model} cannot take this {name}")));
         }
         match operation.outcome {

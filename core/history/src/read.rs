@@ -33,7 +33,8 @@ impl Reading {
     /// A sentence about [`Self::left_out`], unless that is empty.
     pub fn note(&self) -> Option<String> {
         let lines: Vec<_> = self.left_out.iter().take(5).map(usize::to_string).collect();
-        let (lines, more) = (lines.join(", "), if self.left_out.len() > 5 { ", …" } else { "" });
+        let lines = lines.join(", ");
+        let more = if self.left_out.len() > 5 { ", …" } else { "" };
         match self.left_out.len() {
             0 => None,
             1 => Some(format!("Line {lines} is not a client operation, and is left out.")),

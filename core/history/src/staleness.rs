@@ -48,7 +48,8 @@ pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error
 /// # Errors
 /// At a value that is written twice, or an operation that is neither read nor write.
 pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict, Error> {
-    let (traced, operations) = (TracedHistory::new(history)?, &history.operations);
+    let traced = TracedHistory::new(history)?;
+    let operations = &history.operations;
     let is_early = |&read: &usize| {
         traced.reads[read]
             .iter()
@@ -82,7 +83,8 @@ fn measure(history: &History, traced: &TracedHistory, work: &mut Work) -> Result
             let since = &since[..since.partition_point(|&write| write < read)];
             work.spend(1 + 2 * since.len())?;
             let is_newer = |write: usize| {
-                let (new, old) = (&operations[write], source.map(|source| &operations[source]));
+                let new = &operations[write];
+                let old = source.map(|source| &operations[source]);
                 old.is_none_or(|old| old.precedes(new) || (old.client == new.client && old.answered.is_some()))
             };
             let missed =

@@ -23,8 +23,11 @@ pub(crate) struct TracedHistory {
 
 impl TracedHistory {
     pub(crate) fn new(history: &History) -> Result<Self, Error> {
-        let (writers, count) = (writers(history)?, history.operations.len());
-        let (mut keys, mut reads, mut thin_air) = (NameInterner::default(), vec![Vec::new(); count], None);
+        let writers = writers(history)?;
+        let count = history.operations.len();
+        let mut keys = NameInterner::default();
+        let mut reads = vec![Vec::new(); count];
+        let mut thin_air = None;
         let mut happened: Vec<_> = history.operations.iter().map(|operation| operation.answer().is_some()).collect();
         for (read, operation) in history.operations.iter().enumerate() {
             let Some(answer) = operation.answer() else { continue };
@@ -48,9 +51,10 @@ impl TracedHistory {
         let mut goes_on = vec![false; history.clients.len()];
         for (index, operation) in history.operations.iter().enumerate().rev().filter(|(index, _)| happened[*index]) {
             written_keys[index] = matches!(operation.action, Action::Write(_)).then(|| keys.intern(&operation.key));
-            match std::mem::replace(&mut goes_on[operation.client], true) && operation.answered.is_none() {
-                true => sessions.push(vec![index]),
-                false => sessions[operation.client].push(index),
+            if std::mem::replace(&mut goes_on[operation.client], true) && operation.answered.is_none() {
+                sessions.push(vec![index])
+            } else {
+                sessions[operation.client].push(index)
             }
         }
         sessions.retain(|session| !session.is_empty());

@@ -79,7 +79,8 @@ fn search(
     level: Isolation,
     work: Work,
 ) -> (Dependencies, Result<(), Exhausted>) {
-    let (mut found, mut work) = (Dependencies::default(), with_pass_budget(history, work));
+    let mut found = Dependencies::default();
+    let mut work = with_pass_budget(history, work);
     let searched =
         found.collect(history, versions, &mut work).and_then(|()| cycles(history, &mut found, level, &mut work));
     (found, searched)
@@ -107,7 +108,8 @@ fn verdict(findings: Vec<Finding>, searched: Result<(), Exhausted>, is_open: boo
 
 fn cycles(history: &History, found: &mut Dependencies, level: Isolation, work: &mut Work) -> Result<(), Exhausted> {
     use Dependency::{Rw, Wr, Ww};
-    let (count, edges) = (history.operations.len(), &found.edges);
+    let count = history.operations.len();
+    let edges = &found.edges;
     let graph = |kinds: &[Dependency]| {
         let mut graph = Graph::new(count);
         let chosen = edges.iter().enumerate().filter(|(_, edge)| kinds.contains(&edge.dependency));

@@ -123,7 +123,8 @@ impl fmt::Display for Value {
         self.write(&mut text);
         let length = text.chars().count();
         if length > SHOWN_MAX {
-            let (head, tail) = (SHOWN_MAX / 3, length - SHOWN_MAX * 2 / 3);
+            let head = SHOWN_MAX / 3;
+            let tail = length - SHOWN_MAX * 2 / 3;
             text = text.chars().take(head).chain(['…']).chain(text.chars().skip(tail)).collect();
         }
         out.pad(&text)

@@ -98,7 +98,8 @@ fn sizes(services: &[ServiceSpec], machines: &[Machine], host: &Amounts) -> Amou
 
 /// What each container of a service holds of a machine.
 fn amounts(service: &ServiceSpec) -> Amounts {
-    let (requests, limits) = (&service.requests, &service.limits);
+    let requests = &service.requests;
+    let limits = &service.limits;
     let common = [requests.cpu.or(limits.cpu), requests.memory.or(limits.memory), requests.disk.or(limits.disk)];
     let common = RESOURCES.into_iter().zip(common).map(|(name, amount)| (name.to_owned(), amount.unwrap_or(0.0)));
     common.chain(requests.extended.iter().map(|(name, amount)| (name.clone(), *amount as f64))).gather()

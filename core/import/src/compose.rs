@@ -123,11 +123,14 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
 /// Whether a text in YAML that is no scenario is a Compose file, by the keys at its top.
 pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     let has = |key: &str| keys.iter().any(|known| known == key);
-    match () {
-        () if has("nodes") => false,
-        () if has("services") || has("include") => true,
-        () if has("version") => false,
-        () => yaml::documents(text).is_ok_and(|all| all.first().is_some_and(project::is_first_version)),
+    if has("nodes") {
+        false
+    } else if has("services") || has("include") {
+        true
+    } else if has("version") {
+        false
+    } else {
+        yaml::documents(text).is_ok_and(|all| all.first().is_some_and(project::is_first_version))
     }
 }
 
@@ -191,7 +194,8 @@ fn add_health_checks(services: &mut [Service], pairs: &[&Pair], files: &mut File
 }
 
 fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Service, ReadError> {
-    let (name, node) = (pair.key.as_ref(), &pair.node);
+    let name = pair.key.as_ref();
+    let node = &pair.node;
     let mut spec = ServiceSpec {
         name: name.to_owned(),
         replicas: 1,

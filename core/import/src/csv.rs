@@ -62,7 +62,8 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
 
 /// A scheduler knows what owners say of their tasks, not what these will take.
 fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
-    let (count, all) = (tasks.iter().filter(|task| task.estimate.is_none()).count(), tasks.len());
+    let count = tasks.iter().filter(|task| task.estimate.is_none()).count();
+    let all = tasks.len();
     if count == all {
         return Policies::default();
     }
@@ -122,8 +123,5 @@ fn nodes(tasks: &[TaskSpec]) -> Vec<NodeSpec> {
         region: region.map(str::to_owned),
         ..NodeSpec::default()
     };
-    match regions.is_empty() {
-        true => vec![node(None)],
-        false => regions.into_iter().map(|region| node(Some(region))).collect(),
-    }
+    if regions.is_empty() { vec![node(None)] } else { regions.into_iter().map(|region| node(Some(region))).collect() }
 }

@@ -72,7 +72,8 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
     // Bazel draws one where a source file has the name of its target.
     let loops: Vec<_> = (0..names.len()).filter(|place| graph.vertices[*place].predecessors.remove(place)).collect();
     if let Some(first) = loops.first() {
-        let (count, first) = (loops.len(), short(&names[*first]));
+        let count = loops.len();
+        let first = short(&names[*first]);
         ignored.add(format!("self-loops are left out: {count}, the first at {first:?}"));
     }
     let mut sources: Vec<Source> = Vec::new();

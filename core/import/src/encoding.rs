@@ -38,7 +38,8 @@ fn decode_8_bit(bytes: &[u8]) -> Option<Cow<'_, str>> {
     if let Ok(text) = std::str::from_utf8(bytes) {
         return Some(Cow::Borrowed(text));
     }
-    let (mut valid, mut broken) = (0, 0);
+    let mut valid = 0;
+    let mut broken = 0;
     for chunk in bytes.utf8_chunks() {
         valid += chunk.valid().chars().filter(|letter| !letter.is_ascii()).count();
         broken += usize::from(!chunk.invalid().is_empty());
@@ -67,9 +68,10 @@ fn windows_1252(byte: u8) -> char {
 
 fn normalise_newlines(text: Cow<'_, str>) -> Cow<'_, str> {
     let is_lone = |(at, _): (usize, &str)| text.as_bytes().get(at + 1) != Some(&b'\n');
-    match text.match_indices('\r').any(is_lone) {
-        true => Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n")),
-        false => text,
+    if text.match_indices('\r').any(is_lone) {
+        Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n"))
+    } else {
+        text
     }
 }
 

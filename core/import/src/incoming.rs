@@ -96,12 +96,10 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
     }
     let Incoming { head, rest } = Incoming::new(bytes).map_err(scenario_error)?;
     let length = head.len() as u64 + io::copy(&mut rest.take(UNPACKED_MAX), &mut io::sink()).map_err(scenario_error)?;
-    match length > UNPACKED_MAX {
-        true => Err(ScenarioError::without_position(format!(
-            "the file unpacks to more than {} MB",
-            UNPACKED_MAX / 1_000_000
-        ))),
-        false => Ok(()),
+    if length > UNPACKED_MAX {
+        Err(ScenarioError::without_position(format!("the file unpacks to more than {} MB", UNPACKED_MAX / 1_000_000)))
+    } else {
+        Ok(())
     }
 }
 
@@ -149,7 +147,8 @@ impl Lines<'_> {
             error.line += if error.line > 0 { self.lines_before } else { 0 };
             io::Error::other(error)
         })?;
-        (self.block, self.read) = (text.into_owned(), 0);
+        self.block = text.into_owned();
+        self.read = 0;
         Ok(())
     }
 }

@@ -114,7 +114,10 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
     }
     documents.iter_mut().try_for_each(parameters::fill)?;
     let objects = object::objects(&documents)?;
-    let (mut rules, mut nodes, mut rest, mut cx) = (Rules::default(), Vec::new(), Vec::new(), Context::default());
+    let mut rules = Rules::default();
+    let mut nodes = Vec::new();
+    let mut rest = Vec::new();
+    let mut cx = Context::default();
     for object in objects {
         let taken = match object.kind.as_str() {
             "Node" => node::node(&object, &mut cx).map(|node| nodes.push(node)).map(|()| true),
@@ -130,7 +133,8 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
         return Err(no_workload_error(&rest));
     }
     rules.apply(&mut services, &mut cx);
-    let (mut all, mut names) = (Vec::new(), BTreeSet::new());
+    let mut all = Vec::new();
+    let mut names = BTreeSet::new();
     for NamespacedService { mut converted, key } in services {
         let rest = creation::split_unplaced(&mut converted, &mut cx);
         for service in [converted.service].into_iter().chain(rest) {
@@ -152,7 +156,9 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced
     if cluster.finished > 0 {
         cx.ignored.add(format!("pods and jobs that have finished hold no room: {}", cluster.finished));
     }
-    let (mut services, mut others, mut bare) = (Vec::new(), BTreeSet::new(), Vec::new());
+    let mut services = Vec::new();
+    let mut others = BTreeSet::new();
+    let mut bare = Vec::new();
     for (object, pods) in &cluster.roots {
         let mut read_one = || {
             cx.namespace = object.namespace()?;
@@ -216,10 +222,12 @@ fn no_workload_error(objects: &[Object]) -> ReadError {
     }
     let kinds: BTreeSet<_> = objects.iter().map(|object| short(&object.kind)).collect();
     let kinds: Vec<_> = kinds.into_iter().take(8).collect();
-    let found = match kinds.iter().any(|kind| kind == "Pod" || kind == "Job") {
-        true => "; its pods and jobs have finished".to_owned(),
-        false if kinds.is_empty() => String::new(),
-        false => format!(", found {}", kinds.join(", ")),
+    let found = if kinds.iter().any(|kind| kind == "Pod" || kind == "Job") {
+        "; its pods and jobs have finished".to_owned()
+    } else if kinds.is_empty() {
+        String::new()
+    } else {
+        format!(", found {}", kinds.join(", "))
     };
     ReadError::unlocated(format!(
         "there is nothing to run in this file: expected a Pod, Deployment, StatefulSet or Job{found}"
@@ -243,9 +251,10 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
         }
         nodes = assumed::nodes(&services, assumed::HOST_CAPACITY);
         let count: u32 = nodes.iter().map(|node| u32::from(node.count)).sum();
-        words.push_str(&match are_known {
-            true => format!("; the file has no nodes, so they are the {count} on which its pods are"),
-            false => format!("; the file has no nodes, so there are {count}"),
+        words.push_str(&if are_known {
+            format!("; the file has no nodes, so they are the {count} on which its pods are")
+        } else {
+            format!("; the file has no nodes, so there are {count}")
         });
         assumed::assumptions_note(&nodes).into_iter().for_each(|word| ignored.add(word));
         for node in &mut nodes {

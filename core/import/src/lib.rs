@@ -189,12 +189,16 @@ fn format_by_keys(text: &str) -> Format {
     }
     let keys = yaml::top_keys(text);
     let has = |key: &str| keys.iter().any(|known| known == key);
-    match () {
-        () if has("kind") || has("apiVersion") => Format::Kubernetes,
-        () if has("workflow") => Format::Wfcommons,
-        () if compose::is_compose(&keys, text) => Format::Compose,
-        () if kubernetes::is_kubernetes(text, &keys) => Format::Kubernetes,
-        () => Format::Scenario,
+    if has("kind") || has("apiVersion") {
+        Format::Kubernetes
+    } else if has("workflow") {
+        Format::Wfcommons
+    } else if compose::is_compose(&keys, text) {
+        Format::Compose
+    } else if kubernetes::is_kubernetes(text, &keys) {
+        Format::Kubernetes
+    } else {
+        Format::Scenario
     }
 }
 
@@ -241,7 +245,8 @@ fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, Sc
 /// What the bytes look like instead.
 pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if bytes.len() > TEXT_LIMIT {
-        let (has, takes) = (bytes.len().div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
+        let has = bytes.len().div_ceil(1_000_000);
+        let takes = TEXT_LIMIT / 1_000_000;
         return Err(ScenarioError::without_position(format!("the file has {has} MB: expected at most {takes} MB")));
     }
     decode_text(bytes)

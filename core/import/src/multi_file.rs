@@ -29,7 +29,8 @@ pub fn open_several(
     files: &[(&str, &str)],
     beside: FileLoader,
 ) -> Result<Imported, ScenarioError> {
-    let (mut parts, mut notes) = (Vec::<Part>::new(), Vec::new());
+    let mut parts = Vec::<Part>::new();
+    let mut notes = Vec::new();
     let mut places = BTreeMap::new();
     for &(name, text) in files {
         let text = repair_yaml(text);

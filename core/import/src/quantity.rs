@@ -159,6 +159,8 @@ mod tests {
         {
             assert_eq!(read(text).ok(), Some(mebibytes), "{text}");
         }
-        assert!(read("5q").is_err() && read("-1").is_err() && read("[]").is_err());
+        assert!(read("5q").is_err());
+        assert!(read("-1").is_err());
+        assert!(read("[]").is_err());
     }
 }

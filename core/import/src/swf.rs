@@ -29,8 +29,10 @@ use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, 
 const HEADER_LINES_MAX: usize = 1_000;
 
 pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, ScenarioError> {
-    let (mut header, mut jobs) = (Vec::new(), Vec::new());
-    let (mut line, mut number) = (String::new(), 0);
+    let mut header = Vec::new();
+    let mut jobs = Vec::new();
+    let mut line = String::new();
+    let mut number = 0;
     while lines.read_line(&mut line).map_err(incoming::scenario_error)? > 0 {
         number += 1;
         let trimmed = line.trim();
@@ -100,10 +102,7 @@ fn merge_parts(jobs: Vec<Job>) -> Vec<Job> {
     let mut firsts = BTreeMap::new();
     let mut joined: Vec<Job> = Vec::with_capacity(jobs.len());
     for job in jobs {
-        let place = match job.is_part() {
-            true => *firsts.entry(job.number).or_insert(joined.len()),
-            false => joined.len(),
-        };
+        let place = if job.is_part() { *firsts.entry(job.number).or_insert(joined.len()) } else { joined.len() };
         match joined.get_mut(place) {
             Some(first) => first.join(&job),
             None => joined.push(job),

@@ -162,10 +162,12 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
         notes.add("memory is left out: the jobs used more than can be counted");
     }
     let has_periods = tasks.iter().any(|task| task.period.is_some());
-    let kind = match () {
-        () if survey.is_log => TableKind::Log,
-        () if has_periods && has_phases(&sheet, &tasks) => TableKind::Periodic,
-        () => TableKind::Tasks,
+    let kind = if survey.is_log {
+        TableKind::Log
+    } else if has_periods && has_phases(&sheet, &tasks) {
+        TableKind::Periodic
+    } else {
+        TableKind::Tasks
     };
     if has_periods && kind == TableKind::Tasks {
         notes.add("each row runs once, and its period only ranks it: call the column of arrivals \"phase\" for tasks that recur");
@@ -179,7 +181,10 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
 /// The tasks of the rows below the header.
 fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskSpec>, Additions), ScenarioError> {
     let mut additions = Additions::default();
-    let (mut tasks, mut priorities, mut ids, mut job) = (Vec::new(), Vec::new(), BTreeMap::new(), String::new());
+    let mut tasks = Vec::new();
+    let mut priorities = Vec::new();
+    let mut ids = BTreeMap::new();
+    let mut job = String::new();
     let mut rows = sheet.rows().1.peekable();
     while let Some(record) = rows.next() {
         let record = record.map_err(scenario_error)?;
@@ -218,7 +223,8 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
 
 /// Whether a row of a log is a job that can be run. `job` is the id of the last row that was no step.
 fn is_runnable(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
-    let (id, slurm) = (row.text("id"), row.survey.slurm.as_ref());
+    let id = row.text("id");
+    let slurm = row.survey.slurm.as_ref();
     let entry = slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.text("name"), job));
     if entry == RowKind::Step {
         notes.step_rows += 1;
@@ -271,16 +277,16 @@ fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
         return;
     }
     let known: std::collections::BTreeSet<String> = tasks.iter().filter_map(|task| task.name.clone()).collect();
-    let named = |name: &str| match known.contains(name) {
-        true => name.to_owned(),
-        false => ids.get(name).map_or_else(|| name.to_owned(), Clone::clone),
+    let named = |name: &str| {
+        if known.contains(name) { name.to_owned() } else { ids.get(name).map_or_else(|| name.to_owned(), Clone::clone) }
     };
     for task in tasks {
         let lists = std::mem::take(&mut task.after);
         for part in lists.iter().flat_map(|list| list.split(';')).map(str::trim).filter(|part| !part.is_empty()) {
-            match known.contains(part) {
-                true => task.after.push(part.to_owned()),
-                false => task.after.extend(part.split(',').map(str::trim).filter(|name| !name.is_empty()).map(named)),
+            if known.contains(part) {
+                task.after.push(part.to_owned())
+            } else {
+                task.after.extend(part.split(',').map(str::trim).filter(|name| !name.is_empty()).map(named))
             }
         }
     }

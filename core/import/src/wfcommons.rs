@@ -47,7 +47,8 @@ pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioErr
         "provenance",
     ];
     note_unused_keys(&root, &known, "the file", &mut ignored)?;
-    let (tasks, edges) = (workflow.tasks.len(), workflow.tasks.iter().map(|task| task.after.len()).sum::<usize>());
+    let tasks = workflow.tasks.len();
+    let edges = workflow.tasks.iter().map(|task| task.after.len()).sum::<usize>();
     let scenario = Scenario {
         version: VERSION,
         title,
@@ -257,12 +258,11 @@ fn machines(recorded: Vec<NodeSpec>, most: f64, ignored: &mut Ignored) -> Vec<No
     let mut names = BTreeSet::new();
     let named = recorded.iter().all(|node| node.name.as_ref().is_some_and(|name| names.insert(name.clone())));
     let holds = recorded.iter().any(|node| node.cpu >= most);
-    match named && holds {
-        true => recorded,
-        false => {
-            ignored.add("the file lists no machines that hold the tasks: 1 with at least 8 processors is assumed");
-            vec![NodeSpec { cpu: most.max(8.0), ..NodeSpec::default() }]
-        }
+    if named && holds {
+        recorded
+    } else {
+        ignored.add("the file lists no machines that hold the tasks: 1 with at least 8 processors is assumed");
+        vec![NodeSpec { cpu: most.max(8.0), ..NodeSpec::default() }]
     }
 }
 

@@ -46,7 +46,8 @@ impl Guarantee {
 
     /// The verdict on a run that violates it, at a node where that is known.
     pub fn headline(self, node: Option<&str>) -> Text {
-        let (Text { en: name, zh: zh_name }, Text { en, zh }) = (self.name(), self.violation_text());
+        let Text { en: name, zh: zh_name } = self.name();
+        let Text { en, zh } = self.violation_text();
         match (self, node) {
             (Self::Progress, _) => text!("Liveness violated: {en}.", "活性被违反：{zh}。"),
             (Self::ElectionTimer | Self::PreVoteTerm, _) => {

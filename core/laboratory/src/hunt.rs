@@ -162,7 +162,8 @@ impl<'a> Hunt<'a> {
             Target::Schedule(experiment, _) => experiment.empty_copy(),
             Target::World(_) => Experiment { version: VERSION, ..Experiment::default() },
         };
-        let (steps_before, steps) = (walked.steps_before, walked.schedule.steps.len());
+        let steps_before = walked.steps_before;
+        let steps = walked.schedule.steps.len();
         let text = Experiment { schedule: Some(walked.schedule), ..frame }.to_yaml();
         let link = to_link(&text).unwrap_or_default();
         Some(Counterexample {

@@ -67,10 +67,12 @@ impl Textbook {
             Self::Paxos { clients, steps, .. } => ("paxos", "clients", *clients, paxos::CLIENTS_MAX, steps),
         };
         let wrong = |path: &str, message| Err(Problem { path: format!("model.{key}.{path}"), message });
-        match () {
-            () if !(1..=most).contains(&count) => wrong(size, format!("expected 1 to {most}")),
-            () if steps.len() > STEPS_MAX => wrong("steps", format!("expected at most {STEPS_MAX}")),
-            () => Ok(()),
+        if !(1..=most).contains(&count) {
+            wrong(size, format!("expected 1 to {most}"))
+        } else if steps.len() > STEPS_MAX {
+            wrong("steps", format!("expected at most {STEPS_MAX}"))
+        } else {
+            Ok(())
         }
     }
 
@@ -124,7 +126,8 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     let first = |(from, to, label)| Message { from, to, sent: 0, arrived: None, label };
     let messages = model.sent_at_start().into_iter().map(first).collect();
     let mut recording = Recording { scale: Scale::Steps, lanes: model.lanes(), messages, ..Recording::default() };
-    let (mut state, properties) = (model.start(), model.properties());
+    let mut state = model.start();
+    let properties = model.properties();
     for (at, words) in (1..).zip(steps) {
         let mut open = Vec::new();
         model.steps(&state, &mut open);

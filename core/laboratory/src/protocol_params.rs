@@ -79,7 +79,8 @@ pub(super) fn excess_drift_text() -> Text {
 pub(super) fn violation_causes(control: &ControlPolicy, broken: Option<Guarantee>) -> Vec<Text> {
     let rules = profile(control.key()).map_or(&[][..], |profile| profile.mistakes);
     let rule = rules.iter().find(|rule| Some(rule.key) == control.mistake()).map(|rule| {
-        let (key, question) = (rule.key, rule.question);
+        let key = rule.key;
+        let question = rule.question;
         text!("The rule that is broken on purpose: {key} ({question})", "被故意打破的规则：{key}。")
     });
     let is_allowed = broken == Some(Guarantee::Linearizability) && reads_locally(control);
@@ -117,7 +118,8 @@ pub(super) fn describe_replica(
     details: Option<&Details>,
     log: &str,
 ) -> Text {
-    let (Text { en, zh }, commit) = (describe_term(control, replica.current_term), replica.commit_index);
+    let Text { en, zh } = describe_term(control, replica.current_term);
+    let commit = replica.commit_index;
     let (role, zh_role) = match replica.role {
         Role::Leader => ("leader", "领导者"),
         Role::Candidate => ("candidate", "候选者"),

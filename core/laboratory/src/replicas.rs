@@ -89,7 +89,8 @@ impl Hash for Replicas {
 impl Replicas {
     pub fn new(control: &ControlPolicy, learners: usize, drift_ppm: Option<u32>, recorded: bool) -> Self {
         let plan = control.build();
-        let (params, voters) = (plan.params().expect("a checked schedule has a protocol"), plan.nodes());
+        let params = plan.params().expect("a checked schedule has a protocol");
+        let voters = plan.nodes();
         let (voters, all) = (ReplicaSet::first(voters), ReplicaSet::first(voters + learners));
         let mut replicas = Self {
             params,

@@ -152,7 +152,9 @@ impl Schedule {
             if let Step::Deliver(pick) | Step::Exchange(pick) | Step::Duplicate(pick) = step
                 && !known.contains(&&*pick.kind)
             {
-                let (key, kind, all) = (self.control.key(), short(&pick.kind), known.join(", "));
+                let key = self.control.key();
+                let kind = short(&pick.kind);
+                let all = known.join(", ");
                 let message =
                     format!("{key} has no message {kind:?}: expected one of {all}{}", hint(&pick.kind, &known));
                 return Err(Problem { path: format!("schedule.steps.{place}"), message });

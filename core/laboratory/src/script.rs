@@ -83,7 +83,8 @@ pub(super) fn counterexample(
         [with_time(last.at, &condition.met_text(last.violation))].into_iter().chain(causes).chain(changes).chain(drift);
     let storyboard =
         storyboard(&found, faults.iter().map(|it| (it.at, describe(it))).chain([(last.at, join_sentences(verdict))]))?;
-    let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));
+    let text = found.to_yaml();
+    let link = link::encode(&found, &[], last.at, None);
     Ok(Some(Counterexample { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
 }
 

@@ -114,7 +114,8 @@ impl Storm {
     /// Parts a bare majority from the rest, and returns one of its nodes.
     fn split(&mut self) -> String {
         let mut majority = self.shuffled_nodes();
-        let (rest, one) = (majority.split_off(self.nodes.len() / 2 + 1), majority[0].clone());
+        let rest = majority.split_off(self.nodes.len() / 2 + 1);
+        let one = majority[0].clone();
         self.add(Input::Heal(All::All));
         self.add(Input::Partition(vec![majority, rest]));
         one
@@ -186,7 +187,8 @@ impl Storm {
     /// What a node sends or gets is late for a while, and overtaken.
     fn delay(&mut self) {
         let nodes = self.shuffled_nodes();
-        let (one, other) = (nodes[0].as_str(), nodes.get(1).map_or("all", String::as_str));
+        let one = nodes[0].as_str();
+        let other = nodes.get(1).map_or("all", String::as_str);
         let [from, to] = self.one_of(&[[one, "all"], ["all", one], [one, other]]).map(str::to_owned);
         let delay = Duration::from_millis(self.one_of(&[20, 80, 300]));
         self.add(Input::Impair(Impair { from, to, delay, loss: 0.0, duplicate: 0.2 }));
@@ -212,7 +214,8 @@ impl Storm {
 
     /// A fault of one node that ends after up to 200 message delays, during later turns.
     fn temporary_fault(&mut self, begin: fn(String) -> Input, end: fn(String) -> Input) {
-        let (node, now) = (self.shuffled_nodes().remove(0), self.now);
+        let node = self.shuffled_nodes().remove(0);
+        let now = self.now;
         self.add(begin(node.clone()));
         self.wait(200);
         self.add(end(node));

@@ -107,7 +107,8 @@ impl LabInput {
                 About { title: Text::untranslated(title), summary: Text::untranslated(summary), ..About::default() }
             }
         };
-        let (text, link) = (self.text.clone(), || to_link(&self.text));
+        let text = self.text.clone();
+        let link = || to_link(&self.text);
         match &self.kind {
             Kind::Experiment(it) => About {
                 text,
@@ -288,7 +289,8 @@ fn path_in_experiment<'p>(path: &'p str, keys: &[String]) -> Result<&'p str, Str
 }
 
 fn selection(sets: &[(&str, &str)]) -> Result<Selection, String> {
-    let (mut selection, value) = (Selection::default(), |key| sets.iter().rfind(|set| set.0 == key).map(|set| set.1));
+    let mut selection = Selection::default();
+    let value = |key| sets.iter().rfind(|set| set.0 == key).map(|set| set.1);
     selection.pattern = value("pattern").map(str::to_owned);
     let number = value("execution").map_or(Some(0), |number| number.parse::<usize>().ok()?.checked_sub(1));
     selection.execution = number.ok_or("execution: expected a number from 1")?;

@@ -27,7 +27,8 @@ const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
 pub(super) fn walk(mut replicas: Replicas, condition: &Condition, length: usize, rng: &mut Rng) -> Option<Vec<Step>> {
     let weights = WEIGHTS.map(|choices| choices[rng.below(4) as usize]);
     let freshness = [0, 6, 9][rng.below(3) as usize];
-    let (mut steps, mut open) = (Vec::new(), Vec::new());
+    let mut steps = Vec::new();
+    let mut open = Vec::new();
     while !replicas.meets(condition) {
         if steps.len() == length || replicas.violation.is_some() {
             return None;
@@ -66,7 +67,8 @@ pub(super) fn choose<'a>(open: &'a [Step], weights: &[u64; Step::VERB_COUNT], rn
 
 /// The replicas after as many of `steps` as it takes for `condition` to hold, and how many that are.
 pub(super) fn replay(start: &Replicas, steps: &[Step], condition: &Condition) -> Option<(Replicas, usize)> {
-    let (mut replicas, mut rest) = (start.clone(), steps.iter());
+    let mut replicas = start.clone();
+    let mut rest = steps.iter();
     while !replicas.meets(condition) {
         replicas.take_step(rest.next()?);
     }

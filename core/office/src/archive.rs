@@ -22,7 +22,8 @@ impl UnpackBudget {
     /// # Errors
     /// That would be too much, and nothing is taken.
     pub fn take(&mut self, files: usize, bytes: u64) -> Result<()> {
-        let (files, bytes) = (self.files + files, self.bytes.saturating_add(bytes));
+        let files = self.files + files;
+        let bytes = self.bytes.saturating_add(bytes);
         ensure!(files <= FILES_MAX, "it holds more than {FILES_MAX} files");
         ensure!(bytes <= ARCHIVE_MAX as u64, "it unpacks to more than {} MB", ARCHIVE_MAX / 1_000_000);
         *self = Self { files, bytes };
@@ -66,7 +67,8 @@ pub fn unpack(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec
 pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec<File>> {
     ensure!(bytes.len() <= ARCHIVE_MAX, "the archive has more than {} MB", ARCHIVE_MAX / 1_000_000);
     let mut archive = ZipArchive::new(Cursor::new(bytes)).context("the archive is damaged")?;
-    let (mut listed, mut total) = (Vec::new(), 0_u64);
+    let mut listed = Vec::new();
+    let mut total = 0_u64;
     // The directory is checked whole before anything is unpacked.
     for index in 0..archive.len().min(FILES_MAX + 1) {
         let entry = archive.by_index_raw(index).context("the archive is damaged")?;

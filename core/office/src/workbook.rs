@@ -42,7 +42,8 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
         // A chart has no cells.
         let Ok(mut cells) = workbook.worksheet_cells_reader(&name) else { continue };
         let mut text = String::new();
-        let (mut row, mut column) = (0, 0);
+        let mut row = 0;
+        let mut column = 0;
         while let Some(cell) = cells.next_cell().context("the workbook is damaged")? {
             let value = format_cell(&Data::from(cell.get_value().clone()));
             if value.is_empty() {
@@ -55,7 +56,8 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
                 [earlier_length, text.len(), rows, columns, value.len()].into_iter().fold(0, usize::saturating_add);
             ensure!(length <= TEXT_MAX, "the workbook has more than {} MB of text", TEXT_MAX / 1_000_000);
             text += &format!("{}{}\"{}\"", "\n".repeat(rows), ",".repeat(columns), value.replace('"', "\"\""));
-            (row, column) = (next_row, next_column);
+            row = next_row;
+            column = next_column;
         }
         text.push('\n');
         earlier_length += text.len();

@@ -147,7 +147,9 @@ impl Class {
         }
         let has_more = |found: &&FoundCode| !found.code.is_empty() || found.is_unreadable;
         let with_more: BTreeSet<_> = found.iter().filter(has_more).map(|found| found.student).gather();
-        let (mut entries, mut seen, mut verdicts) = (Vec::new(), BTreeSet::new(), BTreeMap::new());
+        let mut entries = Vec::new();
+        let mut seen = BTreeSet::new();
+        let mut verdicts = BTreeMap::new();
         for FoundCode { line, student, code, is_unreadable } in found {
             // A reply quotes the code that it answers, and an empty attempt takes nothing from another.
             if code.is_empty() && !is_unreadable && with_more.contains(&student)
@@ -271,7 +273,8 @@ fn is_puzzle_code(code: &str) -> bool {
 /// empty text is in no group.
 #[doc(hidden)]
 pub fn identical_groups(texts: &[&str]) -> Vec<Option<usize>> {
-    let (mut seen, mut groups) = (BTreeSet::new(), BTreeMap::new());
+    let mut seen = BTreeSet::new();
+    let mut groups = BTreeMap::new();
     for repeated in texts.iter().filter(|text| !text.is_empty() && !seen.insert(**text)) {
         let next = groups.len() + 1;
         groups.entry(repeated).or_insert(next);

@@ -132,7 +132,8 @@ impl Homework {
     /// The later options that change no sheet, as [`HomeworkOptions`] names them: no chosen policy reads them.
     #[doc(hidden)]
     pub fn unused_options(&self) -> Vec<&'static str> {
-        let (own, usual) = (&self.settings, Settings::from(self.settings.rules));
+        let own = &self.settings;
+        let usual = Settings::from(self.settings.rules);
         let others = [
             ("next_burst", Settings { next_burst: usual.next_burst, ..own.clone() }),
             ("preempted_to_back", Settings { preempted_to_back: usual.preempted_to_back, ..own.clone() }),
@@ -157,7 +158,8 @@ impl Homework {
         let text = if options.table.len() <= TABLE_MAX { options.table.as_str() } else { "" };
         let PastedTable { rows, notes } = PastedTable::read(text, TimeUnit::Seconds);
         let (jobs, io) = read_jobs(&rows, lang)?;
-        let (methods, settings) = (options.methods(&jobs)?, options.settings()?);
+        let methods = options.methods(&jobs)?;
+        let settings = options.settings()?;
         let mut walk =
             VariantSearch::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed).ok_or_else(|| {
                 lang.pick(
@@ -197,7 +199,8 @@ impl Homework {
 
     /// These pages as one file of HTML, to be printed from a browser.
     pub fn html(&self, pages: &[Markup]) -> String {
-        let (tag, title) = (self.lang.pick("en", "zh-CN"), Markup::Text(self.title.clone()));
+        let tag = self.lang.pick("en", "zh-CN");
+        let title = Markup::Text(self.title.clone());
         let pages: String = pages.iter().map(|page| format!("{page}\n")).collect();
         format!(
             "<!doctype html>\n<html lang=\"{tag}\">\n<meta charset=\"utf-8\">\n\
@@ -260,7 +263,8 @@ impl HomeworkOptions {
     /// The order in which policies are named does not change the sheets.
     fn methods(&self, jobs: &[Job]) -> Result<Vec<Method>, String> {
         if let Some(unknown) = self.policies.iter().find(|key| Method::of_key(key).is_none()) {
-            let (unknown, keys) = (short(unknown), Method::ALL.map(Method::key).join(", "));
+            let unknown = short(unknown);
+            let keys = Method::ALL.map(Method::key).join(", ");
             return Err(self.lang.pick(
                 format!("there is no policy {unknown:?}: expected {keys}"),
                 format!("没有调度算法 {unknown:?}，应为 {keys}"),
@@ -270,14 +274,16 @@ impl HomeworkOptions {
         let methods: Vec<_> = Method::ALL.into_iter().filter(is_chosen).collect();
         if let Some(method) = methods.iter().find(|method| !method.discipline().suits(jobs)) {
             let column = if method.has_priorities() { Column::Priority } else { Column::Deadline };
-            let (name, column) = (method.name(self.lang), paper::heading(column, self.lang));
+            let name = method.name(self.lang);
+            let column = paper::heading(column, self.lang);
             return Err(self
                 .lang
                 .pick(format!("{name} needs the column {column}"), format!("{name}需要“{column}”一列")));
         }
-        match methods.is_empty() {
-            true => Err(self.lang.pick("choose at least one policy", "请至少选择一种调度算法").to_owned()),
-            false => Ok(methods),
+        if methods.is_empty() {
+            Err(self.lang.pick("choose at least one policy", "请至少选择一种调度算法").to_owned())
+        } else {
+            Ok(methods)
         }
     }
 
@@ -303,11 +309,10 @@ impl HomeworkOptions {
         if names.is_empty() {
             names.resize(self.sheets.min(SHEETS_MAX + 1), String::new());
         }
-        match (1..=SHEETS_MAX).contains(&names.len()) {
-            true => Ok(names),
-            false => {
-                Err(self.lang.pick(format!("expected 1 to {SHEETS_MAX} sheets"), format!("份数应为 1 到 {SHEETS_MAX}")))
-            }
+        if (1..=SHEETS_MAX).contains(&names.len()) {
+            Ok(names)
+        } else {
+            Err(self.lang.pick(format!("expected 1 to {SHEETS_MAX} sheets"), format!("份数应为 1 到 {SHEETS_MAX}")))
         }
     }
 }
@@ -325,17 +330,16 @@ fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), 
             Fault::NotWhole => lang.pick("a whole number", "整数"),
             Fault::TooEarly => lang.pick("a time after the arrival", "晚于到达时间的时刻"),
         };
-        let (row, column) = (row + 1, paper::heading(column, lang));
+        let row = row + 1;
+        let column = paper::heading(column, lang);
         return Err(lang.pick(
             format!("row {row}, {column}: expected {expected}"),
             format!("第 {row} 行，{column}：应为{expected}"),
         ));
     }
-    match (2..=JOBS_MAX).contains(&rows.len()) {
-        true => Ok((reading.jobs.into_iter().map(|(_, job)| job).collect(), io)),
-        false => {
-            Err(lang
-                .pick(format!("expected a table of 2 to {JOBS_MAX} jobs"), format!("表中应有 2 到 {JOBS_MAX} 个作业")))
-        }
+    if (2..=JOBS_MAX).contains(&rows.len()) {
+        Ok((reading.jobs.into_iter().map(|(_, job)| job).collect(), io))
+    } else {
+        Err(lang.pick(format!("expected a table of 2 to {JOBS_MAX} jobs"), format!("表中应有 2 到 {JOBS_MAX} 个作业")))
     }
 }

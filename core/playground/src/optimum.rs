@@ -38,13 +38,15 @@ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
         for partial in std::mem::take(&mut fronts[subset]) {
             for (index, job) in jobs.iter().enumerate().filter(|(index, _)| subset & 1 << index == 0) {
                 let start = partial.end.max(job.release);
-                let (waited, order) = (partial.waited + start.since(job.release), partial.order << 4 | index as u64);
+                let waited = partial.waited + start.since(job.release);
+                let order = partial.order << 4 | index as u64;
                 add_to_front(&mut fronts[subset | 1 << index], Partial { end: start + job.length, waited, order });
             }
         }
     }
     let best = fronts.last()?.iter().min_by_key(|partial| partial.waited)?;
-    let (mut starts, mut end) = (vec![Time::ZERO; jobs.len()], Time::ZERO);
+    let mut starts = vec![Time::ZERO; jobs.len()];
+    let mut end = Time::ZERO;
     for index in (0..jobs.len()).rev().map(|later| (best.order >> (4 * later) & 15) as usize) {
         starts[index] = end.max(jobs[index].release);
         end = starts[index] + jobs[index].length;
@@ -71,7 +73,8 @@ mod tests {
     /// The least sum of waits over all orders.
     fn by_trying_all(jobs: &[Job], free: Time) -> u64 {
         let first = |index: usize| {
-            let (mut rest, start) = (jobs.to_vec(), free.max(jobs[index].release));
+            let mut rest = jobs.to_vec();
+            let start = free.max(jobs[index].release);
             let job = rest.remove(index);
             start.since(job.release).0 + by_trying_all(&rest, start + job.length)
         };

@@ -41,15 +41,18 @@ impl PictureKind {
     /// The subject of a scenario: the first rule that applies.
     pub fn of(scenario: &Scenario) -> Self {
         let scripted = |is: fn(&Input) -> bool| scenario.script.iter().any(|step| is(&step.input));
-        match () {
-            () if scenario.compare.is_some() => Self::Cluster,
-            () if scenario.autoscale.is_some() || scripted(|input| matches!(input, Input::Update(_))) => {
-                Self::Autoscale
-            }
-            () if scenario.data.is_some() => Self::Ring,
-            () if scenario.batch.is_some() => of_batch(scenario),
-            () if scenario.is_replicated() => of_replicas(scenario),
-            () => of_policies(scenario),
+        if scenario.compare.is_some() {
+            Self::Cluster
+        } else if scenario.autoscale.is_some() || scripted(|input| matches!(input, Input::Update(_))) {
+            Self::Autoscale
+        } else if scenario.data.is_some() {
+            Self::Ring
+        } else if scenario.batch.is_some() {
+            of_batch(scenario)
+        } else if scenario.is_replicated() {
+            of_replicas(scenario)
+        } else {
+            of_policies(scenario)
         }
     }
 
@@ -82,13 +85,14 @@ fn of_replicas(scenario: &Scenario) -> PictureKind {
     let is_about_logs = |input: &Input| {
         matches!(input, Input::LyingDisk { .. } | Input::CorruptDisk { .. } | Input::Snapshot(_) | Input::FillDisk(_))
     };
-    match () {
-        () if scenario.control.as_ref().is_some_and(|control| control.key() == "paxos") => PictureKind::Paxos,
-        () if !scenario.logs.is_empty() || scenario.script.iter().any(|step| is_about_logs(&step.input)) => {
-            PictureKind::Logs
-        }
-        () if scenario.control.as_ref().is_some_and(compacts_early) => PictureKind::Logs,
-        () => PictureKind::Cluster,
+    if scenario.control.as_ref().is_some_and(|control| control.key() == "paxos") {
+        PictureKind::Paxos
+    } else if !scenario.logs.is_empty() || scenario.script.iter().any(|step| is_about_logs(&step.input)) {
+        PictureKind::Logs
+    } else if scenario.control.as_ref().is_some_and(compacts_early) {
+        PictureKind::Logs
+    } else {
+        PictureKind::Cluster
     }
 }
 
@@ -99,7 +103,8 @@ fn compacts_early(control: &ControlPolicy) -> bool {
 }
 
 fn of_policies(scenario: &Scenario) -> PictureKind {
-    let (policies, sources) = (&scenario.policies, &scenario.workload);
+    let policies = &scenario.policies;
+    let sources = &scenario.workload;
     let tasks = || sources.iter().flat_map(|source| &source.tasks);
     let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
     let is_late = policies.binding == Binding::Late;
@@ -111,20 +116,33 @@ fn of_policies(scenario: &Scenario) -> PictureKind {
     let is_bag = sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
     let is_crashed = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
     let has_regions = scenario.nodes.iter().any(|node| node.region.is_some());
-    match () {
-        () if scenario.services.iter().any(|service| service.fails.is_some()) => PictureKind::Autoscale,
-        () if !scenario.services.is_empty() => PictureKind::Cluster,
-        () if scenario.redundancy.is_some() || policies.detector.is_some() => PictureKind::Detector,
-        () if sources.is_empty() => PictureKind::Cluster,
-        () if !policies.heal.is_empty() && policies.detect.is_some() && !has_clients => PictureKind::Cluster,
-        () if !policies.heal.is_empty() && nodes > 1 => PictureKind::Balance,
-        () if has_clients => PictureKind::Requests,
-        () if tasks().any(|task| !task.after.is_empty()) => PictureKind::Job,
-        () if !is_late && nodes > 1 && sources.iter().any(|source| source.keys.is_some()) => PictureKind::Ring,
-        () if is_late && (has_sizes || PACKING_QUEUES.contains(&policies.queue.key())) => PictureKind::Packing,
-        () if nodes <= 1 => PictureKind::Queue,
-        () if is_late && is_bag => PictureKind::Job,
-        () if is_crashed && policies.detect.is_some() && !has_regions => PictureKind::Cluster,
-        () => PictureKind::Balance,
+    if scenario.services.iter().any(|service| service.fails.is_some()) {
+        PictureKind::Autoscale
+    } else if !scenario.services.is_empty() {
+        PictureKind::Cluster
+    } else if scenario.redundancy.is_some() || policies.detector.is_some() {
+        PictureKind::Detector
+    } else if sources.is_empty() {
+        PictureKind::Cluster
+    } else if !policies.heal.is_empty() && policies.detect.is_some() && !has_clients {
+        PictureKind::Cluster
+    } else if !policies.heal.is_empty() && nodes > 1 {
+        PictureKind::Balance
+    } else if has_clients {
+        PictureKind::Requests
+    } else if tasks().any(|task| !task.after.is_empty()) {
+        PictureKind::Job
+    } else if !is_late && nodes > 1 && sources.iter().any(|source| source.keys.is_some()) {
+        PictureKind::Ring
+    } else if is_late && (has_sizes || PACKING_QUEUES.contains(&policies.queue.key())) {
+        PictureKind::Packing
+    } else if nodes <= 1 {
+        PictureKind::Queue
+    } else if is_late && is_bag {
+        PictureKind::Job
+    } else if is_crashed && policies.detect.is_some() && !has_regions {
+        PictureKind::Cluster
+    } else {
+        PictureKind::Balance
     }
 }

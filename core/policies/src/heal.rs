@@ -127,7 +127,8 @@ pub fn replay(
     signals: &[(Time, Signal)],
     until: Time,
 ) -> Vec<(Time, Remedy)> {
-    let (mut signals, mut done) = (signals.iter().copied().peekable(), Vec::new());
+    let mut signals = signals.iter().copied().peekable();
+    let mut done = Vec::new();
     loop {
         let due = rule.next().unwrap_or(Time::NEVER);
         let (now, signal) = signals.next_if(|next| next.0 <= due).unwrap_or((due, Signal::Due));

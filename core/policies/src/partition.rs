@@ -119,8 +119,10 @@ impl Layout {
 
     /// The nodes of a shard: `replicas` different ones, or all members if they are fewer.
     pub fn holders(&self, shard: u32, replicas: usize) -> Vec<NodeId> {
-        let (count, hash) = (self.members.len(), self.hash(0, shard));
-        let (wanted, mut holders) = (replicas.min(count), Vec::new());
+        let count = self.members.len();
+        let hash = self.hash(0, shard);
+        let wanted = replicas.min(count);
+        let mut holders = Vec::new();
         for turn in 0..wanted {
             let zone = |node: &NodeId| self.zones.get(node.index()).copied().unwrap_or(0);
             let beside = |node: &NodeId| holders.iter().filter(|holder| zone(holder) == zone(node)).count();

@@ -200,7 +200,8 @@ impl BatchJob {
 
     /// What the tasks of one of its stages carry.
     pub fn traits_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
-        let (cpu, memory) = (Some(stage.cpu), Some(stage.memory));
+        let cpu = Some(stage.cpu);
+        let memory = Some(stage.memory);
         TaskTraits { priority: Some(self.priority), cpu, memory, ..TaskTraits::default() }
     }
 }

@@ -51,7 +51,8 @@ impl Bursts {
 
     /// The text, with each length as `number` writes it.
     pub fn text(&self, number: impl Fn(Duration) -> String) -> String {
-        let (mut parts, mut done) = (Vec::new(), Duration::ZERO);
+        let mut parts = Vec::new();
+        let mut done = Duration::ZERO;
         for IoBurst { after, length, device } in &self.io {
             parts.extend((*after > done).then(|| number(after.saturating_sub(done))));
             parts.push(format!("({})", [device, " ", &number(*length)].concat().trim_start()));

@@ -69,20 +69,14 @@ impl Problem {
 
     #[cold]
     fn within_any(mut self, outer: &dyn fmt::Display) -> Self {
-        self.path = match self.path.is_empty() {
-            true => outer.to_string(),
-            false => format!("{outer}.{}", self.path),
-        };
+        self.path = if self.path.is_empty() { outer.to_string() } else { format!("{outer}.{}", self.path) };
         self
     }
 }
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.path.is_empty() {
-            true => f.write_str(&self.message),
-            false => write!(f, "{}: {}", self.path, self.message),
-        }
+        if self.path.is_empty() { f.write_str(&self.message) } else { write!(f, "{}: {}", self.path, self.message) }
     }
 }
 
@@ -137,18 +131,13 @@ impl Scenario {
     fn check_logs(&self, controls: &[String]) -> CheckResult {
         for (name, terms) in &self.logs {
             let fault = |message: String| Err(Problem::new("", message).within(name).within("logs"));
-            match () {
-                () if !controls.contains(name) => {
-                    let known: Vec<_> = controls.iter().map(String::as_str).collect();
-                    return fault(format!("there is no control node {name:?}{}", hint(name, &known)));
-                }
-                () if terms.len() > LOG_MAX => {
-                    return fault(format!("{} entries: expected at most {LOG_MAX}", terms.len()));
-                }
-                () if !terms.iter().all(|term| (1..=1_000_000).contains(term)) || !terms.is_sorted() => {
-                    return fault("expected terms from 1 on, none smaller than the one before".to_owned());
-                }
-                () => {}
+            if !controls.contains(name) {
+                let known: Vec<_> = controls.iter().map(String::as_str).collect();
+                return fault(format!("there is no control node {name:?}{}", hint(name, &known)));
+            } else if terms.len() > LOG_MAX {
+                return fault(format!("{} entries: expected at most {LOG_MAX}", terms.len()));
+            } else if !terms.iter().all(|term| (1..=1_000_000).contains(term)) || !terms.is_sorted() {
+                return fault("expected terms from 1 on, none smaller than the one before".to_owned());
             }
         }
         Ok(())
@@ -166,12 +155,12 @@ impl Scenario {
         if let Some((name, _)) = faults.random.named().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate)) {
             return fault(&format!("random.{name}"), "expected 0 to 100 faults per second");
         }
-        match () {
-            () if faults.until == Time::ZERO || faults.until.0 > LONGEST => {
-                fault("until", "expected a time after the start")
-            }
-            () if faults.length.is_zero() || faults.length.0 > LONGEST => fault("length", "expected more than 0 s"),
-            () => Ok(()),
+        if faults.until == Time::ZERO || faults.until.0 > LONGEST {
+            fault("until", "expected a time after the start")
+        } else if faults.length.is_zero() || faults.length.0 > LONGEST {
+            fault("length", "expected more than 0 s")
+        } else {
+            Ok(())
         }
     }
 
@@ -190,9 +179,8 @@ impl Scenario {
     }
 
     fn check_sizes(&self) -> CheckResult {
-        let bounded = |path: &str, len: usize, most: usize| match len > most {
-            true => Err(Problem::new(path, format!("{len} entries: expected at most {most}"))),
-            false => Ok(()),
+        let bounded = |path: &str, len: usize, most: usize| {
+            if len > most { Err(Problem::new(path, format!("{len} entries: expected at most {most}"))) } else { Ok(()) }
         };
         bounded("workload", self.workload.len(), SOURCES)?;
         bounded("services", self.services.len(), SERVICES)?;
@@ -202,9 +190,10 @@ impl Scenario {
         bounded("lanes", self.lanes.len(), 6)?;
         bounded("notes", self.notes.len(), 10_000)?;
         bounded("expect", self.expect.len(), 500)?;
-        match self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {
-            true => Err(Problem::new("nodes", "a scenario needs at least one node")),
-            false => Ok(()),
+        if self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {
+            Err(Problem::new("nodes", "a scenario needs at least one node"))
+        } else {
+            Ok(())
         }
     }
 

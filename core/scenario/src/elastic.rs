@@ -219,7 +219,8 @@ pub struct NodeScaling {
 impl Default for NodeScaling {
     fn default() -> Self {
         let Rule { threshold, unneeded, delay_after_add } = Rule::default();
-        let (every, expander) = (Duration::from_secs(10), Expander::default());
+        let every = Duration::from_secs(10);
+        let expander = Expander::default();
         Self { every, expander, threshold, unneeded, delay_after_add, consolidate: false, at_once: 0.1 }
     }
 }

@@ -111,7 +111,10 @@ impl Policies {
             Input::SetBalance(policy) => self.balance = policy,
             Input::SetPlace(policy) => self.place = policy,
             Input::SetPredict(policy) => self.set_predictor(policy),
-            Input::SetDetect(policy) => (self.detect, self.detector) = (None, Some(policy)),
+            Input::SetDetect(policy) => {
+                self.detect = None;
+                self.detector = Some(policy);
+            }
             Input::SetClient(client) => self.client = Some(client),
             Input::SetRetry(policy) => self.retry = Some(policy),
             Input::SetGuard(stack) => self.guard = stack,
@@ -206,7 +209,8 @@ impl<'de> Deserialize<'de> for DetectSpec {
 struct FirstKey;
 
 const FIRST_KEYS: [&str; 2 + Detection::TABLE.len()] = {
-    let (mut keys, mut place) = (["timeout"; 2 + Detection::TABLE.len()], 2);
+    let mut keys = ["timeout"; 2 + Detection::TABLE.len()];
+    let mut place = 2;
     keys[0] = "heartbeat";
     while place < keys.len() {
         keys[place] = Detection::TABLE[place - 2].key;

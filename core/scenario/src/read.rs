@@ -244,7 +244,8 @@ pub fn read_checked<T: serde::de::DeserializeOwned>(
 /// Reads a text that is not too long.
 fn parse_tree(text: &str) -> Result<Node<'_>, ScenarioError> {
     if text.len() > TEXT_LIMIT {
-        let (has, takes) = (text.len() / 1_000_000, TEXT_LIMIT / 1_000_000);
+        let has = text.len() / 1_000_000;
+        let takes = TEXT_LIMIT / 1_000_000;
         return Err(ScenarioError::without_position(format!("the text has {has} MB: expected at most {takes} MB")));
     }
     Ok(yaml::parse(text)?)
@@ -304,7 +305,8 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
                 None => {
                     let (key, left) = rest.split_once('.').unwrap_or((rest, ""));
                     rest = left;
-                    let (mark, key_mark) = (Mark::default(), Mark::default());
+                    let mark = Mark::default();
+                    let key_mark = Mark::default();
                     let key = Cow::Owned(key.to_owned());
                     pairs.push(Pair { key, key_mark, node: Node { mark, value: Value::Null } });
                     &mut pairs.last_mut().expect("one was pushed").node
@@ -312,7 +314,8 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
             },
             Value::List(items) => {
                 let Some((place, left)) = step else {
-                    let (word, count) = (rest.split('.').next().unwrap_or(rest), items.len());
+                    let word = rest.split('.').next().unwrap_or(rest);
+                    let count = items.len();
                     let message = format!("{:?} is not an index in a list of {count}: indexes start at 0", short(word));
                     return Err(wrong(message));
                 };

@@ -26,9 +26,10 @@ pub fn repair_yaml(text: &str) -> Cow<'_, str> {
     let mut clean = String::with_capacity(text.len());
     for line in text.split_inclusive('\n') {
         let (indentation, rest) = line.split_at(indented(line));
-        match tabs {
-            true => clean.push_str(&indentation.replace('\t', "  ")),
-            false => clean.push_str(indentation),
+        if tabs {
+            clean.push_str(&indentation.replace('\t', "  "))
+        } else {
+            clean.push_str(indentation)
         }
         clean.push_str(if is_json && rest.starts_with("//") { "\n" } else { rest });
     }
@@ -43,10 +44,7 @@ pub(crate) fn escape_json(json: &str) -> Cow<'_, str> {
     }
     let mut text = String::with_capacity(json.len() + 64);
     for letter in json.chars() {
-        match is_barred(letter) {
-            true => text.push_str(&format!("\\u{:04x}", u32::from(letter))),
-            false => text.push(letter),
-        }
+        if is_barred(letter) { text.push_str(&format!("\\u{:04x}", u32::from(letter))) } else { text.push(letter) }
     }
     Cow::Owned(text)
 }

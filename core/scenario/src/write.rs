@@ -160,8 +160,9 @@ fn format_string(value: &str) -> String {
         && value.chars().all(|c| ordinary(c) || "°µσ×–→".contains(c))
         && !value.ends_with(' ')
         && matches!(parse(value), Ok(Node { value: Value::Text(_), .. }));
-    match plain {
-        true => value.to_owned(),
-        false => escape_json(&serde_json::to_string(value).expect("text is JSON")).into_owned(),
+    if plain {
+        value.to_owned()
+    } else {
+        escape_json(&serde_json::to_string(value).expect("text is JSON")).into_owned()
     }
 }

@@ -34,9 +34,10 @@ pub struct Context {
 impl Context {
     pub fn spend(&mut self, operations: u64) -> Result<(), Box<EvalAltResult>> {
         self.operations_spent += operations;
-        match self.operations_spent > self.operations_allowed {
-            true => Err(EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into()),
-            false => Ok(()),
+        if self.operations_spent > self.operations_allowed {
+            Err(EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into())
+        } else {
+            Ok(())
         }
     }
 

@@ -52,7 +52,8 @@ pub fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 fn at(position: Position, mut fault: Fault) -> Fault {
-    (fault.line, fault.column) = (position.line().unwrap_or(0) as u32, position.position().unwrap_or(0) as u32);
+    fault.line = position.line().unwrap_or(0) as u32;
+    fault.column = position.position().unwrap_or(0) as u32;
     fault
 }
 
@@ -105,7 +106,8 @@ impl Source<'_> {
             && last.chars().take((fault.column as usize).saturating_sub(1)).all(char::is_whitespace)
             && let Some(place) = before.iter().rposition(|line| !strip_comment(line).is_empty())
         {
-            (fault.line, fault.column) = (place as u32 + 1, 0);
+            fault.line = place as u32 + 1;
+            fault.column = 0;
         }
         fault
     }
@@ -128,16 +130,18 @@ impl Source<'_> {
     }
 
     fn constant_fault(&self, name: &str) -> Fault {
-        match self.state_names.iter().any(|known| known == name) {
-            true => Fault::new(0, STATE_IS_READ_ONLY),
-            false => Fault::new(0, "a constant cannot be changed: declare it with let"),
+        if self.state_names.iter().any(|known| known == name) {
+            Fault::new(0, STATE_IS_READ_ONLY)
+        } else {
+            Fault::new(0, "a constant cannot be changed: declare it with let")
         }
     }
 
     /// The error of a run that ended in this context.
     pub fn runtime_fault(&self, error: &EvalAltResult, context: &Context) -> Fault {
         use EvalAltResult as Error;
-        let (error, allowed) = (error.unwrap_inner(), context.operations_allowed);
+        let error = error.unwrap_inner();
+        let allowed = context.operations_allowed;
         let said = |message: String| Fault::new(0, message);
         let fault = match error {
             Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<Fault>())
@@ -179,10 +183,10 @@ impl Source<'_> {
         let types = types.replace("&str | ImmutableString | String", "string");
         let defined = words(self.text).zip(words(self.text).skip(1)).filter(|(word, _)| *word == "fn");
         let known: Vec<_> = defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();
-        match known.contains(&name) || !name.starts_with(char::is_alphabetic) {
-            true => Fault::new(0, format!("wrong type: {name} does not take {types}")),
-            false => Fault::new(0, format!("there is no function {:?}", short(name)))
-                .fixing(name, nearest_word(name, &known)),
+        if known.contains(&name) || !name.starts_with(char::is_alphabetic) {
+            Fault::new(0, format!("wrong type: {name} does not take {types}"))
+        } else {
+            Fault::new(0, format!("there is no function {:?}", short(name))).fixing(name, nearest_word(name, &known))
         }
     }
 }

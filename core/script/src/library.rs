@@ -48,9 +48,10 @@ fn number(value: &Dynamic) -> RhaiResult<f64> {
 }
 
 fn to_integer(number: f64) -> RhaiResult<i64> {
-    match number.abs() < 9e18 {
-        true => Ok(number as i64),
-        false => Err(to_rhai_error(Fault::new(0, format!("{number} is no whole number")))),
+    if number.abs() < 9e18 {
+        Ok(number as i64)
+    } else {
+        Err(to_rhai_error(Fault::new(0, format!("{number} is no whole number"))))
     }
 }
 
@@ -90,7 +91,8 @@ fn register_records(engine: &mut Engine) {
 
 fn field(shown: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
     shown.field(name).ok_or_else(|| {
-        let (record, name) = (shown.kind(), switchyard_base::hint::short(name));
+        let record = shown.kind();
+        let name = switchyard_base::hint::short(name);
         let fault = Fault::new(0, format!("{} has no field {name:?}", record.name()));
         to_rhai_error(fault.fixing(&name, nearest_word(&name, record.fields())))
     })
@@ -108,7 +110,9 @@ fn draw<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiResult
 /// Declares the constant that is being defined as a parameter, and returns its value.
 fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     let is_whole = default.is_int() && min.is_int() && max.is_int();
-    let (default, min, max) = (number(&default)?, number(&min)?, number(&max)?);
+    let default = number(&default)?;
+    let min = number(&min)?;
+    let max = number(&max)?;
     let declared = context::with(|context| {
         let top = context.top_level.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
         let name = top.current_constant.take()?;
@@ -136,13 +140,15 @@ fn pad(list: &mut Array, length: i64, entry: Dynamic) -> RhaiResult<()> {
 /// on a comparison that is no order.
 fn sort(cx: &NativeCallContext, list: &mut Array, compare: &FnPtr) -> RhaiResult<()> {
     for next in 1..list.len() {
-        let (mut low, mut high) = (0, next);
+        let mut low = 0;
+        let mut high = next;
         while low < high {
             let middle = low.midpoint(high);
             let order: Dynamic = compare.call_within_context(cx, (list[next].clone(), list[middle].clone()))?;
-            match order.as_bool().or_else(|_| number(&order).map(|order| order < 0.0))? {
-                true => high = middle,
-                false => low = middle + 1,
+            if order.as_bool().or_else(|_| number(&order).map(|order| order < 0.0))? {
+                high = middle;
+            } else {
+                low = middle + 1;
             }
         }
         list[low..=next].rotate_right(1);

@@ -64,7 +64,9 @@ impl Program {
             return Err(fault.fixing(name, nearest_word(name, &declared)));
         }
 
-        let (mut constants, mut names, mut state) = (Vec::new(), Vec::new(), Vec::new());
+        let mut constants = Vec::new();
+        let mut names = Vec::new();
+        let mut state = Vec::new();
         for (name, is_constant, value) in scope.iter() {
             if is_constant {
                 constants.push((name.to_owned(), value));
@@ -90,11 +92,13 @@ impl Program {
             .set_strict_variables(true)
             .compile_with_scope(&scope, code)
             .map_err(|error| source.syntax_fault(error))?;
-        let (initial_state, unused) = (State::new(state.clone()), unused(&ast, &functions));
+        let initial_state = State::new(state.clone());
+        let unused = unused(&ast, &functions);
         let outline =
             ScriptOutline { functions, sliders, state, printed: context.printed, unused, xor_line: xor_line(&ast) };
         let tables = Rc::new(ProgramTables { constants, accesses: access::find(&ast, &names) });
-        let (source, params) = (text.to_owned(), params.to_vec());
+        let source = text.to_owned();
+        let params = params.to_vec();
         Ok(Self { source, params, ast, tables, state_names: names, arguments, outline, initial_state })
     }
 

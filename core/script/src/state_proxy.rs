@@ -30,7 +30,8 @@ impl StateProxy {
     }
 
     pub fn announce(&mut self, access: Access) {
-        (self.access, self.is_announced) = (access, true);
+        self.access = access;
+        self.is_announced = true;
     }
 
     /// The value that takes over from a variable that is looked up, unless the place serves this use.
@@ -109,9 +110,10 @@ fn get(engine: &Engine, context: &mut Context, place: &StateProxy, key: &Dynamic
     let path = place.index(engine, context, key)?;
     let Access { depth, action } = place.access;
     let goes_on = path.len() <= depth || matches!(action, Action::Add | Action::Method);
-    match goes_on && is_container(context.store.state.get(&path)) {
-        true => Ok(Dynamic::from(StateProxy { path, ..*place })),
-        false => read(context, &path, 1),
+    if goes_on && is_container(context.store.state.get(&path)) {
+        Ok(Dynamic::from(StateProxy { path, ..*place }))
+    } else {
+        read(context, &path, 1)
     }
 }
 

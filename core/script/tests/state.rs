@@ -65,7 +65,8 @@ impl Instance {
 
     /// Calls a function of 1 argument. One whose name starts with `peek` is pure.
     fn call(&mut self, function: &str, argument: i64) -> Result<CallResult, String> {
-        let (state, chance) = (std::mem::take(&mut self.state), (!function.starts_with("peek")).then_some(1));
+        let state = std::mem::take(&mut self.state);
+        let chance = (!function.starts_with("peek")).then_some(1);
         let call =
             Some(Call { function, arguments: vec![Datum::Integer(argument)], state, chance, operations: 100_000 });
         match (self.ask)(Request { source: &self.source, params: Cow::default(), call }) {
@@ -190,7 +191,8 @@ fn a_call_costs_at_most_twice_as_much_with_100_times_the_state() {
             let operations: u64 = calls.map(|(name, index)| instance.call(name, index).unwrap().operations).sum();
             [operations as usize, ALLOCATED.get() - before[0], SENT.get() - before[1]]
         };
-        let (small, large) = (cost(30), cost(3_000));
+        let small = cost(30);
+        let large = cost(3_000);
         assert!(small.iter().zip(large).all(|(small, large)| large <= 2 * small), "{small:?} and {large:?}");
     }
 }
@@ -202,7 +204,8 @@ fn clones_of_a_state_go_their_own_ways() {
         let mut first = Instance::new(ask, source.to_owned());
         let mut unused = first.clone();
         first.call("add", 1).unwrap();
-        let (mut second, mut checkpoint) = (first.clone(), first.clone());
+        let mut second = first.clone();
+        let mut checkpoint = first.clone();
         for number in [2, 3] {
             first.call("add", number).unwrap();
             second.call("add", -number).unwrap();
@@ -236,7 +239,8 @@ fn an_edit_that_changes_the_value_of_a_pure_call_meets_its_reads() {
     let mut independent = 0;
     for (term, edit) in terms.into_iter().flat_map(|term| edits.map(|edit| (term, edit))) {
         let mut instance = Instance::new(serve, format!("{VARIABLES} fn peek(x) {{ {term} }} fn f(x) {{ {edit}; }}"));
-        let (before, edits) = (instance.call("peek", 0).unwrap(), instance.call("f", 0).unwrap().edits);
+        let before = instance.call("peek", 0).unwrap();
+        let edits = instance.call("f", 0).unwrap().edits;
         if !edits.iter().any(|edit| edit.cells().any(|cell| before.reads.contains(&cell))) {
             assert_eq!(instance.call("peek", 0).unwrap().value, before.value, "{term} after {edit}");
             independent += 1;

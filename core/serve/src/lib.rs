@@ -48,9 +48,11 @@ impl Server {
         // Connections inherit this. Without it a body waits up to 40 ms for the acknowledgement of its headers.
         SockRef::from(&listener).set_tcp_nodelay(true)?;
         let http = tiny_http::Server::from_listener(listener, None).map_err(|error| anyhow!(error))?;
-        let (server, answer) = (Self { http: Arc::new(http), port }, Arc::new(answer));
+        let server = Self { http: Arc::new(http), port };
+        let answer = Arc::new(answer);
         for _ in 0..THREADS {
-            let (http, answer) = (Arc::clone(&server.http), Arc::clone(&answer));
+            let http = Arc::clone(&server.http);
+            let answer = Arc::clone(&answer);
             thread::Builder::new().spawn(move || {
                 for request in http.incoming_requests() {
                     reply_to(&request, &*answer).send(request);
@@ -144,6 +146,7 @@ mod tests {
     fn a_host_is_this_machine_by_its_whole_name() {
         let own = ["127.0.0.1:8080", "LocalHost", "[::1]:9000", "[::1]"];
         let foreign = ["example.org", "localhost.example.org:8080", "127.0.0.1:80@example.org", ""];
-        assert_eq!((own.map(is_this_machine), foreign.map(is_this_machine)), ([true; 4], [false; 4]));
+        assert_eq!(own.map(is_this_machine), [true; 4]);
+        assert_eq!(foreign.map(is_this_machine), [false; 4]);
     }
 }

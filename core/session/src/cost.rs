@@ -38,7 +38,8 @@ impl MessageCost {
 pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
     let had = worker_count(scenario).max(1);
     let mut scaled = scenario.clone();
-    let (mut seen, mut given) = (0, 0);
+    let mut seen = 0;
+    let mut given = 0;
     for spec in &mut scaled.nodes {
         // Each kind ends where its share of all ends: rounding adds up to the whole.
         seen += u32::from(spec.count);
@@ -134,13 +135,15 @@ mod tests {
     #[test]
     fn the_default_scenario_runs_at_every_size_and_pays_for_heartbeats_by_the_worker() {
         let scenario = builtin::scenario("playground").unwrap();
-        let (from, over) = (Time(3 * SECOND), Duration(2 * SECOND));
+        let from = Time(3 * SECOND);
+        let over = Duration(2 * SECOND);
         let costs = [5, 50, 500].map(|workers| measure(&scenario, workers, from, over).unwrap());
         for cost in costs {
             // One a second each, at moments of their own.
             let each = cost.heartbeats / f64::from(cost.workers);
             assert!((each - 1.0).abs() < 0.11, "{cost:?}");
-            assert!(cost.tasks > 0.0 && cost.consensus > 0.0);
+            assert!(cost.tasks > 0.0);
+            assert!(cost.consensus > 0.0);
         }
         assert!(costs[2].tasks > 50.0 * costs[0].tasks, "{costs:?}");
         assert!(costs[2].consensus < 20.0 * costs[0].consensus, "{costs:?}");

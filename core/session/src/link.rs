@@ -360,9 +360,10 @@ pub fn is_link(text: &str) -> bool {
 /// a link that only [`RunLink::decode`] can hold.
 pub fn decode(text: &str) -> Result<Link, LinkError> {
     let RunLink { link, additions } = read(text)?;
-    match additions.is_empty() {
-        true => Ok(link),
-        false => Err(LinkError("the link's scenario has keys that are not supported here".to_owned())),
+    if additions.is_empty() {
+        Ok(link)
+    } else {
+        Err(LinkError("the link's scenario has keys that are not supported here".to_owned()))
     }
 }
 

@@ -120,9 +120,10 @@ impl Race {
         }
         self.outcomes.push(heat.outcome(&self.lanes));
         let done = self.outcomes.len() as u32;
-        self.heat = match done < self.seeds {
-            true => Some(Heat::new(&self.lanes, self.lanes[0].config.scenario.seed.wrapping_add(done.into()))?),
-            false => None,
+        self.heat = if done < self.seeds {
+            Some(Heat::new(&self.lanes, self.lanes[0].config.scenario.seed.wrapping_add(done.into()))?)
+        } else {
+            None
         };
         Ok(self.heat.is_none())
     }
@@ -144,7 +145,8 @@ impl Race {
         self,
         tell: &(dyn Fn(f64) + Sync),
     ) -> Result<(Table, Vec<LanePercentiles>), Refused> {
-        let (lanes, first) = (&self.lanes, self.lanes[0].config.scenario.seed);
+        let lanes = &self.lanes;
+        let first = self.lanes[0].config.scenario.seed;
         let heat = |place: usize, tell: &dyn Fn(f64)| {
             let mut heat = Heat::new(lanes, first.wrapping_add(place as u64))?;
             while !heat.advance(lanes, PROGRESS_STEPS)? {

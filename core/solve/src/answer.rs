@@ -116,8 +116,9 @@ fn serialize_fields<S: Serializer>(fields: &[(impl AsRef<str>, Answer)], seriali
 fn serialize_number<S: Serializer>(number: f64, serializer: S) -> Result<S::Ok, S::Error> {
     // Beyond this a double has no six decimals left to round.
     let rounded = if number.abs() < 9e9 { (number * 1e6).round() / 1e6 } else { number };
-    match rounded == rounded.trunc() && rounded.abs() < 9e15 {
-        true => serializer.serialize_i64(rounded as i64),
-        false => serializer.serialize_f64(rounded),
+    if rounded == rounded.trunc() && rounded.abs() < 9e15 {
+        serializer.serialize_i64(rounded as i64)
+    } else {
+        serializer.serialize_f64(rounded)
     }
 }

@@ -113,7 +113,8 @@ impl BalancerHarness {
     }
 
     fn choose(&mut self, work: Duration, key: Key, nodes: &[NodeState]) -> NodeId {
-        let (task, demand) = (TaskId(0), Resources::default());
+        let task = TaskId(0);
+        let demand = Resources::default();
         let request = Request { task, vertex: None, work, key, region: RegionId(0), demand, weight: 1 };
         let mut cx = Context {
             now: Time::ZERO,
@@ -141,9 +142,10 @@ fn read_nodes(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
 fn read_weights(case: &JsonInput, weights: &[JsonInput]) -> Result<Vec<u32>, Problem> {
     let weights = weights.iter().map(|weight| Ok(weight.as_integer(0, WEIGHT_MAX)? as u32));
     let weights = weights.collect::<Result<Vec<_>, _>>()?;
-    match weights.iter().any(|weight| *weight > 0) {
-        true => Ok(weights),
-        false => Err(case.problem_at("weights", "expected at least one weight above 0")),
+    if weights.iter().any(|weight| *weight > 0) {
+        Ok(weights)
+    } else {
+        Err(case.problem_at("weights", "expected at least one weight above 0"))
     }
 }
 

@@ -100,7 +100,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let task = |&place: &usize| {
         let Job { arrival, length, priority, deadline, period, weight, io, .. } = jobs[place];
         let deadline = deadline.map(|deadline| (deadline + ahead).since(arrival));
-        let (arrival, length) = (Time(arrival.0 * scale), Duration(timeshare::held_time(&policy, length).0 * scale));
+        let arrival = Time(arrival.0 * scale);
+        let length = Duration(timeshare::held_time(&policy, length).0 * scale);
         TaskSpec { deadline, period, weight: Some(weight.whole), io, ..scenarios::task(arrival, length, priority) }
     };
     let tasks = Source { tasks: order.iter().map(task).collect(), ..scenarios::source("jobs") };
@@ -141,9 +142,10 @@ fn run(case: &JsonInput, mut config: RunConfig, context_switch: Duration, chart:
         case.field_reads().mark_unread(given);
     }
     let mut world = World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
-    match world.run_some(Time::NEVER, STEPS_MAX, chart) {
-        true => Ok(()),
-        false => Err(case.problem(format!("this takes more than {STEPS_MAX} steps to simulate"))),
+    if world.run_some(Time::NEVER, STEPS_MAX, chart) {
+        Ok(())
+    } else {
+        Err(case.problem(format!("this takes more than {STEPS_MAX} steps to simulate")))
     }
 }
 
@@ -224,10 +226,14 @@ fn one_or_many<'a>(given: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem>
 fn arrival_first(tie_break: &str, source: &str) -> bool {
     let text = tie_break.to_lowercase();
     let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let arrives = |word: &&str| match () {
-        () if word.starts_with("arriv") || word.starts_with("newcom") => Some(true),
-        () if word.starts_with("preempt") || word.starts_with("expire") => Some(false),
-        () => None,
+    let arrives = |word: &&str| {
+        if word.starts_with("arriv") || word.starts_with("newcom") {
+            Some(true)
+        } else if word.starts_with("preempt") || word.starts_with("expire") {
+            Some(false)
+        } else {
+            None
+        }
     };
     for (place, word) in words.iter().enumerate() {
         let before = words[..place].iter().rev().find_map(arrives);
@@ -282,7 +288,9 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     };
     let time = |key: &str| read_ticks(&job.field(key, "a number of ticks from 0 up")?);
     let by_deadline = policy.key() == "rate_monotonic" && policy.values().choice(0) == 1;
-    let (mut priority, mut deadline, mut period) = (None, None, None);
+    let mut priority = None;
+    let mut deadline = None;
+    let mut period = None;
     match policy.key() {
         "priority" => priority = Some(job.integer("priority", -PRIORITY_MAX, PRIORITY_MAX)? as i32),
         "rate_monotonic" if !by_deadline => period = Some(time("period")?),
@@ -300,7 +308,8 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
 
 /// `[3, 2, 2]` is CPU, I/O and CPU in turn. An I/O on a device, or one that comes first, is `{"io": 2, "device": "disk"}`.
 fn read_bursts(given: &JsonInput) -> Result<Bursts, Problem> {
-    let (mut bursts, mut was_io) = (Bursts::default(), None);
+    let mut bursts = Bursts::default();
+    let mut was_io = None;
     for burst in given.items()? {
         let is_io = burst.value().is_object() || was_io == Some(false);
         if was_io.replace(is_io) == Some(is_io) {

@@ -27,7 +27,8 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
     let share = |(client, held): &(String, JsonInput)| {
         let mut most = Fraction::default();
         for (resource, amount) in held.fields()? {
-            let (amount, known) = (read_fraction(&amount)?, total.iter().find(|(name, _)| **name == resource));
+            let amount = read_fraction(&amount)?;
+            let known = total.iter().find(|(name, _)| **name == resource);
             if let Some((_, total)) = known.filter(|(_, total)| *total.numer() > 0) {
                 most = most.max(amount / total);
             }
@@ -87,9 +88,10 @@ pub(super) fn jain(case: &JsonInput) -> Result<Answer, Problem> {
 /// A list, each of which is read by `read`.
 fn fractions(given: &JsonInput, read: fn(&JsonInput) -> Result<Fraction, Problem>) -> Result<Vec<Fraction>, Problem> {
     let items = given.items()?;
-    match items.len() > USERS_MAX {
-        true => Err(given.problem(format!("expected at most {USERS_MAX} numbers, not {}", items.len()))),
-        false => items.iter().map(read).collect(),
+    if items.len() > USERS_MAX {
+        Err(given.problem(format!("expected at most {USERS_MAX} numbers, not {}", items.len())))
+    } else {
+        items.iter().map(read).collect()
     }
 }
 
@@ -97,8 +99,9 @@ fn fractions(given: &JsonInput, read: fn(&JsonInput) -> Result<Fraction, Problem
 fn weights(case: &JsonInput, users: usize) -> Result<Vec<Fraction>, Problem> {
     let Some(given) = case.optional("weights")? else { return Ok(vec![Fraction::from(1); users]) };
     let weights = fractions(&given, read_positive_fraction)?;
-    match weights.len() == users {
-        true => Ok(weights),
-        false => Err(given.problem(format!("expected {users} weights, not {}", weights.len()))),
+    if weights.len() == users {
+        Ok(weights)
+    } else {
+        Err(given.problem(format!("expected {users} weights, not {}", weights.len())))
     }
 }

@@ -218,7 +218,8 @@ impl Answers {
         let document = JsonInput::document(document, &reads);
         match solver(&document).and_then(|solver| Ok((solver, document.list("cases")?))) {
             Ok((solver, cases)) => {
-                let (mut shown, mut all_solved) = (Vec::new(), true);
+                let mut shown = Vec::new();
+                let mut all_solved = true;
                 for case in &cases {
                     let solved = solve_case(solver, case);
                     all_solved &= solved.is_ok();
@@ -247,9 +248,10 @@ impl Answers {
 
 fn solve_case(solver: Solver, case: &JsonInput) -> Result<Answer, Problem> {
     let answer = solver(case)?;
-    match answer.is_finite() {
-        true => Ok(answer),
-        false => Err(case.problem("the numbers of this case are so large or so small that its answer is none")),
+    if answer.is_finite() {
+        Ok(answer)
+    } else {
+        Err(case.problem("the numbers of this case are so large or so small that its answer is none"))
     }
 }
 
@@ -322,7 +324,8 @@ mod tests {
     fn an_answer_beyond_all_numbers_is_an_error() {
         let case = r#"{"a": [0, 0], "b": [0, 180], "R_km": 1e308}"#;
         let answers = solve(&format!(r#"{{"kind": "balance/geo", "cases": [{case}]}}"#));
-        assert!(answers.text.contains("so large or so small") && !answers.all_solved, "{}", answers.text);
+        assert!(answers.text.contains("so large or so small"), "{}", answers.text);
+        assert!(!answers.all_solved, "{}", answers.text);
     }
 
     #[test]
@@ -331,7 +334,8 @@ mod tests {
         let long = "x".repeat(1_000_000);
         for text in [&*deep, &*long, "\u{0}\u{1}", "{\"kind\": 1e999}", "\"\\ud800\""] {
             let answers = solve(text);
-            assert!(!answers.all_solved && answers.text.len() < 1_000, "{}", answers.text);
+            assert!(!answers.all_solved, "{}", answers.text);
+            assert!(answers.text.len() < 1_000, "{}", answers.text);
         }
     }
 }

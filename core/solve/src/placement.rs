@@ -31,9 +31,10 @@ const DIMENSION_MAX: usize = 1_000;
 /// The list `key`, not longer than `max`.
 fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
     let list = case.list(key)?;
-    match list.len() <= max {
-        true => Ok(list),
-        false => Err(case.problem_at(key, format!("{} are too many: expected at most {max}", list.len()))),
+    if list.len() <= max {
+        Ok(list)
+    } else {
+        Err(case.problem_at(key, format!("{} are too many: expected at most {max}", list.len())))
     }
 }
 
@@ -59,9 +60,10 @@ fn rows<'a>(case: &JsonInput<'a>, key: &str, rows: usize, columns: usize) -> Res
     }
     let row = |given: &JsonInput<'a>| {
         let row = read_row(given)?;
-        match row.len() == columns {
-            true => Ok(row),
-            false => Err(given.problem(format!("expected {columns} numbers, not {}", row.len()))),
+        if row.len() == columns {
+            Ok(row)
+        } else {
+            Err(given.problem(format!("expected {columns} numbers, not {}", row.len())))
         }
     };
     found.iter().map(row).collect()

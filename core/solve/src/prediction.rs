@@ -32,11 +32,13 @@ pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
 /// timeout is rounded up to a second. R is the first of a row unless `columns` says otherwise.
 pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
     let place = column(case, "R")?.unwrap_or(0);
-    let (mut rows, mut before) = (Vec::new(), None);
+    let mut rows = Vec::new();
+    let mut before = None;
     for row in bounded_list(case, "rows")? {
-        let given = match row.value().is_array() {
-            true => row.items()?.get(place).cloned().ok_or_else(|| row.problem("expected a round trip time R here"))?,
-            false => row.clone(),
+        let given = if row.value().is_array() {
+            row.items()?.get(place).cloned().ok_or_else(|| row.problem("expected a round trip time R here"))?
+        } else {
+            row.clone()
         };
         let time = given.as_number()?;
         if time < 0.0 {
@@ -81,7 +83,8 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
         let rough = points.iter().map(of).sum::<f64>() / count;
         rough + points.iter().map(|point| of(point) - rough).sum::<f64>() / count
     };
-    let (x_mean, y_mean) = (mean(|point| point.0), mean(|point| point.1));
+    let x_mean = mean(|point| point.0);
+    let y_mean = mean(|point| point.1);
     let mut line = LinearModel::new(0.0);
     points.iter().for_each(|(x, y)| line.learn([1.0, x - x_mean], y - y_mean, 1.0));
     let [middle, slope] = line.theta();
@@ -115,7 +118,9 @@ pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
     }
     // An arm that is played so often surely has a reward for each play.
     let plays = rewards.iter().map(Vec::len).min().unwrap_or(0);
-    let (mut arms, mut pulls, mut picks) = (Arms::new(rewards.len()), vec![0; rewards.len()], Vec::new());
+    let mut arms = Arms::new(rewards.len());
+    let mut pulls = vec![0; rewards.len()];
+    let mut picks = Vec::new();
     for _ in 0..plays {
         let arm = arms.ucb1();
         arms.reward(arm, rewards[arm][pulls[arm]], 1.0);
@@ -141,26 +146,24 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let mut values = Vec::new();
     for value in bounded_list(case, "values")? {
-        let percent = match value.value().is_array() {
-            true => value.items()?.first().cloned().ok_or_else(|| value.problem("expected a percent here"))?,
-            false => value.clone(),
+        let percent = if value.value().is_array() {
+            value.items()?.first().cloned().ok_or_else(|| value.problem("expected a percent here"))?
+        } else {
+            value.clone()
         };
         let exactly = read_fraction(&percent).ok().filter(|exactly| *exactly <= 100.into());
         let Some(exactly) = exactly else {
             return Err(percent.mismatch("a percent from 0 to 100 with at most 6 decimals"));
         };
-        let found = match nearest {
-            true => {
-                let rank = (exactly * data.len() as i128 / 100).ceil().to_integer().max(1);
-                data[rank as usize - 1]
-            }
-            false => {
-                let place = exactly * (data.len() - 1) as i128 / 100;
-                let below = place.floor().to_integer() as usize;
-                let part = super::exact::to_f64(&place.fract());
-                let above = data[(below + 1).min(data.len() - 1)];
-                data[below] + (above - data[below]) * part
-            }
+        let found = if nearest {
+            let rank = (exactly * data.len() as i128 / 100).ceil().to_integer().max(1);
+            data[rank as usize - 1]
+        } else {
+            let place = exactly * (data.len() - 1) as i128 / 100;
+            let below = place.floor().to_integer() as usize;
+            let part = super::exact::to_f64(&place.fract());
+            let above = data[(below + 1).min(data.len() - 1)];
+            data[below] + (above - data[below]) * part
         };
         values.push(Answer::List(vec![Answer::Number(percent.as_number()?), Answer::Number(found)]));
     }
@@ -169,9 +172,10 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn bounded_list<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<JsonInput<'a>>, Problem> {
     let items = case.list(key)?;
-    match items.len() > NUMBERS_MAX {
-        true => Err(case.problem_at(key, format!("expected at most {NUMBERS_MAX} entries, not {}", items.len()))),
-        false => Ok(items),
+    if items.len() > NUMBERS_MAX {
+        Err(case.problem_at(key, format!("expected at most {NUMBERS_MAX} entries, not {}", items.len())))
+    } else {
+        Ok(items)
     }
 }
 

@@ -85,9 +85,10 @@ impl ServerNumbers {
         let mut numbers = numbers.iter().map(JsonInput::as_count).collect::<ReadResult<Vec<_>>>()?;
         numbers.order_by(Ord::cmp);
         numbers.dedup();
-        match (1..REPLICAS_MAX).contains(&numbers.len()) {
-            true => Ok(Self(numbers)),
-            false => Err(place.problem(format!("expected 1 to {} servers", REPLICAS_MAX - 1))),
+        if (1..REPLICAS_MAX).contains(&numbers.len()) {
+            Ok(Self(numbers))
+        } else {
+            Err(place.problem(format!("expected 1 to {} servers", REPLICAS_MAX - 1)))
         }
     }
 

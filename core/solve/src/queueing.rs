@@ -77,36 +77,32 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
         Ok(Station::General { arrival_rate, service, order })
     };
     let markov = || Ok((params.positive("arrival_rate")?, params.positive("service_rate")?));
-    match () {
-        () if has("priority") => {
-            let preemptive = !has("non-preemptive") && !has("nonpreemptive") && !has("non preemptive");
-            Ok(Station::Classes { classes: read_classes(&params)?, preemptive })
-        }
-        () if has("srpt") || has("srtf") => general(ServiceOrder::ShortestRemaining),
-        () if has("sjf") => general(ServiceOrder::ShortestJob),
-        () if text.split(' ').any(|word| word == "ps") || has("processor sharing") => general(ServiceOrder::Shared),
-        () if has("m/g/1") || has("m/d/1") => general(ServiceOrder::FirstCome),
-        () if has("m/m/1/k") => {
-            let (arrival_rate, service_rate) = markov()?;
-            Ok(Station::Bounded { arrival_rate, service_rate, places: params.integer("K", 1, 1_000_000)? })
-        }
-        () if has("m/m/inf") || has("m/m/∞") => {
-            let (arrival_rate, service_rate) = markov()?;
-            Ok(Station::Unlimited { arrival_rate, service_rate })
-        }
-        () if has("m/m/1") => {
-            let (arrival_rate, service_rate) = markov()?;
-            Ok(Station::Markov { arrival_rate, service_rate, servers: 1, single: true })
-        }
-        () if has("m/m/") => {
-            let (arrival_rate, service_rate) = markov()?;
-            let servers = params.integer("servers", 1, SERVERS_MAX)?;
-            Ok(Station::Markov { arrival_rate, service_rate, servers, single: false })
-        }
-        () => {
-            Err(case
-                .problem_at("model", format!("there is no model {}: expected one of {MODELS}", quote_truncated(model))))
-        }
+    if has("priority") {
+        let preemptive = !has("non-preemptive") && !has("nonpreemptive") && !has("non preemptive");
+        Ok(Station::Classes { classes: read_classes(&params)?, preemptive })
+    } else if has("srpt") || has("srtf") {
+        general(ServiceOrder::ShortestRemaining)
+    } else if has("sjf") {
+        general(ServiceOrder::ShortestJob)
+    } else if text.split(' ').any(|word| word == "ps") || has("processor sharing") {
+        general(ServiceOrder::Shared)
+    } else if has("m/g/1") || has("m/d/1") {
+        general(ServiceOrder::FirstCome)
+    } else if has("m/m/1/k") {
+        let (arrival_rate, service_rate) = markov()?;
+        Ok(Station::Bounded { arrival_rate, service_rate, places: params.integer("K", 1, 1_000_000)? })
+    } else if has("m/m/inf") || has("m/m/∞") {
+        let (arrival_rate, service_rate) = markov()?;
+        Ok(Station::Unlimited { arrival_rate, service_rate })
+    } else if has("m/m/1") {
+        let (arrival_rate, service_rate) = markov()?;
+        Ok(Station::Markov { arrival_rate, service_rate, servers: 1, single: true })
+    } else if has("m/m/") {
+        let (arrival_rate, service_rate) = markov()?;
+        let servers = params.integer("servers", 1, SERVERS_MAX)?;
+        Ok(Station::Markov { arrival_rate, service_rate, servers, single: false })
+    } else {
+        Err(case.problem_at("model", format!("there is no model {}: expected one of {MODELS}", quote_truncated(model))))
     }
 }
 

@@ -25,7 +25,8 @@ pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
 /// `cfg`, `cfgj` (when joint), `votes` (`y` or `n`) → `want`: won, lost or pending.
 pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
-    let (mut granted, mut refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
+    let mut granted = ReplicaSet::EMPTY;
+    let mut refused = ReplicaSet::EMPTY;
     for (name, vote) in case.field("votes", "an object of votes")?.fields()? {
         let votes = match vote.as_text()? {
             "y" => &mut granted,

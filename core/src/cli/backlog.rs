@@ -46,7 +46,8 @@ fn waiting_max() -> u64 {
 /// Refuses a run whose tasks pile up: in half the time that the allocator would need, at the same moment on every host, and with the
 /// cause.
 pub fn check_waiting(world: &World) -> anyhow::Result<()> {
-    let (tally, most) = (world.tally(), waiting_max());
+    let tally = world.tally();
+    let most = waiting_max();
     ensure!(
         tally.submitting + tally.waiting <= most,
         "at {} more than {most} tasks wait, since they arrive faster than they end: {}",

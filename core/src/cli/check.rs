@@ -85,9 +85,11 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     };
     reading.history.model = options.model.unwrap_or(reading.history.model);
     reading.history.initial = options.initial.clone().unwrap_or(reading.history.initial);
-    let (history, question) = (&reading.history, options.question(&reading.history));
+    let history = &reading.history;
+    let question = options.question(&reading.history);
     let criterion = options.consistency.unwrap_or(Criterion::Plain(question.consistency));
-    let (verdict, (consistency, called)) = (criterion.judge(history, &question).with_context(name)?, criterion.words());
+    let verdict = criterion.judge(history, &question).with_context(name)?;
+    let (consistency, called) = criterion.words();
     let mut sentences = describe_as(history, question.consistency, called, &verdict);
     let is_timeless = verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
     // They follow the verdict and the count of operations.

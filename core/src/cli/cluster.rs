@@ -161,7 +161,8 @@ fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
 }
 
 fn file(source: &str) -> Result<File> {
-    let (name, mut bytes) = (input::display_name(source), Vec::new());
+    let name = input::display_name(source);
+    let mut bytes = Vec::new();
     if source != "-" {
         guard::protect(Path::new(source), Role::Input);
     }

@@ -211,7 +211,8 @@ fn best(
     let (submitted, others): (Vec<_>, _) =
         files.iter().partition(|file| files.len() == 1 || grader.is_submission(file));
     let attempts = if submitted.is_empty() { others } else { submitted };
-    let (mut best, mut unread) = (None::<GradedWork>, None);
+    let mut best = None::<GradedWork>;
+    let mut unread = None;
     let mut has_unread_cell = false;
     for file in attempts.into_iter().rev().take(ATTEMPTS_MAX) {
         match grader.grade(&Attempt { file, all_files: files, ownership: &|id| roll.ownership(*student_index, id) }) {

@@ -99,7 +99,8 @@ mod tests {
         program.build();
         let help = all_help(&mut program);
         let wide: Vec<_> = help.lines().filter(|line| line.chars().count() > 80).collect();
-        assert!(wide.is_empty() && help.contains("--at-least"), "{wide:#?}");
+        assert!(wide.is_empty(), "{wide:#?}");
+        assert!(help.contains("--at-least"), "{wide:#?}");
     }
 
     #[test]
@@ -107,10 +108,12 @@ mod tests {
         let mut program = command().term_width(WIDTH);
         let overview = program.render_help().to_string();
         for command in program.get_subcommands_mut().filter(|command| command.get_name() != "help") {
-            let (help, name) = (command.render_help().to_string(), command.get_name());
+            let help = command.render_help().to_string();
+            let name = command.get_name();
             assert!(overview.contains(&format!("\n  {name}  ")), "{name} is not in GROUPS");
             let places = ["Examples:", "Options:", "Exit codes:", DOCUMENTATION].map(|part| help.find(part));
-            assert!(places[0].is_some() && places.is_sorted(), "{help}");
+            assert!(places[0].is_some(), "{help}");
+            assert!(places.is_sorted(), "{help}");
         }
     }
 

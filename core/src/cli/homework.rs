@@ -103,11 +103,16 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     asked.students = options.students.as_deref().map(input::students).transpose()?.unwrap_or_default();
     asked.policies = options.policy.clone();
     asked.title = options.title.clone().unwrap_or_default();
-    (asked.quantum, asked.preempted_first) = (options.quantum, options.preempted_first);
-    (asked.larger_first, asked.lang) = (options.larger_first, options.lang.into());
-    (asked.context_switch, asked.levels) = (options.context_switch, options.levels.clone());
-    (asked.next_burst, asked.preempted_to_back) = (options.next_burst, options.preempted_to_back);
-    (asked.sheets, asked.seed) = (options.sheets, options.seed);
+    asked.quantum = options.quantum;
+    asked.preempted_first = options.preempted_first;
+    asked.larger_first = options.larger_first;
+    asked.lang = options.lang.into();
+    asked.context_switch = options.context_switch;
+    asked.levels = options.levels.clone();
+    asked.next_burst = options.next_burst;
+    asked.preempted_to_back = options.preempted_to_back;
+    asked.sheets = options.sheets;
+    asked.seed = options.seed;
     let homework = Homework::new(&asked).map_err(Error::msg)?;
     homework.notes().iter().for_each(output::note);
     for option in homework.unused_options() {

@@ -36,7 +36,8 @@ pub fn import(options: &Options) -> Result<ExitCode> {
     notes::report_run_notes(&ignored, config.notes());
     let yaml = config.to_yaml();
     if yaml.len() > TEXT_LIMIT {
-        let (has, takes) = (yaml.len().div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
+        let has = yaml.len().div_ceil(1_000_000);
+        let takes = TEXT_LIMIT / 1_000_000;
         output::note(format_args!("the scenario has {has} MB, and the playground reads up to {takes} MB"));
     }
     output::write(options.output.as_deref(), &yaml)?;

@@ -270,11 +270,10 @@ fn load_link(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
         link: whole.clone(),
     });
     let mine = env!("CARGO_PKG_VERSION");
-    let notes = match link.engine == mine {
-        true => Vec::new(),
-        false => {
-            vec![format!("the link was made by version {}, this is {mine}", switchyard::hint::short(&link.engine))]
-        }
+    let notes = if link.engine == mine {
+        Vec::new()
+    } else {
+        vec![format!("the link was made by version {}, this is {mine}", switchyard::hint::short(&link.engine))]
     };
     Ok(LoadedScenario {
         config: with_overrides(whole.to_config(), sets)?,
@@ -285,8 +284,5 @@ fn load_link(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
 }
 
 fn with_overrides(config: RunConfig, sets: &[(&str, &str)]) -> Result<RunConfig> {
-    match sets.is_empty() {
-        true => Ok(config),
-        false => Ok(config.changed(sets)?),
-    }
+    if sets.is_empty() { Ok(config) } else { Ok(config.changed(sets)?) }
 }

@@ -64,9 +64,10 @@ impl FromStr for Size {
 
 impl fmt::Display for Size {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.0.is_multiple_of(GB) {
-            true => write!(f, "{}GB", self.0 / GB),
-            false => write!(f, "{}MB", self.0 as f64 / MB as f64),
+        if self.0.is_multiple_of(GB) {
+            write!(f, "{}GB", self.0 / GB)
+        } else {
+            write!(f, "{}MB", self.0 as f64 / MB as f64)
         }
     }
 }

@@ -134,9 +134,10 @@ pub fn print(text: &str) -> Result<()> {
 pub fn escape_controls(text: &str) -> String {
     let mut shown = String::new();
     for letter in text.chars() {
-        match letter.is_control() && letter != '\n' {
-            true => shown += &format!("\\u{:04x}", u32::from(letter)),
-            false => shown.push(letter),
+        if letter.is_control() && letter != '\n' {
+            shown += &format!("\\u{:04x}", u32::from(letter));
+        } else {
+            shown.push(letter)
         }
     }
     shown

@@ -74,7 +74,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
     let mut found = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
-    let (config, scenario) = (&found.config, &found.config.scenario);
+    let config = &found.config;
+    let scenario = &found.config.scenario;
     let name = || input::display_name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     // Only the user's own flags name files: the lanes of a link or a scenario may come from anyone.

@@ -240,7 +240,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     out.flush()?;
     run.monitor.linger();
     if let Some(sentence) = &run.stop_condition {
-        let (now, next) = (run.world.now(), run.world.next_seq().0);
+        let now = run.world.now();
+        let next = run.world.next_seq().0;
         if !run.stopped {
             output::eprint_line(format_args!("condition never met: {}, until {now}", sentence.text()));
             return Ok(ExitCode::FAILURE);

@@ -76,7 +76,8 @@ pub fn unused_notes<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'
         in_force.all(|script| script.source() != file.script.source())
     };
     let note = |file: &ScriptFile| {
-        let (family, name) = (file.role.key(), &file.name);
+        let family = file.role.key();
+        let name = &file.name;
         output::escape_controls(&format!(
             "--script {family}={name} has no effect, because {} is replaced in every run; to compare it, \
              name the file among the values of {family}",

@@ -160,13 +160,16 @@ mod tests {
 
     #[test]
     fn a_second_step_is_taken_once_and_leaves_the_rows_whole() {
-        let (old, mut db, steps) = (version_1(), version_1(), [MIGRATIONS[0], RENAME]);
+        let old = version_1();
+        let mut db = version_1();
+        let steps = [MIGRATIONS[0], RENAME];
         for _ in 0..2 {
             migrate(&mut db, &steps).unwrap();
         }
         assert_eq!(version(&db, &steps).unwrap(), 2);
         for query in ["SELECT * FROM tasks", "SELECT * FROM documents", "SELECT * FROM trials"] {
-            assert!(!rows(&old, query).is_empty() && rows(&db, query) == rows(&old, query), "{query}");
+            assert!(!rows(&old, query).is_empty(), "{query}");
+            assert!(rows(&db, query) == rows(&old, query), "{query}");
         }
         assert_eq!(rows(&db, "SELECT * FROM runs"), rows(&old, "SELECT *, 'migrated' FROM runs"));
         assert!(version(&db, &steps[..1]).unwrap_err().to_string().contains("use a newer switchyard"));
@@ -174,7 +177,8 @@ mod tests {
 
     #[test]
     fn a_step_that_fails_undoes_those_before_it() {
-        let (old, mut db) = (version_1(), version_1());
+        let old = version_1();
+        let mut db = version_1();
         let error =
             migrate(&mut db, &[MIGRATIONS[0], RENAME, "DELETE FROM task_rows; DROP TABLE missing"]).unwrap_err();
         assert!(error.to_string().contains("missing"), "{error}");

@@ -174,7 +174,8 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     match conclusion.first_unmet.filter(|_| !options.no_expect) {
         Some(first) => {
-            let (count, first) = (conclusion.unmet, output::escape_controls(&first));
+            let count = conclusion.unmet;
+            let first = output::escape_controls(&first);
             output::eprint_line(format_args!(
                 "expectations unmet in {count} trials, first in {first}\nuse --no-expect to ignore them"
             ));

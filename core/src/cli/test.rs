@@ -83,7 +83,8 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
 
 /// Stops at the first run that is not valid. `folder` is for the first run.
 fn run_all(session: &mut Session, tests: &[Test], script: Option<&Script>, folder: RunFolder) -> Result<u8> {
-    let (options, mut first) = (session.options, Some(folder));
+    let options = session.options;
+    let mut first = Some(folder);
     let create = || RunFolder::create(&options.store, tests[0].workload.name());
     for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |it| (it, offset))) {
         let folder = first.take().map_or_else(create, Ok)?;
@@ -107,11 +108,12 @@ fn run_all(session: &mut Session, tests: &[Test], script: Option<&Script>, folde
 
 /// This command line, with a script in place of its seeds.
 fn replay_command(script: &Path) -> String {
-    let quoted = |word: String| match word.chars().all(|it| it.is_alphanumeric() || "-_./=,:".contains(it))
-        && !word.is_empty()
-    {
-        true => word,
-        false => format!("'{}'", word.replace('\'', r"'\''")),
+    let quoted = |word: String| {
+        if word.chars().all(|it| it.is_alphanumeric() || "-_./=,:".contains(it)) && !word.is_empty() {
+            word
+        } else {
+            format!("'{}'", word.replace('\'', r"'\''"))
+        }
     };
     let mut words = std::env::args_os().map(|word| word.to_string_lossy().into_owned());
     let mut kept = Vec::new();
@@ -147,7 +149,8 @@ impl Session<'_> {
 
     /// Without a catch, the last seed is the run that is kept.
     fn search_seeds(&mut self, test: &Test, count: u64, folder: &RunFolder) -> Result<u8> {
-        let (began, mut tried) = (Stopwatch::start(), 0);
+        let began = Stopwatch::start();
+        let mut tried = 0;
         let (played, verdict) = loop {
             let script = Script::draw(test, self.options.seed.wrapping_add(tried));
             let played = self.play((test, &script), folder, tried == 0)?;
@@ -164,7 +167,8 @@ impl Session<'_> {
                 None => return self.conclude(&played, &began, folder),
             }
         };
-        let (seed, size) = (played.run.script.seed, played.run.script.size_text());
+        let seed = played.run.script.seed;
+        let size = played.run.script.size_text();
         self.print(&format!("Found with seed {seed}, which has {size}."))?;
         if self.runner.clock == Clock::Real || played.divergence.is_some() {
             self.print("It is not shrunk, since its runs cannot be repeated.")?;
@@ -172,7 +176,8 @@ impl Session<'_> {
         }
         let mut trial = |script: &Script| self.runner.run_once(test, script, None).expect("no file is written").run;
         let (small, _) = shrink(played.run, verdict, self.rules, &mut trial);
-        let (size, file) = (small.script.size_text(), folder.path().join("script.json"));
+        let size = small.script.size_text();
+        let file = folder.path().join("script.json");
         self.print(&format!("Shrunk to {size}. To run it again: {}", replay_command(&file)))?;
         let played = self.play((test, &small.script), folder, true)?;
         self.conclude(&played, &began, folder)
@@ -193,7 +198,8 @@ impl Session<'_> {
             run.message_lines().for_each(|line| output::eprint_line(output::escape_controls(&line)));
         }
         notes.iter().for_each(|note| self.eprint(&format!("note: {note}")));
-        let (clock, path) = (self.clock_summary(played, began), folder.path());
+        let clock = self.clock_summary(played, began);
+        let path = folder.path();
         let mut report = json!({
             "workload": run.test.workload.name(),
             "seed": run.script.seed,
@@ -215,7 +221,8 @@ impl Session<'_> {
         for (name, rules) in [("maelstrom", Rules::Maelstrom), ("strict", Rules::Strict)] {
             report[name] = json!({"holds": holds(rules), "sentence": verdict.sentence(rules)});
         }
-        (report["hints"], report["facts"]) = (json!(verdict.hints), json!(verdict.facts));
+        report["hints"] = json!(verdict.hints);
+        report["facts"] = json!(verdict.facts);
         self.reports.push(report);
         let differ = holds(Rules::Maelstrom) != holds(Rules::Strict);
         let lines = match (differ, self.rules) {
@@ -234,8 +241,9 @@ impl Session<'_> {
     }
 
     fn clock_summary(&self, played: &ProcessRun, began: &Stopwatch) -> String {
-        let (seed, simulated, real) =
-            (played.run.script.seed, played.run.ended_at.as_secs_f64(), began.elapsed().as_secs_f64());
+        let seed = played.run.script.seed;
+        let simulated = played.run.ended_at.as_secs_f64();
+        let real = began.elapsed().as_secs_f64();
         let virtual_time = format!("Virtual time, seed {seed}: {simulated:.1} s, after {real:.1} s of real time.");
         match &played.divergence {
             _ if self.runner.clock == Clock::Real => {

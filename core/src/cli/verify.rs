@@ -78,7 +78,8 @@ fn replay(code: &str, own: Option<Assignment>) -> Result<Report> {
              a little earlier or later",
         ),
     };
-    let (student, goals) = (exercise::student_in(code), goals(&exercise, &grade));
+    let student = exercise::student_in(code);
+    let goals = goals(&exercise, &grade);
     let exercise = own.as_ref().map_or(exercise.key, Assignment::name).to_owned();
     Ok(Report { exercise, solved: true, student, goals, inputs, note, code: None })
 }
@@ -86,9 +87,12 @@ fn replay(code: &str, own: Option<Assignment>) -> Result<Report> {
 /// Reads an exercise from a file, or else from its link or key.
 pub fn read_assignment(source: &str) -> Result<Assignment> {
     let text = if Path::new(source).is_file() { super::input::text(source)? } else { source.to_owned() };
-    let with_advice = |message: String| match Assignment::is_key(&text) {
-        true => anyhow!("{message}{}: see switchyard list exercise", list::exercise_hint(source)),
-        false => Error::msg(message),
+    let with_advice = |message: String| {
+        if Assignment::is_key(&text) {
+            anyhow!("{message}{}: see switchyard list exercise", list::exercise_hint(source))
+        } else {
+            Error::msg(message)
+        }
     };
     let read = Assignment::parse(&text).map_err(with_advice).with_context(|| format!("the exercise {source:.60}"))?;
     // The scenario of a code exercise is complete only with a student's script.

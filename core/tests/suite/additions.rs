@@ -27,7 +27,8 @@ fn makespan(folder: &Folder, words: &str) -> Value {
 
 #[test]
 fn they_pass_through_file_override_link_and_database() {
-    let (folder, config) = (Folder::new("additions"), RunConfig::parse(EXAM).unwrap());
+    let folder = Folder::new("additions");
+    let config = RunConfig::parse(EXAM).unwrap();
     folder.write("exam.yaml", &config.to_yaml());
     assert_eq!(makespan(&folder, "exam.yaml --store runs.db"), 11.0);
     assert_eq!(makespan(&folder, "exam.yaml --set context_switch=0"), 9.0);
@@ -40,7 +41,8 @@ fn they_pass_through_file_override_link_and_database() {
     let text = RunLink::of(&session).encode();
     assert_eq!(makespan(&folder, &text), 11.0);
     let (opened, departure) = RunLink::decode(&text).unwrap().open().unwrap();
-    assert_eq!((opened.config(), departure), (&config, None));
+    assert_eq!(opened.config(), &config);
+    assert_eq!(departure, None);
     assert!(link::decode(&text).is_err());
 }
 
@@ -65,13 +67,16 @@ fn races_and_sweeps_keep_them_and_can_vary_them() {
 fn errors_have_their_place_and_the_released_reader_refuses() {
     let error = |from: &str, to: &str| RunConfig::parse(&EXAM.replace(from, to)).unwrap_err();
     let late = error("after: 1s", "after: 3s");
-    assert_eq!((late.line, &*late.path), (7, "workload.0.tasks.1.io_bursts.0.after"));
+    assert_eq!(late.line, 7);
+    assert_eq!(&*late.path, "workload.0.tasks.1.io_bursts.0.after");
     let wrong = error("length: 2s", "length: [2]");
-    assert_eq!((wrong.line, &*wrong.path), (6, "workload.0.tasks.0.io_bursts.0.length"));
+    assert_eq!(wrong.line, 6);
+    assert_eq!(&*wrong.path, "workload.0.tasks.0.io_bursts.0.length");
     assert!(error("io_bursts", "io_burst").message.contains("did you mean \"io_bursts\""));
     assert!(error("context_switch", "contextswitch").message.contains("did you mean \"context_switch\""));
     let refused = Scenario::parse(&EXAM.replace("context_switch: 1s", "seed: 1")).unwrap_err();
-    assert!(refused.line == 6 && refused.message.starts_with("io_bursts is not supported here"), "{refused}");
+    assert!(refused.line == 6, "{refused}");
+    assert!(refused.message.starts_with("io_bursts is not supported here"), "{refused}");
 }
 
 #[test]

@@ -26,7 +26,8 @@ fn assert_within_intervals<const N: usize>(text: &str, names: [&str; N], expecte
     for (index, (name, expected)) in names.iter().zip(expected).enumerate() {
         let [low, high] =
             Estimate::of(&runs.iter().map(|run| run[index]).collect::<Vec<_>>()).unwrap().interval.unwrap();
-        assert!((low..high).contains(&expected) && high < 1.3 * low, "{name}: {expected} beside {low} to {high}");
+        assert!((low..high).contains(&expected), "{name}: {expected} beside {low} to {high}");
+        assert!(high < 1.3 * low, "{name}: {expected} beside {low} to {high}");
     }
 }
 
@@ -44,7 +45,8 @@ fn search(text: &str, start: u32, metric: &str) -> Findings {
 /// Of the trials that run at once, the least urgent ends first.
 fn search_at_once(text: &str, start: u32, metric: &str, at_once: usize) -> Findings {
     let plan = FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
-    let (config, mut search) = (RunConfig::parse(text).unwrap(), FewestSearch::new(&plan));
+    let config = RunConfig::parse(text).unwrap();
+    let mut search = FewestSearch::new(&plan);
     while let due = search.due()
         && !due.is_empty()
     {
@@ -83,7 +85,8 @@ fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
     let text = pool(2.6, 0.3).replace("2500", "200");
     for start in [1, 3, 4, 9] {
         let [alone, together] = [1, 4].map(|at_once| search_at_once(&text, start, "all.wait.mean", at_once));
-        assert!(alone.fewest.is_some() && alone == together, "from {start}: {alone:?}, but {together:?}");
+        assert!(alone.fewest.is_some(), "from {start}: {alone:?}, but {together:?}");
+        assert!(alone == together, "from {start}: {alone:?}, but {together:?}");
     }
 }
 
@@ -96,7 +99,8 @@ fn a_goal_that_no_number_meets_has_no_answer() {
 #[cfg(feature = "cli")]
 #[test]
 fn a_sweep_gives_the_answer_of_the_search_and_calls_no_failing_setting_best() {
-    let (folder, text) = (super::store_cli::Folder::new("fewest"), pool(2.6, 0.5));
+    let folder = super::store_cli::Folder::new("fewest");
+    let text = pool(2.6, 0.5);
     folder.write("pool.yaml", &text);
     folder.write(
         "plan.yaml",
@@ -175,7 +179,8 @@ fn cycles_and_fan_outs_without_bound_are_errors_with_a_place() {
         let tiers: String =
             (0..12).map(|n| format!("\n  - {{class: t{n}, service: {{fixed: 1s}}, calls: {}}}", calls(n))).collect();
         let error = RunConfig::parse(&format!("version: 1\nnodes: [{{}}]\nworkload:{tiers}")).unwrap_err();
-        assert!(error.line > 3 && error.path.ends_with("calls"), "{error}");
+        assert!(error.line > 3, "{error}");
+        assert!(error.path.ends_with("calls"), "{error}");
         error.message
     };
     assert!(error(&|n| if n == 2 { "[t0]".to_owned() } else { "[t2]".to_owned() }).ends_with("cycle: t0 → t2 → t0"));
@@ -224,6 +229,7 @@ fn a_replacement_serves_its_tier_once_its_joining_is_committed() {
               script: [{{at: 1s, crash: w3}}]}}"
         );
         let nodes = run(&RunConfig::parse(&text).unwrap()).view().workers;
-        assert!(nodes[0].finished == 0 && nodes[3].finished > 100, "{tier} under {balance}");
+        assert!(nodes[0].finished == 0, "{tier} under {balance}");
+        assert!(nodes[3].finished > 100, "{tier} under {balance}");
     }
 }

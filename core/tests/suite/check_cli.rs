@@ -58,14 +58,16 @@ fn json_has_the_order_with_its_points_and_no_control_character() {
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(report["order"], json!([{"operation": 0, "at": 500}, {"operation": 1, "at": 2500}]));
     assert_eq!(report["misfit"]["alternatives"], json!([{"source": 0, "obstacle": {"between": 1}}]));
-    assert_eq!((&report["holds"], &report["history"]["clients"]), (&json!("no"), &json!(["A", "\u{9b}"])));
+    assert_eq!(&report["holds"], &json!("no"));
+    assert_eq!(&report["history"]["clients"], &json!(["A", "\u{9b}"]));
 }
 
 #[test]
 fn solve_answers_every_kind_about_histories_and_stores() {
     let oracles = include_str!("../../../tests/oracles/history.json");
     let (code, out, _) = call("solve", oracles);
-    assert_eq!((code, out.lines().count()), (0, switchyard_history::cases::kinds().count()), "{out}");
+    assert_eq!(code, 0, "{out}");
+    assert_eq!(out.lines().count(), switchyard_history::cases::kinds().count(), "{out}");
     for (document, line) in serde_json::Deserializer::from_str(oracles).into_iter::<Value>().zip(out.lines()) {
         let labelled = |case: &Value| {
             let mut answer = case["then"].clone();
@@ -76,5 +78,6 @@ fn solve_answers_every_kind_about_histories_and_stores() {
         assert_eq!(serde_json::from_str::<Value>(line).unwrap(), expected);
     }
     let (code, out, _) = call("solve", r#"{"kind": "etcd/script", "cases": [{"steps": [["fly"]]}]}"#);
-    assert!(code == 1 && out.contains(r#""path":"cases[0].steps[0][0]""#), "{out}");
+    assert!(code == 1, "{out}");
+    assert!(out.contains(r#""path":"cases[0].steps[0][0]""#), "{out}");
 }

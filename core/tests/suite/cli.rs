@@ -75,13 +75,13 @@ const SMALL: &str = "version: 1\ntitle: Small\nnodes: [{name: A}]\nworkload: [{t
 #[test]
 fn a_run_is_told_in_every_format() {
     let page = good(&["run", "-"], SMALL);
-    assert!(
-        page.starts_with("Small\n") && page.contains("2 arrived, 2 completed") && page.contains("fingerprint "),
-        "{page}"
-    );
+    assert!(page.starts_with("Small\n"), "{page}");
+    assert!(page.contains("2 arrived, 2 completed"), "{page}");
+    assert!(page.contains("fingerprint "), "{page}");
     let report: serde_json::Value =
         serde_json::from_str(&good(&["run", "-", "--format", "json"], SMALL)).expect("JSON");
-    assert_eq!((&report["metrics"]["makespan"], &report["tally"]["completed"]), (&5.0.into(), &2.into()));
+    assert_eq!(report["metrics"]["makespan"], 5.0);
+    assert_eq!(report["tally"]["completed"], 2);
     let trace = good(&["run", "-", "--format", "ndjson"], SMALL);
     for line in trace.lines() {
         let event: serde_json::Value = serde_json::from_str(line).expect("each line is JSON");
@@ -136,7 +136,8 @@ fn every_output_says_what_made_it() {
     }
     for (command, format) in [(run, "csv"), (run, "gantt-csv"), (run, "metrics"), (race, "csv")] {
         let column: Vec<_> = records(&output(command, format)).into_iter().filter_map(|mut row| row.pop()).collect();
-        assert!(column[0] == "made_by" && column[2..].iter().all(String::is_empty), "{format}: {column:?}");
+        assert!(column[0] == "made_by", "{format}: {column:?}");
+        assert!(column[2..].iter().all(String::is_empty), "{format}: {column:?}");
         is_told(&serde_json::from_str(&column[1]).expect("JSON"));
     }
 }
@@ -162,7 +163,8 @@ fn the_times_of_a_trace_are_numbers_too() {
 #[test]
 fn a_summary_has_the_figures_of_the_protocol() {
     let page = good(&["run", "leader-crash"], "");
-    assert!(page.contains("Raft: 3 leaders, term 3, ") && page.contains(", 288 entries committed"), "{page}");
+    assert!(page.contains("Raft: 3 leaders, term 3, "), "{page}");
+    assert!(page.contains(", 288 entries committed"), "{page}");
     assert!(!good(&["run", "-"], SMALL).contains("leader"));
 }
 
@@ -195,10 +197,8 @@ fn a_claim_that_is_not_met_fails_the_run() {
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stdout).contains("✗ makespan: 5 s, expected at most 4 s"));
     let output = call(&["run", "-", "--format", "csv"], claim("{max: 4}").as_bytes());
-    assert_eq!(
-        (output.status.code(), text(&output.stderr).as_str()),
-        (Some(1), "unmet: makespan: 5 s, expected at most 4 s\n")
-    );
+    assert_eq!(output.status.code(), Some(1));
+    assert_eq!(text(&output.stderr).as_str(), "unmet: makespan: 5 s, expected at most 4 s\n");
 }
 
 #[test]
@@ -220,7 +220,8 @@ fn a_run_stops_when_a_sentence_becomes_true() {
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stderr).starts_with(complaint), "{}", text(&output.stderr));
     let output = call(&format!("two{0}leeders{0}", " ".repeat(9_000)));
-    assert!(output.stderr.len() < 1_000 && text(&output.stderr).ends_with(" ^^^^^^^\n"), "{}", text(&output.stderr));
+    assert!(output.stderr.len() < 1_000, "{}", text(&output.stderr));
+    assert!(text(&output.stderr).ends_with(" ^^^^^^^\n"), "{}", text(&output.stderr));
 }
 
 #[test]
@@ -348,7 +349,8 @@ fn every_command_that_reads_a_table_takes_its_columns() {
 fn solve_names_the_fields_that_it_does_not_read() {
     let document = br#"{"kind": "history/session", "cases": [{"sessions": {}, "order": [], "strict": true}]}"#;
     let output = call(&["solve"], document);
-    assert!(output.status.success() && text(&output.stderr).starts_with("note: cases[0].strict: has no effect"));
+    assert!(output.status.success());
+    assert!(text(&output.stderr).starts_with("note: cases[0].strict: has no effect"));
 }
 
 #[test]
@@ -358,10 +360,8 @@ fn imports_become_scenarios_that_run() {
     assert!(good(&["run", "-"], &scenario).contains("makespan 5.000 s"));
     let file = Temporary::new("imported.yaml", b"");
     let output = call(&["import", "csv", "-", "-o", file.path()], b"arrival,length,colour\n0,2,red\n");
-    assert_eq!(
-        (output.status.code(), text(&output.stderr).as_str()),
-        (Some(0), "note: the column \"colour\" is not used\n")
-    );
+    assert_eq!(output.status.code(), Some(0));
+    assert_eq!(text(&output.stderr).as_str(), "note: the column \"colour\" is not used\n");
     assert!(good(&["run", file.path()], "").contains("1 arrived, 1 completed"));
     for (format, foreign, said) in [
         ("compose", "services: {web: {image: x}}", "1 of 1 containers ready"),
@@ -427,7 +427,8 @@ fn a_reader_that_goes_away_is_no_error() {
             .expect("cargo built the program");
         drop(child.stdout.take());
         let output = child.wait_with_output().expect("it ends");
-        assert_eq!((output.status.code(), text(&output.stderr).as_str()), (Some(0), ""), "{format}");
+        assert_eq!(output.status.code(), Some(0), "{format}");
+        assert_eq!(text(&output.stderr).as_str(), "", "{format}");
     }
 }
 
@@ -478,7 +479,8 @@ first difference from fcfs
     let lane = &json["lanes"][1];
     assert_eq!(lane["sets"]["policies.queue"], "sjf");
     assert_eq!(lane["figures"]["turnaround_mean"]["high"], 13.0);
-    assert_eq!((&lane["figures"]["wait_mean"]["best"], &lane["against_first"]["sooner"]), (&true.into(), &4.into()));
+    assert_eq!(lane["figures"]["wait_mean"]["best"], true);
+    assert_eq!(lane["against_first"]["sooner"], 4);
     // A lane is the run that `switchyard run` makes of it.
     let run =
         good(&["run", "convoy-fcfs", "--set", "policies.queue=sjf", "--set", "expect={}", "--format", "json"], "");
@@ -494,19 +496,23 @@ fn a_sweep_is_told_in_every_format() {
         good(&[&words[..], &["--format", format]].concat(), FAST_OR_TWO)
     };
     let page = call("text");
-    assert!(page.contains("at rising load, 6 seeds starting at 0") && page.contains("turnaround p99"), "{page}");
+    assert!(page.contains("at rising load, 6 seeds starting at 0"), "{page}");
+    assert!(page.contains("turnaround p99"), "{page}");
     let json: serde_json::Value = serde_json::from_str(&call("json")).expect("JSON");
     assert_eq!(json["mean"]["winners"], serde_json::json!([0, 1]));
     assert_eq!(json["mean"]["clear_winners"], json["mean"]["winners"]);
     let crossing = &json["mean"]["crossings"][0];
-    assert_eq!((&crossing["from"], &crossing["to"], &crossing["clear"]), (&0.into(), &1.into(), &true.into()));
+    assert_eq!(crossing["from"], 0);
+    assert_eq!(crossing["to"], 1);
+    assert_eq!(crossing["clear"], true);
     let rho = crossing["rho"].as_f64().expect("a load");
     assert!(page.contains(&format!("from rho {rho:.3} on nodes=[count: 2] is better than nodes=[speed: 2]")), "{page}");
     let csv = without_maker(&call("csv"));
     let rows: Vec<_> = csv.lines().collect();
     assert_eq!(rows[0], "rho,lane,seeds,completed,mean,mean_low,mean_high,best_mean,p99,p99_low,p99_high,best_p99");
     let first = &json["points"][0]["lanes"][0]["mean"]["mean"];
-    assert!(rows[1].starts_with(&format!("0.1,nodes=[speed: 2],6,1500,{first},")) && rows.len() == 5, "{csv}");
+    assert!(rows[1].starts_with(&format!("0.1,nodes=[speed: 2],6,1500,{first},")), "{csv}");
+    assert!(rows.len() == 5, "{csv}");
 }
 
 #[test]
@@ -534,11 +540,13 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
     let same = without_maker(&good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"], ""));
     let figures =
         |text: &str| text.lines().map(|line| line.split_once(',').map(|(_, rest)| rest.to_owned())).collect::<Vec<_>>();
-    assert_eq!((rows.lines().count(), figures(&rows)), (4, figures(&same)));
+    assert_eq!(rows.lines().count(), 4);
+    assert_eq!(figures(&rows), figures(&same));
     assert!(rows.lines().nth(2).is_some_and(|row| row.starts_with("sjf,")), "{rows}");
     // What is asked for goes before what the link brings.
     let asked = good(&["race", &shared, "--policy", "queue=lpt,edf", "--format", "csv"], "");
-    assert!(asked.lines().count() == 3 && asked.contains("\nlpt,"), "{asked}");
+    assert!(asked.lines().count() == 3, "{asked}");
+    assert!(asked.contains("\nlpt,"), "{asked}");
     let alone = link::encode(&scenario, &[], Time::ZERO, None);
     assert!(bad(&["race", &alone], b"", 2).contains("a link that was shared as a race"));
 }
@@ -590,10 +598,8 @@ fn a_link_that_solves_an_exercise_gets_a_code_and_the_code_holds() {
     let output = call(&["verify-code", &shared(&solved[..1])], b"");
     assert_eq!(output.status.code(), Some(1));
     let told = text(&output.stdout);
-    assert!(
-        told.starts_with("partition: not solved yet") && told.contains("reach  exactly 1 leader: not yet"),
-        "{told}"
-    );
+    assert!(told.starts_with("partition: not solved yet"), "{told}");
+    assert!(told.contains("reach  exactly 1 leader: not yet"), "{told}");
 }
 
 #[test]

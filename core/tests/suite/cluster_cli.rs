@@ -59,7 +59,8 @@ fn a_folder_is_read_and_the_answer_is_json() {
         fs::write(folder.join(name), text).unwrap();
     }
     let (code, out, _) = ask(&[folder.to_str().unwrap(), "fits", "-", "--format", "json"], POD);
-    assert_eq!((code, &serde_json::from_str::<Value>(&out).unwrap()["count"]), (0, &Value::from(2)));
+    assert_eq!(code, 0);
+    assert_eq!(&serde_json::from_str::<Value>(&out).unwrap()["count"], &Value::from(2));
 }
 
 #[test]
@@ -67,19 +68,23 @@ fn what_was_not_checked_is_no_yes() {
     let dump = format!("{NODE}---\n{}", POD.replace("spec: {", "spec: {runtimeClassName: kata, "));
     for question in ["why", "fits"] {
         let (code, out, error) = ask(&["-", question, "web"], &dump);
-        assert!(code == 3 && out.contains("Not checked: RuntimeClass kata.") && error.is_empty(), "{out}{error}");
+        assert!(code == 3, "{out}{error}");
+        assert!(out.contains("Not checked: RuntimeClass kata."), "{out}{error}");
+        assert!(error.is_empty(), "{out}{error}");
     }
 }
 
 #[test]
 fn an_anonymous_dump_is_read_again() {
     let (_, dump, _) = ask(&["example", "anonymize"], "");
-    assert!(!dump.contains("checkout") && ask(&["-"], &dump).1.starts_with("12 nodes with 47 pods; 2 pending"));
+    assert!(!dump.contains("checkout"));
+    assert!(ask(&["-"], &dump).1.starts_with("12 nodes with 47 pods; 2 pending"));
 }
 
 #[test]
 fn a_name_cannot_steer_the_terminal() {
     let (code, out, error) = ask(&["-", "drain", "n"], &NODE.replace("n1", "\"n\\e\""));
-    assert!(code == 1 && !(out + &error).contains('\u{1b}'), "{error:?}");
+    assert!(code == 1, "{error:?}");
+    assert!(!(out + &error).contains('\u{1b}'), "{error:?}");
     assert!(ask(&["-"], &NODE.replace("n1", "\"n\\e\"")).1.contains("n\u{fffd}"));
 }

@@ -30,7 +30,8 @@ fn each_has_its_words_in_both_languages() {
         let file = assignment.file();
         let mut words =
             [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.tests.iter().map(|it| &it.say));
-        assert!(words.all(|words| words.say("en") != words.say("zh")) && assignment.link() == *key, "{key}");
+        assert!(words.all(|words| words.say("en") != words.say("zh")), "{key}");
+        assert!(assignment.link() == *key, "{key}");
     }
 }
 
@@ -54,27 +55,32 @@ fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
         (&many, "for i in 0..20000 {} 0", "too slow"),
     ] {
         let judged = judged(file, &format!("fn score(task, node) {{ {body} }}"), &[]);
-        assert!(!judged.passed && judged.fault.as_ref().unwrap().message.contains(expected), "{body}: {judged:?}");
+        assert!(!judged.passed, "{body}: {judged:?}");
+        assert!(judged.fault.as_ref().unwrap().message.contains(expected), "{body}: {judged:?}");
     }
 }
 
 #[test]
 fn the_worst_seed_decides_and_a_metric_without_a_value_fails() {
-    let (file, source) = (OWN.replace("1.0, reference: as-is", "100"), "fn score(task, node) { 0 }");
+    let file = OWN.replace("1.0, reference: as-is", "100");
+    let source = "fn score(task, node) { 0 }";
     let each = [1, 2, 3, 4].map(|seed| judged(&file, source, &[seed]));
     let worst = each.iter().max_by(|a, b| a.value.partial_cmp(&b.value).unwrap()).unwrap();
     assert_eq!(judged(&file, source, &[1, 2, 3, 4]), *worst);
     let tight = file.replace("100", &(worst.value.unwrap() - 1e-6).to_string());
-    assert!(worst.passed && !judged(&tight, source, &[1, 2, 3, 4]).passed);
+    assert!(worst.passed);
+    assert!(!judged(&tight, source, &[1, 2, 3, 4]).passed);
     let unmeasured = judged(&file.replace("all.wait.mean", "clients.failed"), source, &[1]);
-    assert_eq!((unmeasured.passed, unmeasured.value), (false, None));
+    assert!(!unmeasured.passed);
+    assert_eq!(unmeasured.value, None);
 }
 
 #[test]
 fn its_name_follows_its_rules_and_it_gives_no_completion_code() {
     let name = |text: &str| Assignment::parse(text).unwrap().name().to_owned();
     let own = Assignment::parse(OWN).unwrap();
-    assert!(Assignment::is_file(OWN) && own.code(&[]).is_err());
+    assert!(Assignment::is_file(OWN));
+    assert!(own.code(&[]).is_err());
     assert_eq!([name(&own.link()), name(&OWN.replace("{ 0 }", "{ 1 }"))], [own.name(); 2]);
     assert_ne!(name(&OWN.replace("1.0", "1.5")), own.name());
 }

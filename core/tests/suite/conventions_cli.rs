@@ -49,7 +49,9 @@ fn two_spellings_give_the_same_output() {
         ("merge {}", "plan.*.db --into a.db", "plan.1-of-2.db plan.2-of-2.db --into b.db"),
     ] {
         let [one, other] = [one, other].map(|words| folder.call(&call.replace("{}", words)));
-        assert!([0, 3].contains(&one.0) && !one.1.is_empty() && one == other, "{call}: {one:?}\n{other:?}");
+        assert!([0, 3].contains(&one.0), "{call}: {one:?}\n{other:?}");
+        assert!(!one.1.is_empty(), "{call}: {one:?}\n{other:?}");
+        assert!(one == other, "{call}: {one:?}\n{other:?}");
     }
 }
 
@@ -57,7 +59,8 @@ fn two_spellings_give_the_same_output() {
 fn a_scenario_takes_the_names_of_homework_and_of_races() {
     let folder = folder("names");
     let text = folder.ok("run jobs.csv --set queue=rr --set expect={\"wait_mean\":{\"min\":1.5,\"max\":1.5}}");
-    assert!(text.contains("round_robin") && text.contains("wait_mean"), "{text}");
+    assert!(text.contains("round_robin"), "{text}");
+    assert!(text.contains("wait_mean"), "{text}");
 }
 
 #[test]
@@ -77,7 +80,9 @@ fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
     ] {
         for (flag, is_json) in [("", false), (" --json", true)] {
             let (code, out, told) = folder.call(&format!("{call} -o out.json{flag}"));
-            assert_eq!((code, &*out, told.contains("add --format json")), (0, "", !is_json), "{call}: {told}");
+            assert_eq!(code, 0, "{call}: {told}");
+            assert_eq!(&*out, "", "{call}: {told}");
+            assert_eq!(told.contains("add --format json"), !is_json, "{call}: {told}");
             assert_eq!(serde_json::from_str::<Value>(&folder.read("out.json")).is_ok(), is_json, "{call}");
         }
     }
@@ -92,17 +97,22 @@ fn grades_and_codes_are_printed_as_json() {
     let scores: Vec<_> = graded["submissions"].as_array().unwrap().iter().map(|it| &it["score"]).collect();
     assert_eq!(json!(scores), json!([1, 0, null]));
     let verified = print(&format!("verify-code {} --json", folder.read("in[1]/ada.txt")));
-    assert_eq!((&verified["exercise"], &verified["solved"]), (&json!("clocks"), &json!(true)));
+    assert_eq!(&verified["exercise"], &json!("clocks"));
+    assert_eq!(&verified["solved"], &json!(true));
 }
 
 #[test]
 fn a_list_is_grouped_and_filtered() {
     let folder = Folder::new("lists");
-    let (all, few) = (folder.ok("list scenario"), folder.ok("list scenario CONVOY fcfs"));
-    assert!(all.contains("\nqueue:\n") && all.lines().all(|line| line.len() < 120), "{all}");
+    let all = folder.ok("list scenario");
+    let few = folder.ok("list scenario CONVOY fcfs");
+    assert!(all.contains("\nqueue:\n"), "{all}");
+    assert!(all.lines().all(|line| line.len() < 120), "{all}");
     let summary = switchyard::builtin::scenario("convoy-fcfs").unwrap().summary;
-    assert!(few.contains(&summary) && !few.contains("leader-crash"), "{few}");
-    assert!(folder.ok("list queue").contains("--script queue=") && !folder.ok("list guard").contains("--script"));
+    assert!(few.contains(&summary), "{few}");
+    assert!(!few.contains("leader-crash"), "{few}");
+    assert!(folder.ok("list queue").contains("--script queue="));
+    assert!(!folder.ok("list guard").contains("--script"));
     let exercises = folder.ok("list exercise");
     assert!(["queues", "clocks", "write-shortest"].iter().all(|key| exercises.contains(&format!("  {key} "))));
 }
@@ -119,7 +129,8 @@ fn an_error_names_the_remedy() {
         ("draw dynamo --set queue=sjf", 1, "an experiment has no policies"),
     ] {
         let (ended, _, told) = folder.call(call);
-        assert!(ended == code && told.contains(said), "{call}: {ended}, {told}");
+        assert!(ended == code, "{call}: {ended}, {told}");
+        assert!(told.contains(said), "{call}: {ended}, {told}");
     }
 }
 

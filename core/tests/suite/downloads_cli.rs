@@ -121,7 +121,8 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
         "F|6|2|graded|",
         "G|7|2|graded|",
     ];
-    let (unpacked, packed) = (folder("moodle", &files), folder("moodle-zip", &[("all.zip", &zipped(&files))]));
+    let unpacked = folder("moodle", &files);
+    let packed = folder("moodle-zip", &[("all.zip", &zipped(&files))]);
     for (folder, argument) in [(unpacked, "."), (packed, "all.zip")] {
         let (rows, notes) = grades(
             &folder,
@@ -201,7 +202,9 @@ fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
     ] {
         let (rows, _) =
             grades(&folder("refused", &[("all.zip", &zip)]), "write-shortest all.zip", &["score", "state", "failure"]);
-        assert!(rows.len() == 1 && rows[0].starts_with("|not read|") && rows[0].contains(said), "{rows:?}");
+        assert!(rows.len() == 1, "{rows:?}");
+        assert!(rows[0].starts_with("|not read|"), "{rows:?}");
+        assert!(rows[0].contains(said), "{rows:?}");
     }
 }
 

@@ -69,12 +69,14 @@ fn a_writer_ends_when_its_run_or_sweep_is_deleted() {
         ("run endless.yaml", "task_rows", "run", "1"),
         ("sweep plan.yaml --threads 1", "trial_rows", "sweep", "--sweep 1"),
     ] {
-        let (mut running, mut said) = (folder.start(&format!("{words} --store a.db")), String::new());
+        let mut running = folder.start(&format!("{words} --store a.db"));
+        let mut said = String::new();
         folder.await_rows("a.db", table);
         folder.ok(&format!("show a.db {named} --delete"));
         eventually(words, || running.0.try_wait().unwrap().is_some());
         running.0.stderr.take().unwrap().read_to_string(&mut said).unwrap();
-        assert!(said.contains("1 was deleted meanwhile") && count(&folder, column, 1) == 0, "{said}");
+        assert!(said.contains("1 was deleted meanwhile"), "{said}");
+        assert!(count(&folder, column, 1) == 0, "{said}");
     }
 }
 

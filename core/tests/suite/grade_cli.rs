@@ -46,11 +46,14 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
     let (code, xml) = grade(&folder, &words.chain(files.iter().map(|file| file.0)).collect::<Vec<_>>());
     let document = roxmltree::Document::parse(&xml).unwrap();
     let root = document.root_element();
-    assert_eq!((code, root.attribute("tests"), root.attribute("failures")), (3, Some("200"), Some("140")));
+    assert_eq!(code, 3);
+    assert_eq!(root.attribute("tests"), Some("200"));
+    assert_eq!(root.attribute("failures"), Some("140"));
     let suites: Vec<_> = root.children().filter(|node| node.has_tag_name("testsuite")).collect();
     assert_eq!(suites.len(), 100);
     for ((suite, name), (source, failures)) in suites.iter().zip(&names).zip(kinds.iter().cycle()) {
-        assert_eq!((suite.attribute("name"), suite.attribute("failures")), (Some(&**name), Some(*failures)));
+        assert_eq!(suite.attribute("name"), Some(&**name));
+        assert_eq!(suite.attribute("failures"), Some(*failures));
         let failed: Vec<_> = suite.descendants().filter(|node| node.has_tag_name("failure")).collect();
         assert_eq!(failed.len().to_string(), *failures);
         assert!(*source != ENDLESS || failed[0].attribute("message").unwrap().contains("operations in one call"));
@@ -64,14 +67,19 @@ fn a_failed_test_links_to_its_run_and_the_link_can_be_handed_in() {
     let results = |submission: &str| grade(&folder, &[&["write-shortest", submission], &flags[..]].concat()).1;
     let json: Value = serde_json::from_str(&results("sjf.rhai")).unwrap();
     for (test, (score, status)) in json["tests"].as_array().unwrap().iter().zip([(1, "passed"), (0, "failed")]) {
-        assert!(test["score"] == score && test["max_score"] == 1 && test["status"] == status, "{test}");
-        assert!(test["visibility"] == "visible" && test["output_format"] == "text" && test["name"].is_string());
+        assert!(test["score"] == score, "{test}");
+        assert!(test["max_score"] == 1, "{test}");
+        assert!(test["status"] == status, "{test}");
+        assert!(test["visibility"] == "visible");
+        assert!(test["output_format"] == "text");
+        assert!(test["name"].is_string());
     }
     let (found, address) = json["tests"][1]["output"].as_str().unwrap().split_once('\n').unwrap();
     assert!(address.starts_with("https://example.org/sy/play/#"), "{address}");
     switchyard::script::install();
     let scenario = link::decode(address).unwrap().scenario;
-    assert!((1000..1005).contains(&scenario.seed) && found.ends_with(&format!("(seed {})", scenario.seed)), "{found}");
+    assert!((1000..1005).contains(&scenario.seed), "{found}");
+    assert!(found.ends_with(&format!("(seed {})", scenario.seed)), "{found}");
     assert_eq!(serde_json::from_str::<Value>(&results(address)).unwrap(), json);
 }
 
@@ -90,8 +98,11 @@ fn the_text_of_a_student_stays_text() {
     let folder = folder("text", &[("=1+1&.rhai", thrown)]);
     let printed = |format| grade(&folder, &["write-queues", "=1+1&.rhai", "missing.rhai", "--format", format]).1;
     let [table, csv, xml] = ["text", "csv", "junit"].map(printed);
-    assert!(table.contains("</failure>") && !table.contains('\x1b') && !table.contains("\nforged"), "{table}");
-    assert!(csv.contains("\n'=1+1&.rhai,0,1,0,") && csv.contains("\nmissing.rhai,,1,,"), "{csv}");
+    assert!(table.contains("</failure>"), "{table}");
+    assert!(!table.contains('\x1b'), "{table}");
+    assert!(!table.contains("\nforged"), "{table}");
+    assert!(csv.contains("\n'=1+1&.rhai,0,1,0,"), "{csv}");
+    assert!(csv.contains("\nmissing.rhai,,1,,"), "{csv}");
     let (xml, _) = xml.split_once("note: not read: 1 of 2").unwrap();
     let document = roxmltree::Document::parse(xml).unwrap();
     assert_eq!(document.root_element().attribute("errors"), Some("1"));
@@ -122,7 +133,8 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
         ("write-nothing", &code, 1, "there is no exercise"),
     ] {
         let (found, text) = grade(&folder, &[exercise, submission]);
-        assert!(found == exit && text.contains(said), "{exercise} {submission}: {text}");
+        assert!(found == exit, "{exercise} {submission}: {text}");
+        assert!(text.contains(said), "{exercise} {submission}: {text}");
     }
 }
 
@@ -146,6 +158,7 @@ fn no_command_reports_a_run_that_a_script_has_stopped() {
     ] {
         let words: Vec<_> = line.split(' ').collect();
         let (code, said) = switchyard(&folder, words[0], &words[1..]);
-        assert!(code == 1 && said.contains("line 1 of the script: task has no field \"wrok\""), "{line}: {said}");
+        assert!(code == 1, "{line}: {said}");
+        assert!(said.contains("line 1 of the script: task has no field \"wrok\""), "{line}: {said}");
     }
 }

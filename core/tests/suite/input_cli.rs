@@ -40,7 +40,9 @@ fn manifests_are_run_together() {
     ] {
         let (code, page, notes) = folder.call(&format!("run {words}"));
         let is_ready = page.contains(&format!("{ready} of {ready} containers ready"));
-        assert!(code == 0 && is_ready && notes.contains(noted), "{words}: {page}{notes}");
+        assert!(code == 0, "{words}: {page}{notes}");
+        assert!(is_ready, "{words}: {page}{notes}");
+        assert!(notes.contains(noted), "{words}: {page}{notes}");
     }
 }
 
@@ -137,7 +139,8 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     folder.write("floods.yaml", "{version: 1, scenario: flood.yaml, seeds: 2}");
     folder.write("plan.yaml", "{version: 1, scenario: pile.yaml, seeds: 2}");
     folder.write("calm.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 1us"));
-    let (wait, memory) = ("more than 10000 tasks wait", "more memory than the limit of 10MB");
+    let wait = "more than 10000 tasks wait";
+    let memory = "more memory than the limit of 10MB";
     let at_once = "workload.0: about 360000000 tasks arrive, 100000 times as fast as they can end";
     for (words, said) in [
         ("run flood.yaml", at_once),

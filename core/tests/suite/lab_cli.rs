@@ -47,13 +47,16 @@ fn a_catch_is_the_same_on_any_number_of_threads_and_runs_from_its_link() {
     assert_eq!(catch(1), catch(7));
     let catch: Value = serde_json::from_str(&catch(1)).unwrap();
     let (code, out, _) = call(&format!("run {}", catch["link"].as_str().unwrap()), "");
-    assert!(code == 3 && out.contains("state machine safety"), "{out}");
+    assert!(code == 3, "{out}");
+    assert!(out.contains("state machine safety"), "{out}");
 }
 
 #[test]
 fn a_history_from_standard_input_is_drawn_with_its_names_as_text() {
     let (code, svg, _) = call("draw -", "<b>,write,x,1,0,10\nB,read,x,2,20,30\n");
-    assert!(code == 0 && svg.contains("&lt;b&gt;") && !svg.contains("<b>"), "{svg}");
+    assert!(code == 0, "{svg}");
+    assert!(svg.contains("&lt;b&gt;"), "{svg}");
+    assert!(!svg.contains("<b>"), "{svg}");
 }
 
 #[test]
@@ -62,7 +65,8 @@ fn run_reads_either_kind_from_standard_input_and_a_breach_that_is_not_expected_e
     let broken = "version: 1\nuntil: 2s\ncontrol: primary_backup\nnodes: []
 script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2, n3]]}]\n";
     let (code, out, _) = call("run -", broken);
-    assert!(code == 3 && out.contains("leaves the protocol's assumptions"), "{out}");
+    assert!(code == 3, "{out}");
+    assert!(out.contains("leaves the protocol's assumptions"), "{out}");
     assert_eq!(call("run -", &format!("{broken}expect: {{control.broken: {{min: 1}}}}")).0, 0);
 }
 
@@ -70,7 +74,9 @@ script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2,
 fn an_eventual_store_holds_and_still_names_what_is_not_linearizable() {
     let (code, out, _) = call("run version-vectors --json", "");
     let verdict = &serde_json::from_str::<Value>(&out).unwrap()["verdict"];
-    assert!(code == 0 && verdict["holds"] == "yes" && verdict["misfit"]["needs"].is_array(), "{verdict}");
+    assert!(code == 0, "{verdict}");
+    assert!(verdict["holds"] == "yes", "{verdict}");
+    assert!(verdict["misfit"]["needs"].is_array(), "{verdict}");
 }
 
 #[test]

@@ -48,7 +48,8 @@ fn faults(chapter: &Path) -> Vec<String> {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
-    let (mut faults, mut output) = (Vec::new(), String::new());
+    let mut faults = Vec::new();
+    let mut output = String::new();
     for block in fs::read_to_string(chapter).unwrap().split("\n```").skip(1).step_by(2) {
         let (head, body) = block.split_once('\n').unwrap();
         let (language, option) = head.split_once(',').unwrap_or((head, ""));

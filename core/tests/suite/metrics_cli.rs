@@ -41,7 +41,8 @@ fn watched(name: &str) -> Folder {
 
 /// The status line with the headers, and the body.
 fn get(address: &str, path: &str) -> Option<(String, String)> {
-    let (mut stream, mut answer) = (TcpStream::connect(address).ok()?, String::new());
+    let mut stream = TcpStream::connect(address).ok()?;
+    let mut answer = String::new();
     stream.write_all(format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes()).ok()?;
     stream.read_to_string(&mut answer).ok()?;
     answer.split_once("\r\n\r\n").map(|(head, body)| (head.to_owned(), body.to_owned()))
@@ -49,7 +50,8 @@ fn get(address: &str, path: &str) -> Option<(String, String)> {
 
 /// A live run, and its address.
 fn serve(folder: &Folder, words: &str) -> (Running, String) {
-    let (mut running, mut line) = (folder.start(&format!("run {words} --metrics 127.0.0.1:0")), String::new());
+    let mut running = folder.start(&format!("run {words} --metrics 127.0.0.1:0"));
+    let mut line = String::new();
     BufReader::new(running.0.stderr.as_mut().unwrap()).read_line(&mut line).unwrap();
     let address = line.trim().strip_prefix("serving http://").and_then(|rest| rest.strip_suffix("/metrics"));
     (running, address.unwrap_or_else(|| panic!("{line}")).to_owned())
@@ -325,8 +327,11 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
     let by_id: BTreeMap<_, _> = spans.iter().map(|span| (span["spanId"].as_str().unwrap(), span)).collect();
     let nanos = |span: &Value, key: &str| span[key].as_str().unwrap().parse::<u64>().unwrap();
     for span in spans {
-        let (from, to) = (nanos(span, "startTimeUnixNano"), nanos(span, "endTimeUnixNano"));
-        assert!(100_000_000_000 <= from && from <= to && to <= 110_000_000_000, "{span}");
+        let from = nanos(span, "startTimeUnixNano");
+        let to = nanos(span, "endTimeUnixNano");
+        assert!(100_000_000_000 <= from, "{span}");
+        assert!(from <= to, "{span}");
+        assert!(to <= 110_000_000_000, "{span}");
         let parent = span["parentSpanId"].as_str().map(|id| by_id[id]);
         let above = BTreeMap::from([("attempt", "task web"), ("task web", "request")]);
         assert_eq!(parent.and_then(|it| it["name"].as_str()), above.get(span["name"].as_str().unwrap()).copied());
@@ -335,6 +340,8 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
     let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
     let tasks = spans.iter().filter(|span| span["name"] == "task web").count();
     let failed = spans.iter().filter(|span| span["name"] == "request" && span["status"]["code"] == 2).count();
-    assert!(by_id.len() == spans.len() && report["tally"]["arrived"] == tasks);
-    assert!(failed > 0 && report["metrics"]["resilience"]["clients"]["failed"] == failed);
+    assert!(by_id.len() == spans.len());
+    assert!(report["tally"]["arrived"] == tasks);
+    assert!(failed > 0);
+    assert!(report["metrics"]["resilience"]["clients"]["failed"] == failed);
 }

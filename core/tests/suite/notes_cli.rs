@@ -26,7 +26,8 @@ fn each_command_tells_a_note_once() {
         let (code, out, told) = folder.call(&format!("{words} --format json"));
         let under = lane.map_or_else(String::new, |lane| format!("under {lane}, "));
         let notes: Vec<_> = told.lines().filter_map(|line| line.strip_prefix("note: ")).collect();
-        assert_eq!((code, notes), (0, vec![&*format!("{under}policies.place: {REASON}")]), "{words}");
+        assert_eq!(code, 0, "{words}");
+        assert_eq!(notes, vec![&*format!("{under}policies.place: {REASON}")], "{words}");
         let note = &serde_json::from_str::<Value>(&out).unwrap()["notes"][0];
         assert_eq!(json!([note["lane"], note["path"], note["reason"]]), json!([lane, "policies.place", REASON]));
     }

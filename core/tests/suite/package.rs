@@ -7,9 +7,10 @@ use std::path::Path;
 
 /// The paths that the sources below `folder` compile in, up to their first variable part.
 fn compiled_in(folder: &Path) -> Vec<String> {
-    let of = |path: &Path| match path.is_dir() {
-        true => compiled_in(path),
-        false => {
+    let of = |path: &Path| {
+        if path.is_dir() {
+            compiled_in(path)
+        } else {
             let source = fs::read_to_string(path).unwrap_or_default();
             let code = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
             assert!(!code.contains("../static/"), "{}: a package has no such path; use static_text!", path.display());

@@ -54,5 +54,6 @@ fn a_run_outlives_its_reader_only_for_the_store() {
     assert_eq!(unread(&folder, "run load.yaml --until 999500ms --format ndjson --store runs.db"), Some(0));
     folder.ok("run load.yaml --until 999500ms --store runs.db");
     let runs = folder.rows("runs.db", "SELECT DISTINCT state, reached_us, fingerprint FROM runs");
-    assert!(runs.starts_with("finished,999500000,") && !runs.contains('\n'), "{runs}");
+    assert!(runs.starts_with("finished,999500000,"), "{runs}");
+    assert!(!runs.contains('\n'), "{runs}");
 }

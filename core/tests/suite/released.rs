@@ -70,7 +70,8 @@ fn links_open_where_they_did() {
         if let Some(key) = link["exercise"].as_str() {
             let exercise = exercise::of_scenario(&read.scenario).unwrap_or_else(|| panic!("{name}: of no exercise"));
             let solved = exercise.grade(read.inputs()).is_ok_and(|grade| grade.is_solved(&exercise));
-            assert!(exercise.key == key && solved, "{name}");
+            assert!(exercise.key == key, "{name}");
+            assert!(solved, "{name}");
         }
         // Where the run differs from the shared one is told, and is no reason not to open it.
         let (session, _) = run.open().unwrap_or_else(|problem| panic!("{name}: {problem}"));
@@ -95,9 +96,11 @@ fn codes_prove_what_they_proved() {
 /// `BLESS=1` writes the names that the latest release adds; those of earlier ones stay.
 #[test]
 fn calls_end_as_they_did_and_every_name_in_an_output_is_there() {
-    let (releases, mut earlier) = (releases(), BTreeSet::new());
+    let releases = releases();
+    let mut earlier = BTreeSet::new();
     for release in &releases {
-        let (mut names, scratch) = (BTreeSet::new(), scratch_for(release));
+        let mut names = BTreeSet::new();
+        let scratch = scratch_for(release);
         for call in json(&release.join("calls.json")) {
             names_of_call(release, &scratch, &call, &mut names);
         }
@@ -109,7 +112,8 @@ fn calls_end_as_they_did_and_every_name_in_an_output_is_there() {
         }
         let known = read(&file);
         let gone: Vec<_> = known.lines().filter(|name| !names.contains(*name)).collect();
-        assert!(!known.is_empty() && gone.is_empty(), "gone from the outputs:\n{}", gone.join("\n"));
+        assert!(!known.is_empty(), "gone from the outputs:\n{}", gone.join("\n"));
+        assert!(gone.is_empty(), "gone from the outputs:\n{}", gone.join("\n"));
         earlier.extend(known.lines().map(str::to_owned));
     }
 }
@@ -147,9 +151,10 @@ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTree
     let output = child.wait_with_output().expect("it ends");
     let complaint = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code().map(i64::from), code.as_i64(), "{words:?}: {complaint}");
-    let printed = match words.contains(&"OUT") {
-        true => read(&scratch.join("OUT")),
-        false => String::from_utf8(output.stdout).expect("outputs are texts"),
+    let printed = if words.contains(&"OUT") {
+        read(&scratch.join("OUT"))
+    } else {
+        String::from_utf8(output.stdout).expect("outputs are texts")
     };
     let command = words.first().copied().unwrap_or_default();
     let parsed = || serde_json::from_str::<Value>(&printed).unwrap_or_else(|error| panic!("{words:?}: {error}"));

@@ -39,7 +39,8 @@ fn scripted(scenario: &str, role: Role, source: &str) -> Scenario {
 }
 
 fn finished(scenario: &Scenario) -> (World, Fingerprint) {
-    let (mut world, mut fingerprint) = (World::new(scenario).unwrap(), Fingerprint::default());
+    let mut world = World::new(scenario).unwrap();
+    let mut fingerprint = Fingerprint::default();
     world.run(Time::NEVER, &mut fingerprint);
     assert_eq!(world.script_fault(), None);
     (world, fingerprint)
@@ -185,16 +186,16 @@ fn printed_lines_go_to_standard_error_bounded_and_harmless() {
         ],
     );
     let run = |file: &str| switchyard(&folder, &format!("run three.yaml --script queue={file}"));
-    let ((quiet, _), (loud, said)) = (run("quiet.rhai"), run("loud.rhai"));
+    let (quiet, _) = run("quiet.rhai");
+    let (loud, said) = run("loud.rhai");
     assert_eq!(loud.replace("loud", "quiet"), quiet);
     assert!(quiet.ends_with("from three.yaml, policies.queue=quiet.rhai\n"), "{quiet}");
-    assert!(
-        said.starts_with("[queue at 0s] top\n") && said.ends_with("[queue at 3s] 9.0\n[queue at 3s] \\u001b[2J\\nx\n"),
-        "{said}"
-    );
+    assert!(said.starts_with("[queue at 0s] top\n"), "{said}");
+    assert!(said.ends_with("[queue at 3s] 9.0\n[queue at 3s] \\u001b[2J\\nx\n"), "{said}");
     let (_, said) = run("endless.rhai");
     assert_eq!(said.matches("] 1\n").count(), 1_000);
-    assert!(said.contains("only the first 1000 lines") && said.contains("does a loop never end?"));
+    assert!(said.contains("only the first 1000 lines"));
+    assert!(said.contains("does a loop never end?"));
     let (_, said) = switchyard(&folder, "race three.yaml --policy queue=loud.rhai,fcfs --seeds 3");
     assert_eq!(said.matches("[loud.rhai, queue at 3s] 9.0").count(), 1, "{said}");
 }
@@ -206,7 +207,8 @@ fn script_files_are_lanes_of_a_race() {
         switchyard(&folder, "race three.yaml --policy queue=sjf.rhai,ljf.rhai --lane queue=sjf --format json");
     let lanes = serde_json::from_str::<Value>(&json).unwrap()["lanes"].take();
     assert_eq!([&lanes[0]["name"], &lanes[1]["name"]], ["sjf.rhai", "ljf.rhai"]);
-    assert!(lanes[0]["figures"] == lanes[2]["figures"] && lanes[0]["figures"] != lanes[1]["figures"]);
+    assert!(lanes[0]["figures"] == lanes[2]["figures"]);
+    assert!(lanes[0]["figures"] != lanes[1]["figures"]);
     for (line, expected) in [
         ("race three.yaml --policy queue=bad.rhai,sjf", "bad.rhai: line 1 of the script"),
         ("race three.yaml --policy queue=none.rhai,sjf", "none.rhai cannot be opened"),

@@ -58,7 +58,8 @@ impl Served {
         let mut served = Self { child, host: String::new(), page: String::new() };
         let line = served.first_line();
         let (host, page) = line.trim().strip_prefix("http://").expect("an address").split_once('/').unwrap();
-        (served.host, served.page) = (host.to_owned(), page.to_owned());
+        served.host = host.to_owned();
+        served.page = page.to_owned();
         served
     }
 
@@ -100,8 +101,11 @@ fn the_site_is_served_as_a_static_host_does_it() {
     let _idle: Vec<_> = (0..40).map(|_| TcpStream::connect(&served.host).unwrap()).collect();
     assert_eq!(served.get("/play/?exercise=x").unwrap(), "site/play/index.html");
     let (status, head, body) = served.ask("HEAD /a%20b.wasm", "localhost:9");
-    assert_eq!((status, &*body), (200, ""));
-    assert!(head.contains("application/wasm") && head.contains("Content-Length: 13") && head.contains("Origin: *"));
+    assert_eq!(status, 200);
+    assert_eq!(&*body, "");
+    assert!(head.contains("application/wasm"));
+    assert!(head.contains("Content-Length: 13"));
+    assert!(head.contains("Origin: *"));
     assert!(served.ask("GET //play?x", "localhost").1.contains("Location: /play/?x"));
     assert!(served.get("/sw.js").unwrap().contains("unregister"));
     assert_eq!(served.ask("PUT /play/", "localhost").0, 405);
@@ -127,7 +131,8 @@ fn a_foreign_page_can_read_no_file_that_is_opened() {
     for request in ["GET /open/0", "GET /open.json"] {
         assert_eq!(served.ask(request, "example.org").0, 403);
         let (status, head, _) = served.ask(request, &served.host);
-        assert!(status == 200 && !head.contains("Access-Control"), "{head}");
+        assert!(status == 200, "{head}");
+        assert!(!head.contains("Access-Control"), "{head}");
     }
 }
 
@@ -218,7 +223,9 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
     for (file, media_type) in [("messages.svg", "image/svg+xml"), ("node-logs/n0.html", "text/plain")] {
         let (_, head, body) = served.ask(&format!("GET /store/echo/1/{file}"), &served.host);
         assert_eq!(body, format!("store/echo/1/{file}"));
-        assert!(head.contains(media_type) && head.contains("sandbox") && !head.contains("Access-Control"), "{head}");
+        assert!(head.contains(media_type), "{head}");
+        assert!(head.contains("sandbox"), "{head}");
+        assert!(!head.contains("Access-Control"), "{head}");
     }
 }
 

@@ -49,5 +49,6 @@ fn a_log_is_drawn_as_it_is_without_its_expression() {
         folder.write("run.log", log);
         folder.ok("draw run.log")
     });
-    assert!(log.starts_with("(?<event>") && drawn[0] == drawn[1]);
+    assert!(log.starts_with("(?<event>"));
+    assert!(drawn[0] == drawn[1]);
 }

@@ -34,7 +34,8 @@ fn step(folder: &Folder, code: i32, said: &[&str]) {
     let output =
         command.envs(["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SQUEUE_PARTITION"].map(|it| (it, "1"))).output().unwrap();
     let error = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.code() == Some(code) && said.iter().all(|it| error.contains(it)), "{error}");
+    assert!(output.status.code() == Some(code), "{error}");
+    assert!(said.iter().all(|it| error.contains(it)), "{error}");
 }
 
 /// Ends the array after these parts have run.

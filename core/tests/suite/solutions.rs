@@ -43,12 +43,15 @@ fn goals(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
 
 #[test]
 fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_goal() {
-    let (mut table, mut faults) = (table::<Vec<Step>>("inputs"), Vec::new());
+    let mut table = table::<Vec<Step>>("inputs");
+    let mut faults = Vec::new();
     for (key, _) in EXERCISES {
-        let (assignment, Row { mut right, mut wrong, sure }) = (assignment(key), table.remove(*key).unwrap());
+        let assignment = assignment(key);
+        let Row { mut right, mut wrong, sure } = table.remove(*key).unwrap();
         right.insert(0, from_text(&read(&format!("tests/solutions/{key}.yaml"))).unwrap());
         wrong.insert(0, Vec::new());
-        assert!(right.len() >= 3 && wrong.len() >= 5, "{key}");
+        assert!(right.len() >= 3, "{key}");
+        assert!(wrong.len() >= 5, "{key}");
         let mut exercise = assignment.exercise().clone();
         let [right_goals, wrong_goals] =
             [&right, &wrong].map(|all| all.iter().map(|inputs| goals(&exercise, inputs)).collect::<Vec<_>>());
@@ -77,14 +80,19 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
 fn right_scripts_always_have_full_marks_wrong_ones_never_and_the_start_earns_nothing() {
     switchyard::script::install();
     let rounds = std::env::var("ROUNDS").map_or(cases(0, 10), |rounds| rounds.parse().unwrap());
-    let (mut table, mut faults) = (table::<String>("scripts"), Vec::new());
+    let mut table = table::<String>("scripts");
+    let mut faults = Vec::new();
     for (key, _) in CODE_EXERCISES {
-        let (assignment, Row { mut right, mut wrong, .. }) = (assignment(key), table.remove(*key).unwrap());
-        let (tests, coding) = (&assignment.file().tests, assignment.coding().unwrap());
+        let assignment = assignment(key);
+        let Row { mut right, mut wrong, .. } = table.remove(*key).unwrap();
+        let tests = &assignment.file().tests;
+        let coding = assignment.coding().unwrap();
         right.insert(0, read(&format!("tests/solutions/{key}.rhai")));
         wrong.insert(0, coding.start().source().to_owned());
-        assert!(right.len() >= 3 && wrong.len() >= 5, "{key}");
-        let (mut is_missed, before) = (vec![false; tests.len()], faults.len());
+        assert!(right.len() >= 3, "{key}");
+        assert!(wrong.len() >= 5, "{key}");
+        let mut is_missed = vec![false; tests.len()];
+        let before = faults.len();
         let unseen = (0..rounds).map(|round| coding.seeds_from(100_000_000 + round * 1_000));
         for (round, seeds) in [coding.seeds()].into_iter().chain(unseen).enumerate() {
             let judges: Vec<_> = seeds.iter().map(|seed| Judge::new(coding, &[*seed])).collect();
@@ -119,7 +127,9 @@ fn right_scripts_always_have_full_marks_wrong_ones_never_and_the_start_earns_not
             }
         }
         faults.extend(is_missed.contains(&false).then(|| format!("{key}: a test is never missed: {is_missed:?}")));
-        let (right, wrong, found) = (right.len(), wrong.len(), faults.len() - before);
+        let right = right.len();
+        let wrong = wrong.len();
+        let found = faults.len() - before;
         println!("{key:18} {right} right, {wrong} wrong, {} gradings each: {found} faults", rounds + 1);
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

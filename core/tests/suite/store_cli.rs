@@ -59,7 +59,8 @@ impl Folder {
 
     pub fn fails(&self, words: &str, said: &str) {
         let (code, _, error) = self.call(words);
-        assert!(code == 1 && error.contains(said), "{words}: {code}, {error}");
+        assert!(code == 1, "{words}: {code}, {error}");
+        assert!(error.contains(said), "{words}: {code}, {error}");
     }
 
     pub fn db(&self, file: &str) -> Connection {
@@ -117,7 +118,8 @@ fn a_kept_run_is_shown_as_it_was_printed_and_runs_again_from_its_scenario() {
     let folder = Folder::new("kept");
     folder.ok("run convoy-fcfs --store runs.db");
     let words = "run two-choices --seed 18446744073709551615 --until 5s --set expect={}";
-    let (text, json) = (folder.ok(words), folder.ok(&format!("{words} --format json")));
+    let text = folder.ok(words);
+    let json = folder.ok(&format!("{words} --format json"));
     assert_eq!(folder.ok(&format!("{words} --store runs.db")), text);
     assert_eq!(folder.ok("show runs.db 2").split_once('\n').unwrap().1, text);
     assert_eq!(folder.ok("show runs.db 2 --format json"), json);
@@ -144,7 +146,8 @@ fn the_tasks_are_those_of_the_table_and_the_events_those_of_the_trace() {
         let events = folder.rows("runs.db", &format!("SELECT json FROM events WHERE run = {run} ORDER BY seq"));
         // The first line of the trace begins with `made_by`.
         let trace = folder.ok(&format!("run {key} --format ndjson"));
-        assert!(trace.trim_end().ends_with(&events[1..]) && trace.lines().count() == events.lines().count(), "{key}");
+        assert!(trace.trim_end().ends_with(&events[1..]), "{key}");
+        assert!(trace.lines().count() == events.lines().count(), "{key}");
     }
 }
 
@@ -189,7 +192,8 @@ fn the_time_without_a_leader_is_the_sum_of_its_outages() {
         let json = folder.ok(&format!("run {scenario} --format json --store runs.db"));
         let counted = serde_json::from_str::<serde_json::Value>(&json).unwrap()["control"]["leaderless_us"].to_string();
         let query = format!("SELECT round(sum(seconds) * 1e6) FROM unavailable WHERE kind = 'leader' AND run = {run}");
-        assert!(counted != "0" && counted == folder.rows("runs.db", &query), "{scenario}: {counted}");
+        assert!(counted != "0", "{scenario}: {counted}");
+        assert!(counted == folder.rows("runs.db", &query), "{scenario}: {counted}");
     }
 }
 
@@ -203,7 +207,8 @@ fn a_killed_run_leaves_a_whole_database_that_says_how_far_it_got_and_the_old_out
     assert!(folder.ok("show runs.db").contains("unfinished"));
     drop(running);
     assert!(folder.ok("show runs.db 1").contains("unfinished at"));
-    assert_eq!((folder.rows("runs.db", "PRAGMA integrity_check"), folder.read("out")), ("ok".into(), "old".into()));
+    assert_eq!(folder.rows("runs.db", "PRAGMA integrity_check"), "ok");
+    assert_eq!(folder.read("out"), "old");
     // Exactly the tasks that were done before the moment that it names.
     let before: u64 = folder.rows("runs.db", "SELECT reached_us - 1 FROM runs").parse().unwrap();
     let report = folder.ok(&format!("run endless.yaml --until {before}us --format json"));
@@ -243,8 +248,10 @@ fn the_report_says_what_made_it_and_whether_its_claims_hold() {
     let (code, out, _) = Folder::new("made").call("run leader-crash --until 8s --set policies.queue=sjf --format json");
     let report: serde_json::Value = serde_json::from_str(&out).unwrap();
     assert_eq!(report["made_by"]["overrides"], serde_json::json!([["policies.queue", "sjf"], ["until", "8s"]]));
-    assert!(report["made_by"]["policies"]["queue"] == "sjf" && report["control"]["offices"] == 2, "{out}");
-    assert!(code == 1 && report["claims_met"] == false);
+    assert!(report["made_by"]["policies"]["queue"] == "sjf", "{out}");
+    assert!(report["control"]["offices"] == 2, "{out}");
+    assert!(code == 1);
+    assert!(report["claims_met"] == false);
 }
 
 #[test]
@@ -285,11 +292,14 @@ fn an_interrupt_leaves_the_old_output_and_nothing_beside_it() {
     let folder = Folder::new("interrupted");
     folder.write("endless.yaml", ENDLESS);
     folder.write("out", "old");
-    let (mut running, files) = (folder.start("run endless.yaml -o out"), || fs::read_dir(&folder.0).unwrap().count());
+    let mut running = folder.start("run endless.yaml -o out");
+    let files = || fs::read_dir(&folder.0).unwrap().count();
     eventually("the temporary file", || files() == 3);
     // A shell starts a job in the background with SIGINT ignored.
     Command::new("sh").args(["-c", &format!("kill -TERM {}", running.0.id())]).status().unwrap();
-    assert_eq!((running.0.wait().unwrap().signal(), files(), folder.read("out")), (Some(15), 2, "old".into()));
+    assert_eq!(running.0.wait().unwrap().signal(), Some(15));
+    assert_eq!(files(), 2);
+    assert_eq!(folder.read("out"), "old");
 }
 
 #[cfg(target_os = "linux")]

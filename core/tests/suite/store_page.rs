@@ -64,7 +64,9 @@ fn a_saved_run_has_the_rows_that_the_command_line_writes_and_takes_more() {
 fn a_run_that_is_saved_on_its_way_is_kept_as_stopped_there() {
     let scenario = RunConfig::parse_with(EVENTFUL, &[("context_switch", "10ms")]).unwrap();
     let run = &Contents::read(&save("page", &scenario, Time(4_000_000)).unwrap(), &[]).unwrap().runs[&1];
-    assert_eq!((run.state, run.reached, run.claims.len()), (State::Stopped, Time(4_000_000), 0));
+    assert_eq!(run.state, State::Stopped);
+    assert_eq!(run.reached, Time(4_000_000));
+    assert_eq!(run.claims.len(), 0);
     assert_eq!(run.replay(&RunConfig::parse(&run.scenario).unwrap()), ReplayOutcome::Same);
 }
 
@@ -74,7 +76,9 @@ fn a_kept_run_is_listed_and_another_course_of_it_is_noticed() {
     folder.write("eventful.yaml", EVENTFUL);
     folder.call("run eventful.yaml --seed 18446744073709551615 --store runs.db");
     let run = &read(&folder, "runs.db").unwrap().runs[&1];
-    assert_eq!((&*run.title, &*run.seed, run.state), ("eventful 运行", "18446744073709551615", State::Finished));
+    assert_eq!(&*run.title, "eventful 运行");
+    assert_eq!(&*run.seed, "18446744073709551615");
+    assert_eq!(run.state, State::Finished);
     assert_eq!(run.claims, [("tally.completed".to_owned(), false)]);
     let scenario = RunConfig::parse(&run.scenario).unwrap();
     assert_eq!(run.replay(&scenario), ReplayOutcome::Same);
@@ -95,10 +99,8 @@ fn a_killed_run_is_read_with_its_log_as_far_as_sqlite_reads_it() {
     drop(running);
     let run = &read(&folder, "runs.db").unwrap().runs[&1];
     let found = format!("{},{}", run.reached.0, run.fingerprint);
-    assert_eq!(
-        (run.state, found),
-        (State::Unfinished, folder.rows("runs.db", "SELECT reached_us, fingerprint FROM runs"))
-    );
+    assert_eq!(run.state, State::Unfinished);
+    assert_eq!(found, folder.rows("runs.db", "SELECT reached_us, fingerprint FROM runs"));
 }
 
 #[test]
@@ -112,10 +114,8 @@ fn a_sweep_of_version_1_is_read_with_its_winner() {
     let rows = sweep.comparisons[0].rows.iter();
     let rows: Vec<_> =
         rows.map(|row| format!("{},{},{}", row.setting, row.estimate.unwrap().mean, u8::from(row.wins))).collect();
-    assert_eq!(
-        (sweep.trials, rows.join("\n")),
-        (4, folder.rows("old.db", "SELECT setting, mean, winner FROM estimates"))
-    );
+    assert_eq!(sweep.trials, 4);
+    assert_eq!(rows.join("\n"), folder.rows("old.db", "SELECT setting, mean, winner FROM estimates"));
 }
 
 #[test]
@@ -147,5 +147,6 @@ fn a_database_in_utf_16_or_out_of_a_dump_is_read() {
         assert_eq!(read(&folder, file).unwrap().runs[&1].title, "eventful 运行 𝄞");
     }
     let restored = version_1(&folder, "dump.db", "PRAGMA application_id = 0; PRAGMA user_version = 0").unwrap();
-    assert_eq!((restored.runs.len(), restored.sweeps.len()), (1, 1));
+    assert_eq!(restored.runs.len(), 1);
+    assert_eq!(restored.sweeps.len(), 1);
 }

@@ -30,7 +30,8 @@ fn result(folder: &Folder, words: &str) -> Value {
 
 #[test]
 fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
-    let (folder, release) = (Folder::new("versions"), concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/released/2/"));
+    let folder = Folder::new("versions");
+    let release = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/released/2/");
     for (file, copy) in
         [("databases/sweep.db", "plan.db"), ("sweeps/plan.yaml", "plan.yaml"), ("sweeps/shop.yaml", "shop.yaml")]
     {
@@ -39,11 +40,13 @@ fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
     let before = result(&folder, "show plan.db --sweep 1");
     folder.write("plan.yaml", &folder.read("plan.yaml").replace("seeds: 6", "seeds: 8"));
     let (code, _, told) = folder.call("sweep plan.yaml");
-    assert!(code == 0 && told.contains("sweep 1 is the same plan under version 0.1.0"), "{told}");
+    assert!(code == 0, "{told}");
+    assert!(told.contains("sweep 1 is the same plan under version 0.1.0"), "{told}");
     assert!(told.contains("ran 32 trials"), "{told}");
     assert_eq!(result(&folder, "show plan.db --sweep 1"), before);
     let merged = folder.ok("merge plan.db --into all.db");
-    assert!(merged.contains("24 of 24") && merged.contains("32 of 32"), "{merged}");
+    assert!(merged.contains("24 of 24"), "{merged}");
+    assert!(merged.contains("32 of 32"), "{merged}");
     assert_eq!(merged.matches("(version 0.1.0)").count(), 1, "{merged}");
 }
 
@@ -54,7 +57,8 @@ fn a_corrected_title_and_summary_keep_the_trials() {
     folder.write("queue.yaml", &QUEUE.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""));
     replan(&folder, &format!("{POLICIES}, seeds: 4"));
     let (code, _, told) = folder.call("sweep plan.yaml");
-    assert!(code == 0 && told.contains("ran 2 trials"), "{told}");
+    assert!(code == 0, "{told}");
+    assert!(told.contains("ran 2 trials"), "{told}");
     assert_eq!(folder.rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), "Queue");
     folder.write("queue.yaml", &QUEUE.replace("0.8", "0.7"));
     assert!(folder.call("sweep plan.yaml").2.contains("ran 8 trials"));
@@ -67,8 +71,10 @@ fn a_trial_is_the_run_with_that_setting_and_seed() {
     // The seeds have wrapped around.
     let run = result(&folder, "run queue.yaml --until 20s --seed 1 --set policies.queue=sjf --set nodes.0.count=2");
     let last = format!("sjf count=2,1,{},,", run["fingerprint"].as_str().unwrap());
-    assert!(table.lines().count() == 33 && table.lines().last().unwrap().starts_with(&last), "{table}");
-    assert!(table.contains(",made_by\n") && table.contains(r#"""source"":""plan.yaml"""#), "{table}");
+    assert!(table.lines().count() == 33, "{table}");
+    assert!(table.lines().last().unwrap().starts_with(&last), "{table}");
+    assert!(table.contains(",made_by\n"), "{table}");
+    assert!(table.contains(r#"""source"":""plan.yaml"""#), "{table}");
     let kept = folder.rows("plan.db", "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'");
     assert!(
         (kept.parse::<f64>().unwrap() - run["metrics"]["all"]["turnaround"]["mean"].as_f64().unwrap()).abs() < 1e-12
@@ -80,13 +86,16 @@ fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_t
     let folder = planned("winner", &format!("{POLICIES}, seeds: 12"));
     let comparison = &result(&folder, "sweep plan.yaml --chart chart.svg")["comparisons"][0];
     let end = |row: usize, end: usize| comparison["rows"][row]["estimate"]["interval"][end].as_f64().unwrap();
-    assert!(end(0, 0) < end(1, 1) && comparison["winner"] == "sjf", "{comparison}");
+    assert!(end(0, 0) < end(1, 1), "{comparison}");
+    assert!(comparison["winner"] == "sjf", "{comparison}");
     let chart = folder.read("chart.svg");
-    assert!(chart.contains("a &lt;b&gt; &amp; c") && chart.matches("<circle").count() == 2, "{chart}");
+    assert!(chart.contains("a &lt;b&gt; &amp; c"), "{chart}");
+    assert!(chart.matches("<circle").count() == 2, "{chart}");
     // The order of a queue that does not look at lengths leaves the mean as it is.
     replan(&folder, "vary: {queue: [fcfs, lifo]}, seeds: 12");
     let text = folder.ok("sweep plan.yaml");
-    assert!(text.contains("no setting is clearly best") && text.contains("not significant"), "{text}");
+    assert!(text.contains("no setting is clearly best"), "{text}");
+    assert!(text.contains("not significant"), "{text}");
     assert_eq!(folder.rows("plan.db", "SELECT sweep, setting FROM estimates WHERE winner"), "1,sjf");
     assert_eq!(folder.ok("show plan.db --sweep 2"), text);
 }
@@ -183,8 +192,10 @@ fn the_pods_of_the_job_yield_the_local_result() {
     );
     let list = folder.ok("sweep plan.yaml --on kubernetes --parts 2 --image switchyard --volume results");
     let list: Value = serde_json::from_str(&list).unwrap();
-    let (pod, job) = (Folder::new("pod"), &list["items"][1]["spec"]);
-    assert_eq!((&job["completionMode"], &job["completions"]), (&json!("Indexed"), &json!(2)));
+    let pod = Folder::new("pod");
+    let job = &list["items"][1]["spec"];
+    assert_eq!(&job["completionMode"], &json!("Indexed"));
+    assert_eq!(&job["completions"], &json!(2));
     list["items"][0]["data"]
         .as_object()
         .unwrap()
@@ -206,7 +217,8 @@ fn more_seeds_or_parts_are_other_objects_with_the_same_databases() {
         replan(&folder, &format!("seeds: {seeds}"));
         let list = folder.ok(&format!("sweep plan.yaml --on kubernetes --parts {parts} --image i --volume v"));
         let items = serde_json::from_str::<Value>(&list).unwrap()["items"].take();
-        let (name, pod) = (&items[1]["metadata"]["name"], &items[1]["spec"]["template"]["spec"]);
+        let name = &items[1]["metadata"]["name"];
+        let pod = &items[1]["spec"]["template"]["spec"];
         assert_eq!([&items[0]["metadata"]["name"], &pod["volumes"][0]["configMap"]["name"]], [name; 2]);
         // The API server wants the host name of the last pod to be a label of DNS.
         assert!(format!("{}-{}", name.as_str().unwrap(), parts - 1).len() <= 63, "{name}");
@@ -248,7 +260,8 @@ fn the_examples_of_the_help_run_and_every_command_is_completed_and_has_a_page() 
         }
         assert!(completions.contains(&format!("switchyard,{command})")), "{command}");
         let page = folder.read(&format!("pages/switchyard-{command}.1"));
-        assert!(page.contains(".SH OPTIONS") && page.contains("Examples:"), "{command}");
+        assert!(page.contains(".SH OPTIONS"), "{command}");
+        assert!(page.contains("Examples:"), "{command}");
     }
 }
 

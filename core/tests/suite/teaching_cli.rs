@@ -47,7 +47,8 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
         let sheets: Value =
             serde_json::from_str(&good(&format!("homework - --quantum 2 --json {flags}"), TABLE)).unwrap();
         let distinct = |of: &dyn Fn(&Value) -> String| list(&sheets).iter().map(of).collect::<BTreeSet<_>>().len();
-        assert_eq!((list(&sheets).len(), distinct(&|sheet| sheet["jobs"].to_string())), (30, 30));
+        assert_eq!(list(&sheets).len(), 30);
+        assert_eq!(distinct(&|sheet| sheet["jobs"].to_string()), 30);
         for policy in 0..list(&sheets[0]["answers"]).len() {
             assert_eq!(distinct(&|sheet| sheet["answers"][policy]["per_job"].to_string()), 30);
         }
@@ -81,14 +82,16 @@ fn sheets_and_answers_are_pages_apart() {
         html.split("<article").skip(1).map(|page| page.contains("Answers: ")).collect::<Vec<_>>()
     };
     assert_eq!(pages(""), [false, false, true, true]);
-    assert_eq!((pages(" --only sheets"), pages(" --only answers")), (vec![false; 2], vec![true; 2]));
+    assert_eq!(pages(" --only sheets"), vec![false; 2]);
+    assert_eq!(pages(" --only answers"), vec![true; 2]);
 }
 
 #[test]
 fn the_header_of_a_roster_gets_no_sheet_and_moves_none() {
     let sheets = |students: &str| {
         let mut options = switchyard::homework::HomeworkOptions::default();
-        (options.table, options.students) = ("A 0 8, B 1 4, C 2 9".to_owned(), students.to_owned());
+        options.table = "A 0 8, B 1 4, C 2 9".to_owned();
+        options.students = students.to_owned();
         switchyard::homework::Homework::new(&options)
             .unwrap()
             .sheets()
@@ -106,6 +109,7 @@ fn the_class_is_a_table_or_a_gradebook() {
     let text = format!("A\u{e9}\t{code}\nB\t{}\n", &code[..40]);
     assert_eq!(good("class --format gradebook", &text), "Student,log,Solved\nA\u{e9},1,1\nB,,\n");
     let table = good("class", &text);
-    assert!(table.contains("code cut or changed") && table.contains("Valid codes: 1 of 2."), "{table}");
+    assert!(table.contains("code cut or changed"), "{table}");
+    assert!(table.contains("Valid codes: 1 of 2."), "{table}");
     assert_eq!(call("class", "A\n").0, 1);
 }

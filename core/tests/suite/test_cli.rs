@@ -82,10 +82,11 @@ fn the_defaults_run_and_the_verdict_is_printed_as_json() {
     let folder = Folder::new();
     let flags = "--node-count 1 --time-limit 500ms --latency 1ms --clock real --store-dir kept --json";
     let output = folder.test(&format!("{EXAMPLES}/python/lin_kv.py"), flags).output().unwrap();
-    let (report, told) =
-        (serde_json::from_slice::<serde_json::Value>(&output.stdout), String::from_utf8(output.stderr));
+    let report = serde_json::from_slice::<serde_json::Value>(&output.stdout);
+    let told = String::from_utf8(output.stderr);
     assert!(told.as_ref().unwrap().starts_with("note: running in real time"), "{told:?}");
     let run = &report.unwrap()["runs"][0];
-    assert!(run["workload"] == "lin-kv" && run["maelstrom"]["sentence"].is_string(), "{run}");
+    assert!(run["workload"] == "lin-kv", "{run}");
+    assert!(run["maelstrom"]["sentence"].is_string(), "{run}");
     assert!(run["folder"].as_str().unwrap().starts_with("kept/"), "{run}");
 }

@@ -53,9 +53,11 @@ fn a_deadlock_wins_nothing_and_every_format_says_what_it_left() {
     assert!(!table.lanes[0].best.contains(&true));
     assert_eq!([best(&table, "makespan"), best(&table, "batch_turnaround")], [[false, true]; 2]);
     let text = export::race::text(&scenario, &table);
-    assert!(text.contains("18.025 s!") && text.contains("leaves 12 of 20 tasks undone (12 stuck)"), "{text}");
+    assert!(text.contains("18.025 s!"), "{text}");
+    assert!(text.contains("leaves 12 of 20 tasks undone (12 stuck)"), "{text}");
     let lanes = &export::race::json(&scenario, &table)["lanes"];
-    assert!(lanes[0]["shortfall"]["undone"] == 12.0 && lanes[1]["shortfall"].is_null(), "{lanes}");
+    assert!(lanes[0]["shortfall"]["undone"] == 12.0, "{lanes}");
+    assert!(lanes[1]["shortfall"].is_null(), "{lanes}");
     let mut csv = Vec::new();
     export::race::csv(&table, &mut csv).unwrap();
     let last: Vec<_> = str::from_utf8(&csv).unwrap().lines().map(|line| line.rsplit(',').next().unwrap()).collect();
@@ -144,11 +146,14 @@ fn a_setting_that_rejects_its_tasks_does_not_win_a_sweep_and_the_database_knows(
     folder.write("queue.yaml", QUEUE);
     folder.write("plan.yaml", "{version: 1, scenario: queue.yaml, vary: {policies.queue_limit: [1, 1000]}, seeds: 4}");
     let text = folder.ok("sweep plan.yaml");
-    assert!(text.contains("queue_limit=1000 is best") && text.contains("queue_limit=1 leaves "), "{text}");
+    assert!(text.contains("queue_limit=1000 is best"), "{text}");
+    assert!(text.contains("queue_limit=1 leaves "), "{text}");
     assert_eq!(folder.ok("show plan.db --sweep 1"), text);
     assert_eq!(folder.rows("plan.db", "SELECT setting FROM shortfalls"), "queue_limit=1");
     let csv = folder.ok("sweep plan.yaml --format csv");
-    assert!(csv.contains(",winner,undone,") && csv.contains(",false,0.") && csv.contains(",true,,"), "{csv}");
+    assert!(csv.contains(",winner,undone,"), "{csv}");
+    assert!(csv.contains(",false,0."), "{csv}");
+    assert!(csv.contains(",true,,"), "{csv}");
     folder.ok("merge plan.db --into all.db");
     assert_eq!(folder.ok("show all.db --sweep 1"), text);
     // Trials that were kept without their work are the same trials.

@@ -123,7 +123,8 @@ impl Language {
 
 /// A template with values: `{0}` is the first value, and `{0|node|nodes}` the word that goes with it as a count.
 pub fn fill_template(template: &str, values: &[&str]) -> String {
-    let (mut out, mut rest) = (String::new(), template);
+    let mut out = String::new();
+    let mut rest = template;
     while let Some((before, (hole, after))) = rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?))) {
         let mut parts = hole.split('|');
         let value =

@@ -45,10 +45,14 @@ impl fmt::Display for Claim {
         let is_condition = Predicate::parse(&self.name).is_ok();
         let metric = metrics::describe(&released_name(&self.name)).filter(|_| !is_condition);
         let (label, unit) = metric.unwrap_or_else(|| (self.name.clone(), Unit::Number));
-        let format = |value: f64, decimals| match is_condition && (value == 0.0 || value == 1.0) {
-            true => (value == 1.0).to_string(),
-            false if value.is_infinite() => "infinite, as requests failed".to_owned(),
-            false => unit.format(value, decimals),
+        let format = |value: f64, decimals| {
+            if is_condition && (value == 0.0 || value == 1.0) {
+                (value == 1.0).to_string()
+            } else if value.is_infinite() {
+                "infinite, as requests failed".to_owned()
+            } else {
+                unit.format(value, decimals)
+            }
         };
         // Rounding must not make a miss look like a hit.
         let decimals = if self.is_met() { 3 } else { 6 };

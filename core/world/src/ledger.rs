@@ -284,10 +284,7 @@ impl Ledger {
         if nodes.len() <= node.index() {
             nodes.resize(node.index() + 1, NodeRecord::default());
         }
-        match change(&mut nodes[node.index()]) {
-            true => Outcome::Applied { attempt: 0 },
-            false => Outcome::Ignored,
-        }
+        if change(&mut nodes[node.index()]) { Outcome::Applied { attempt: 0 } } else { Outcome::Ignored }
     }
 
     /// What is known of a task; `None` when it was never heard of or ended long ago.

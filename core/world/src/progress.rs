@@ -133,7 +133,8 @@ impl Unfinished {
             _ if stuck == tasks => "stuck ".to_owned(),
             _ => format!("{stuck} of them stuck "),
         };
-        let (noun, why) = (if tasks == 1 { "task is" } else { "tasks are" }, self.cause.words());
+        let noun = if tasks == 1 { "task is" } else { "tasks are" };
+        let why = self.cause.words();
         let why = why.split_once("{0}").map_or_else(|| why.to_owned(), |(a, b)| format!("{a}{}{b}", self.subject));
         format!("{tasks} {noun} unfinished, {state}since {since}: {why}.")
     }

@@ -262,7 +262,8 @@ impl ClassStats {
     /// A statistic such as `p999` of a field such as `wait`, with so many more samples that are infinite. `None` without samples.
     pub(crate) fn statistic(&self, field: &str, name: &str, infinite: u64) -> Option<f64> {
         let place = ["response", "wait", "turnaround", "slowdown"].iter().position(|known| *known == field)?;
-        let (sums, count) = (self.with_recent_sums(), Some(self.tasks + infinite).filter(|count| *count > 0)?);
+        let sums = self.with_recent_sums();
+        let count = Some(self.tasks + infinite).filter(|count| *count > 0)?;
         let rank = match name {
             "mean" | "max" => count,
             "p999" => (count * 999).div_ceil(1_000),
@@ -296,7 +297,8 @@ impl ClassStats {
     /// The value of a field at a rank, which counts from 1.
     fn ranked(&self, sums: &Self, place: usize) -> impl Fn(u64) -> f64 + use<> {
         let mut recent: Vec<u128> = self.recent.iter().map(|sample| sample.fields()[place].into()).collect();
-        let (mut histogram, max) = (self.histograms[place].clone(), sums.max[place]);
+        let mut histogram = self.histograms[place].clone();
+        let max = sums.max[place];
         if histogram.total == 0 {
             sort(&mut recent);
         } else {
@@ -347,7 +349,8 @@ mod tests {
         let summary = stats.summary();
         for (p, found) in [(50, summary.wait.p50), (90, summary.wait.p90), (99, summary.wait.p99)] {
             let truth = all[(all.len() * p).div_ceil(100) - 1] as f64 / 1e6;
-            assert!(found >= truth * 0.999 && found <= truth * (1.0 + 1.0 / 32.0), "p{p}: {found} is not {truth}");
+            assert!(found >= truth * 0.999, "p{p}: {found} is not {truth}");
+            assert!(found <= truth * (1.0 + 1.0 / 32.0), "p{p}: {found} is not {truth}");
         }
         assert_eq!(summary.tasks, 50_500);
         assert!((summary.fairness - 1.0).abs() < 1e-12);
@@ -362,12 +365,16 @@ mod tests {
         let mut stats = ClassStats::default();
         assert_eq!(stats.summary().max_lateness, 0.0);
         stats.record(sample(4), 3, Some(-2_000_000));
-        assert_eq!((stats.summary().max_lateness, stats.summary().late), (-2.0, 0));
+        assert_eq!(stats.summary().max_lateness, -2.0);
+        assert_eq!(stats.summary().late, 0);
         stats.record(sample(8), 1, Some(1_000_000));
         stats.record(sample(6), 1, None);
         let summary = stats.summary();
-        assert_eq!((summary.due, summary.late), (2, 1));
-        assert_eq!((summary.max_lateness, summary.mean_tardiness, summary.weighted_turnaround), (1.0, 0.5, 5.2));
+        assert_eq!(summary.due, 2);
+        assert_eq!(summary.late, 1);
+        assert_eq!(summary.max_lateness, 1.0);
+        assert_eq!(summary.mean_tardiness, 0.5);
+        assert_eq!(summary.weighted_turnaround, 5.2);
     }
 
     #[test]

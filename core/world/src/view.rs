@@ -259,9 +259,10 @@ pub struct TaskView {
 }
 
 fn null_for_never<S: serde::Serializer>(time: &Time, serializer: S) -> Result<S::Ok, S::Error> {
-    match *time == Time::NEVER && serializer.is_human_readable() {
-        true => serializer.serialize_none(),
-        false => time.serialize(serializer),
+    if *time == Time::NEVER && serializer.is_human_readable() {
+        serializer.serialize_none()
+    } else {
+        time.serialize(serializer)
     }
 }
 

@@ -445,7 +445,8 @@ impl World {
         if self.scripts.is_some() {
             return self.run_metered(until, most, sink);
         }
-        let (start, end) = (self.steps, self.steps.saturating_add(most));
+        let start = self.steps;
+        let end = self.steps.saturating_add(most);
         while self.steps < end && self.step_until(until, sink) {}
         self.steps - start
     }

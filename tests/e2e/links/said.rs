@@ -87,7 +87,8 @@ impl Said {
             for (at, _) in text.match_indices(&format!("{quote}.")) {
                 let inner = &text[at + 1..];
                 let Some(end) = inner.find([quote, '\n']) else { continue };
-                let (link, after) = (&inner[..end], &inner[end..]);
+                let link = &inner[..end];
+                let after = &inner[end..];
                 let key = after[1..].trim_start().starts_with(':');
                 if !key && after.starts_with(quote) && (link.starts_with("./") || link.starts_with("../")) {
                     let used = if link.ends_with('/') { Use::Folder } else { Use::File };

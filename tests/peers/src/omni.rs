@@ -77,6 +77,7 @@ impl Cluster for Omni {
         while self.hop() {}
         let pid = replica as u64 + 1;
         let (leader, accepts) = self.replicas[replica].get_current_leader().expect("it was elected");
-        assert!(leader == pid && accepts, "nobody else campaigns");
+        assert!(leader == pid, "nobody else campaigns");
+        assert!(accepts, "nobody else campaigns");
     }
 }

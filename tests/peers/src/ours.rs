@@ -63,7 +63,8 @@ impl<P: Driven> Cluster for Ours<P> {
     }
 
     fn propose(&mut self, numbers: std::ops::Range<u64>) {
-        let (id, stamp) = (RequestId(numbers.start), Stamp::default());
+        let id = RequestId(numbers.start);
+        let stamp = Stamp::default();
         let request = match numbers.end - numbers.start {
             1 => Request::Propose(Proposal { id, stamp, command: command(numbers.start) }),
             _ => Request::ProposeBatch(id, numbers.map(|number| (stamp, command(number))).collect()),

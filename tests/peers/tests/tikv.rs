@@ -124,7 +124,8 @@ impl Side for Ours {
     fn shown(&self) -> Vec<Option<Shown>> {
         let show = |raft: &Option<Replica>| {
             let raft = raft.as_ref()?;
-            let (storage, leads) = (raft.storage(), raft.role() == Role::Leader);
+            let storage = raft.storage();
+            let leads = raft.role() == Role::Leader;
             let entry = |entry: &switchyard_consensus::Entry<u32>| match entry.payload {
                 Payload::Command { command, .. } => (entry.term.0, command),
                 _ => (entry.term.0, 0),
@@ -215,7 +216,8 @@ impl Side for Tikv {
             self.handle(replica, RawNode::ping);
         }
         while let Some(message) = self.network.pop_front() {
-            let (from, to) = (message.from as usize - 1, message.to as usize - 1);
+            let from = message.from as usize - 1;
+            let to = message.to as usize - 1;
             if groups[from] == groups[to] {
                 self.handle(to, |node| drop(node.step(message)));
             }
@@ -276,7 +278,8 @@ fn compare(seed: u64, seen: &mut Seen) {
     let mut rng = Rng::stream(seed, "script");
     let replicas = [3, 5][rng.below(2) as usize];
     let pre_vote = rng.below(2) == 0;
-    let (mut ours, mut tikv) = (Ours::new(replicas, pre_vote), Tikv::new(replicas, pre_vote));
+    let mut ours = Ours::new(replicas, pre_vote);
+    let mut tikv = Tikv::new(replicas, pre_vote);
     let mut groups = vec![0; replicas];
     for (number, step) in script(&mut rng, replicas, pre_vote).iter().enumerate() {
         if let Step::Partition(into) = step {
@@ -287,7 +290,8 @@ fn compare(seed: u64, seen: &mut Seen) {
             // A few rounds, so that what was lost in a partition is sent again.
             (0..4).for_each(|_| side.settle(&groups));
         }
-        let (ours, tikv) = (ours.shown(), tikv.shown());
+        let ours = ours.shown();
+        let tikv = tikv.shown();
         assert_eq!(ours, tikv, "seed {seed}, after step {number}, {step:?} (left ours, right TiKV's)");
         let up: Vec<_> = ours.into_iter().flatten().collect();
         let leaders = up.iter().filter(|shown| shown.leads).count();
@@ -302,8 +306,8 @@ fn compare(seed: u64, seen: &mut Seen) {
 fn the_same_scripts_lead_to_the_same_terms_leaders_and_logs() {
     let mut seen = Seen::default();
     (0..1_000).for_each(|seed| compare(seed, &mut seen));
-    assert!(
-        seen.leaders > 20_000 && seen.two_leaders > 100 && seen.parted_logs > 1_000 && seen.committed > 30,
-        "{seen:?}"
-    );
+    assert!(seen.leaders > 20_000, "{seen:?}");
+    assert!(seen.two_leaders > 100, "{seen:?}");
+    assert!(seen.parted_logs > 1_000, "{seen:?}");
+    assert!(seen.committed > 30, "{seen:?}");
 }

@@ -32,7 +32,8 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
     let draw = Draw::new(seed);
     let record = draw.run();
     let conserved = conservation::LAWS.iter().map(|(name, law)| (*name, law(&record)));
-    let (mut applied, mut broken) = (Vec::new(), Vec::new());
+    let mut applied = Vec::new();
+    let mut broken = Vec::new();
     let tiers = tiers::Tiers::new(seed);
     let equivalent = equivalence::LAWS.iter().map(|(name, law)| (*name, law(&draw)));
     for (name, verdict) in conserved.chain(equivalent).chain(tiers::LAWS.iter().map(|(name, law)| (*name, law(&tiers))))
@@ -54,9 +55,10 @@ pub fn run_all(seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
 
 /// Two amounts agree but for the rounding of times to microseconds.
 fn close(what: &str, found: f64, expected: f64) -> Verdict {
-    match (found - expected).abs() <= 1e-4 * expected.abs().max(1.0) {
-        true => Ok(true),
-        false => Err(format!("{what} is {found}, not {expected}")),
+    if (found - expected).abs() <= 1e-4 * expected.abs().max(1.0) {
+        Ok(true)
+    } else {
+        Err(format!("{what} is {found}, not {expected}"))
     }
 }
 

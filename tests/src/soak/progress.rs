@@ -87,7 +87,8 @@ impl Draw {
     /// Returns how many control nodes there are.
     fn control(&mut self) -> u64 {
         let Some(trial) = Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize) else { return 0 };
-        let (nodes, disk) = (self.one("3|3|5"), self.one("true|false"));
+        let nodes = self.one("3|3|5");
+        let disk = self.one("true|false");
         let params = [
             ("nodes", nodes),
             ("disk", disk),
@@ -124,9 +125,10 @@ impl Draw {
             self.workload,
             "  - {{class: plain, {more} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS}s}}"
         );
-        let (rate, end) = match self.has("20,000 tasks a second", 40) {
-            true => (20_000, 2_300),
-            false => [(50, 6_000), (50, 6_000), (50, 6_000), (1_000, 2_500)][self.rng.below(4) as usize],
+        let (rate, end) = if self.has("20,000 tasks a second", 40) {
+            (20_000, 2_300)
+        } else {
+            [(50, 6_000), (50, 6_000), (50, 6_000), (1_000, 2_500)][self.rng.below(4) as usize]
         };
         line!(
             self.workload,
@@ -148,7 +150,8 @@ impl Draw {
     fn containers(&mut self) {
         // A read goes only to the holders of its shard, so the last container must not fill one.
         let cpus = if self.features.contains(&"shards") { "1" } else { "1|2" };
-        let (cpu, start) = (self.one(cpus), self.one("0|2s"));
+        let cpu = self.one(cpus);
+        let start = self.one("0|2s");
         line!(
             self.sections,
             "services: [{{name: web, replicas: 2, requests: {{cpu: {cpu}}}, start: {start}, stop: {start}}}]"
@@ -173,7 +176,8 @@ impl Draw {
     }
 
     fn shards(&mut self) {
-        let (replicas, partitioner) = (self.one("1|2"), self.one("rendezvous|jump|ring|ranges|modulo"));
+        let replicas = self.one("1|2");
+        let partitioner = self.one("rendezvous|jump|ring|ranges|modulo");
         let data = format!("shards: 16, size: 10, rate: 50, replicas: {replicas}, partitioner: {partitioner}");
         line!(self.sections, "data: {{{data}, read_by: [burst]}}");
         line!(self.script, "  - {{at: 2200ms, add_node: {{cpu: 2}}}}");
@@ -225,7 +229,10 @@ impl Draw {
     fn of(seed: u64) -> (Scenario, Self) {
         let mut rng = Rng::stream(seed, NAME);
         let [workload, script, policies, sections] = [const { String::new() }; 4];
-        let (is_late, calm, features, exemptions) = (rng.below(2) == 0, ARRIVALS + 2, Vec::new(), Vec::new());
+        let is_late = rng.below(2) == 0;
+        let calm = ARRIVALS + 2;
+        let features = Vec::new();
+        let exemptions = Vec::new();
         let mut draw = Self { rng, is_late, workload, script, policies, sections, calm, features, exemptions };
         let controls = draw.control();
         draw.policies();

@@ -137,7 +137,8 @@ impl Sink for Books {
 }
 
 fn run(seed: u64) -> Books {
-    let (mut world, mut books) = (world(&scenario(seed)), Books::default());
+    let mut world = world(&scenario(seed));
+    let mut books = Books::default();
     world.run(CALM, &mut books);
     loop {
         let view = world.metrics().resilience.expect("the scenario has it");

@@ -106,7 +106,8 @@ impl<'a> Walk<'a> {
             self.queue.push_back((field.child(key, is_choice && key != "at"), part));
         }
         if schema["items"].is_object() {
-            let (mut item, known) = (field.child("0", false), self.queue.len());
+            let mut item = field.child("0", false);
+            let known = self.queue.len();
             self.describe(&mut item, &schema["items"], false);
             field.values.extend(item.values.iter().map(|value| json!([value])));
             field.shared = item.shared.filter(|_| self.queue.len() == known).map(|name| name + "[]");
@@ -129,13 +130,18 @@ fn plain_values(schema: &Value) -> Vec<Value> {
     }
     let is =
         |kind: &str| schema["type"] == kind || schema["type"].as_array().is_some_and(|all| all.contains(&kind.into()));
-    let (min, max) = (schema["minimum"].as_f64().unwrap_or(f64::MIN), schema["maximum"].as_f64().unwrap_or(f64::MAX));
-    match () {
-        () if is("boolean") => vec![true.into(), false.into()],
-        () if is("integer") => INTEGERS.map(|number| number.clamp(min as i64, max as i64).into()).into(),
-        () if is("number") => REALS.map(|number| number.clamp(min, max).into()).into(),
+    let min = schema["minimum"].as_f64().unwrap_or(f64::MIN);
+    let max = schema["maximum"].as_f64().unwrap_or(f64::MAX);
+    if is("boolean") {
+        vec![true.into(), false.into()]
+    } else if is("integer") {
+        INTEGERS.map(|number| number.clamp(min as i64, max as i64).into()).into()
+    } else if is("number") {
+        REALS.map(|number| number.clamp(min, max).into()).into()
+    } else if is("object") && is("null") && schema["properties"].is_object() {
         // A policy with its default parameters.
-        () if is("object") && is("null") && schema["properties"].is_object() => vec![json!({})],
-        () => Vec::new(),
+        vec![json!({})]
+    } else {
+        Vec::new()
     }
 }

@@ -28,8 +28,8 @@ impl Sink for Behaviour {
 
 /// A hash of the times and kinds of the events, the metrics, and where the containers are.
 pub fn outcome(config: &RunConfig) -> Result<u64, String> {
-    let (mut world, mut behaviour) =
-        (World::from_config(config).map_err(|problem| problem.to_string())?, Behaviour::default());
+    let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
+    let mut behaviour = Behaviour::default();
     if !world.run_some(Time::NEVER, STEPS_MAX, &mut behaviour) {
         return Err("the run is too long".to_owned());
     }

@@ -99,7 +99,8 @@ impl Book {
 
 /// Sets a field, or without a value only makes the maps that lead to it. False if a list on its path has no such item.
 pub fn set(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
-    let (keys, mut at) = (field.keys().collect::<Vec<_>>(), scenario);
+    let keys = field.keys().collect::<Vec<_>>();
+    let mut at = scenario;
     for (depth, key) in keys.iter().enumerate().take(if value.is_some() { keys.len() } else { field.depth() - 1 }) {
         if let Ok(index) = key.parse::<usize>() {
             let Some(item) = at.get_mut(index) else { return false };

@@ -41,7 +41,8 @@ pub fn changed(good: Vec<String>) -> impl Strategy<Value = String> {
     (select(good), vec(change, 1..5)).prop_map(|(good, changes)| {
         let mut letters: Vec<char> = good.chars().collect();
         for (kind, from, to, piece) in changes {
-            let (a, b) = (from.index(letters.len() + 1), to.index(letters.len() + 1));
+            let a = from.index(letters.len() + 1);
+            let b = to.index(letters.len() + 1);
             let (a, b) = (a.min(b), a.max(b));
             match kind {
                 0 => letters.truncate(b),

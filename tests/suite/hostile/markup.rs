@@ -45,15 +45,18 @@ pub fn is_plain(svg: &str) -> Result<(), TestCaseError> {
         let tag = node.tag_name().name();
         prop_assert!(ELEMENTS.contains(&tag), "{}", tag);
         for attribute in node.attributes() {
-            let (name, value) = (attribute.name(), attribute.value());
-            prop_assert!(!name.starts_with("on") && name != "style", "{} {}", tag, name);
+            let name = attribute.name();
+            let value = attribute.value();
+            prop_assert!(!name.starts_with("on"), "{} {}", tag, name);
+            prop_assert!(name != "style", "{} {}", tag, name);
             match name {
                 "href" => prop_assert!(value.starts_with("https://example.org/"), "{}", value),
                 _ => prop_assert!(!value.contains("url("), "{} {}", name, value),
             }
         }
         let style = if tag == "style" { node.text().unwrap_or_default() } else { "" };
-        prop_assert!(!style.contains("@import") && !style.contains("url("), "{}", style);
+        prop_assert!(!style.contains("@import"), "{}", style);
+        prop_assert!(!style.contains("url("), "{}", style);
     }
     Ok(())
 }

@@ -63,7 +63,8 @@ pub fn assert_no_bend(family: &str, rows: &[Row], turns: u64) {
         let total = file.lines().find_map(|line| line.strip_prefix("totals: ")).expect("a part has its total");
         total.trim().parse::<u64>().expect("a number") / turns
     };
-    let (sizes, mut bent) = (counted_sizes(), Vec::new());
+    let sizes = counted_sizes();
+    let mut bent = Vec::new();
     for (place, row) in rows.iter().enumerate() {
         let costs: Vec<_> = (1..=sizes.len()).map(|size| part(sizes.len() * place + size)).collect();
         println!("{family:8} {:45} {costs:?}", row.policy);

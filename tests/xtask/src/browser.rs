@@ -53,7 +53,8 @@ impl Browser {
             said.with_context(|| format!("{} does not start", program.display()))
         });
         let [chrome, driver] = versions;
-        let (chrome, driver) = (chrome?, driver?);
+        let chrome = chrome?;
+        let driver = driver?;
         println!("browser: {}, driver: {}", first_words(&chrome), first_words(&driver));
         ensure!(
             major(&chrome) == major(&driver),

@@ -62,7 +62,9 @@ impl<'a> Checks<'a> {
     /// Runs a command that runs tests, `threads` of them at once.
     pub fn tests(&mut self, what: &str, mut command: Command, threads: usize) {
         let failed_before = self.report.failed();
-        let (report, mut stopwatch, mut skipped) = (&mut self.report, Stopwatch::new(threads), Vec::new());
+        let report = &mut self.report;
+        let mut stopwatch = Stopwatch::new(threads);
+        let mut skipped = Vec::new();
         let outcome = step(what, || {
             let on_error = |line: &str| skipped.extend(line.strip_prefix(scope::SKIPPED).map(str::to_owned));
             run_watched(&mut command, |line| report.read(line, &mut stopwatch), on_error)

@@ -154,11 +154,14 @@ fn obey(task: Task) -> Result<ExitCode> {
         Task::Lint { name, all } => return Ok(verdict(lint(root, name.as_deref(), all))),
         Task::Test { name: Some(name), .. } => return Ok(verdict(test::one_crate(root, &name))),
         Task::Test { name: None, all, only, native_only } => {
-            let parts = match () {
-                () if native_only => &[test::Part::Native],
-                () if !all => &test::USUAL[..],
-                () if only.is_empty() => test::Part::value_variants(),
-                () => &only,
+            let parts = if native_only {
+                &[test::Part::Native]
+            } else if !all {
+                &test::USUAL[..]
+            } else if only.is_empty() {
+                test::Part::value_variants()
+            } else {
+                &only
             };
             return Ok(verdict(test::test(root, parts, all)));
         }

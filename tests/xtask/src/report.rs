@@ -123,12 +123,14 @@ mod tests {
 
     #[test]
     fn tests_that_are_left_to_all_are_not_counted_as_skipped() {
-        let (mut report, mut stopwatch) = (Report::begin(), Stopwatch::new(2));
+        let mut report = Report::begin();
+        let mut stopwatch = Stopwatch::new(2);
         let lines = ["running 2 tests", "test a ... ignored, with --all", "test b ... ok"];
         for line in lines.into_iter().chain(["test result: ok. 1 passed; 0 failed; 1 ignored"]) {
             report.read(line, &mut stopwatch);
         }
         let text = report.to_string();
-        assert!(text.ends_with("--all`: 1 end-to-end tests\n1 passed, 0 failed") && text.contains(" s  b\n"), "{text}");
+        assert!(text.ends_with("--all`: 1 end-to-end tests\n1 passed, 0 failed"), "{text}");
+        assert!(text.contains(" s  b\n"), "{text}");
     }
 }

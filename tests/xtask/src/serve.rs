@@ -95,12 +95,14 @@ fn write_playground(root: &Path, write: fn(&Site) -> Result<()>) -> Result<()> {
 
 /// Makes all programs, and again after each change.
 fn follow(root: &Path, coming: &Coming) -> ! {
-    let (mut version, mut seen) = (1, String::new());
+    let mut version = 1;
+    let mut seen = String::new();
     loop {
         thread::sleep(PAUSE);
         // A file may go in the middle of a look: the next one tells.
         let Some(now) = sources::state(root, sources::SITE).ok().filter(|now| *now != seen) else { continue };
-        (version, seen) = (version + 1, now);
+        version += 1;
+        seen = now;
         if let Err(error) = write_playground(root, Site::write_programs).and_then(|()| coming.tell(version, false)) {
             println!("{error:#}");
         }

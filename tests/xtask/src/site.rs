@@ -85,7 +85,8 @@ impl Site {
     /// When a program does not compile, or a sentence of the books is not true.
     pub fn write_all(&self) -> Result<()> {
         let bundler = self.beside_wasm(&Program::ALL, || {
-            let (bundler, mut books) = (tool(&self.root, BUNDLER)?, Command::new(tool(&self.root, GENERATOR)?));
+            let bundler = tool(&self.root, BUNDLER)?;
+            let mut books = Command::new(tool(&self.root, GENERATOR)?);
             books.current_dir(&self.root).args(["build", "--out"]).arg(&self.folder);
             step("writing the books: about a minute", || run(&mut books)).map(|()| bundler)
         })?;
@@ -146,7 +147,8 @@ pub fn publish(from: &Path, to: &Path) -> Result<()> {
 fn remove_others(model: &Path, folder: &Path) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
-        let (path, twin) = (entry.path(), model.join(entry.file_name()));
+        let path = entry.path();
+        let twin = model.join(entry.file_name());
         match (entry.file_type()?.is_dir(), twin.exists()) {
             (true, true) => remove_others(&twin, &path)?,
             (true, false) => fs::remove_dir_all(path)?,
@@ -202,7 +204,8 @@ mod tests {
     #[test]
     fn a_new_site_takes_the_place_of_the_old_one_file_by_file() -> Result<()> {
         let root = std::env::temp_dir().join(format!("switchyard-publish-{}", std::process::id()));
-        let (new, old) = (root.join("new"), root.join("old"));
+        let new = root.join("new");
+        let old = root.join("old");
         for name in ["new/play/index.html", "new/b.js", "old/play/index.html", "old/play/a.js", "old/shots/a.png"] {
             fs::create_dir_all(root.join(name).parent().context("it is in a folder")?)?;
             fs::write(root.join(name), name)?;

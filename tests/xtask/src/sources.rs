@@ -37,7 +37,8 @@ fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
     if !path.is_dir() {
         return Ok(vec![path]);
     }
-    let (mut found, is_crate) = (Vec::new(), path.join("Cargo.toml").is_file());
+    let mut found = Vec::new();
+    let is_crate = path.join("Cargo.toml").is_file();
     for entry in fs::read_dir(path)? {
         let entry = entry?;
         let is_unbuilt = is_crate && UNBUILT.iter().any(|name| entry.file_name() == *name);

@@ -32,7 +32,8 @@ impl Stopwatch {
     /// Takes a line that was printed at `now`. The closing line of a program gives the times of its tests.
     pub fn read(&mut self, line: &str, now: Instant) -> Vec<(Duration, String)> {
         if line.starts_with("running ") {
-            (self.start, self.ends) = (now, Vec::new());
+            self.start = now;
+            self.ends = Vec::new();
         } else if line.starts_with("test result: ") {
             return self.times();
         } else if let Some((name, _)) = line.strip_prefix("test ").and_then(|rest| rest.split_once(" ... ")) {
@@ -67,7 +68,8 @@ mod tests {
             (9, "test a ... ok"),
             (9, "test result: FAILED. 2 passed; 1 failed"),
         ];
-        let (mut stopwatch, zero) = (Stopwatch::new(2), Instant::now());
+        let mut stopwatch = Stopwatch::new(2);
+        let zero = Instant::now();
         let times = lines.iter().flat_map(|(at, line)| stopwatch.read(line, zero + Duration::from_secs(*at)));
         let times: Vec<_> = times.map(|(time, name)| format!("{name} {}", time.as_secs())).collect();
         assert_eq!(times, ["a 9", "b 1", "c 0", "d 4"]);

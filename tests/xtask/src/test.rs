@@ -63,8 +63,8 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
             browser = checks.step("the browser", Browser::find_or_install);
         }
         // Much of a site's build and of the tests keeps only one core busy. Tests in real time come afterwards, alone.
-        let (profile, has_site) =
-            (if all { Profile::Release } else { Profile::Dev }, has(Part::Site) && browser.is_some());
+        let profile = if all { Profile::Release } else { Profile::Dev };
+        let has_site = has(Part::Site) && browser.is_some();
         let is_built = thread::scope(|threads| {
             // An error of the compiler comes again when the site is built.
             let wasm = has_site.then(|| threads.spawn(|| compile(root, profile, &Program::ALL)));
@@ -120,7 +120,8 @@ fn compile_native(checks: &mut Checks) -> bool {
 }
 
 fn in_chrome(checks: &mut Checks, browser: &Browser) {
-    let (root, all) = (checks.root, checks.is_all);
+    let root = checks.root;
+    let all = checks.is_all;
     let tests = checks.step("the runner of tests in wasm", || {
         let mut tests = if all { all_of_the_core(root)? } else { hosts(root)? };
         browser.host_wasm(root, &mut tests).map(|()| tests)
@@ -160,7 +161,8 @@ fn in_wasm(root: &Path) -> Result<Command> {
 }
 
 fn end_to_end(checks: &mut Checks, browser: &Browser) {
-    let (root, mut tests) = (checks.root, checks.cargo(&[&["test", "--workspace", "--test", "e2e"]]));
+    let root = checks.root;
+    let mut tests = checks.cargo(&[&["test", "--workspace", "--test", "e2e"]]);
     if checks.is_all {
         checks.step("the site's budgets", || site::report(root));
         tests.args(["--", "--include-ignored"]);

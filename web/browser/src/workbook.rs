@@ -29,6 +29,7 @@ pub async fn read_sheet(file: &File, prefers_history: bool) -> Result<Option<She
     let Some(promise) = site::call("readSheet", file, &prefers_history.into()) else { return Ok(None) };
     let sheet = JsFuture::from(promise).await.map_err(|error| error_message(&error))?;
     let field = |name: &str| Reflect::get(&sheet, &name.into()).unwrap_or_default();
-    let (note, is_history) = (field("note").as_string(), field("isHistory").is_truthy());
+    let note = field("note").as_string();
+    let is_history = field("isHistory").is_truthy();
     Ok(field("text").as_string().map(|text| Sheet { text, note, is_history }))
 }

@@ -34,11 +34,13 @@ impl Worker {
         on_error: impl Fn(String) + 'static,
     ) -> Result<Self, String> {
         let address = element("meta[name='switchyard-worker']").and_then(|meta| meta.get_attribute("content"));
-        let (address, options) = (address.unwrap_or_default(), WorkerOptions::new());
+        let address = address.unwrap_or_default();
+        let options = WorkerOptions::new();
         options.set_name(name);
         let worker = web_sys::Worker::new_with_options(&address, &options).map_err(|error| error_message(&error))?;
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
-        let (started, queue) = (worker.clone(), Rc::clone(&waiting));
+        let started = worker.clone();
+        let queue = Rc::clone(&waiting);
         let messages = EventListener::new(&worker, "message", move |event| {
             for message in queue.take().unwrap_or_default() {
                 // What cannot be sent is not answered, as when the worker is gone.

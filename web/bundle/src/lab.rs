@@ -60,11 +60,13 @@ mod tests {
         let page = fs::read_to_string(site.join(ENTRY_PAGE))?;
         assert!(page.contains("\"../engine_loader.js\""));
         let named: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();
-        assert!(named.len() == 3 && named.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{named:?}");
+        assert!(named.len() == 3, "{named:?}");
+        assert!(named.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{named:?}");
         for start in named.iter().filter(|file| file.contains('_')) {
             let script = fs::read_to_string(site.join(FOLDER).join(start))?;
             let loaded: Vec<_> = script.split("'./").skip(1).filter_map(|rest| rest.split('\'').next()).collect();
-            assert!(loaded.len() == 2 && loaded.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{script}");
+            assert!(loaded.len() == 2, "{script}");
+            assert!(loaded.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{script}");
         }
         Ok(fs::remove_dir_all(site)?)
     }

@@ -90,7 +90,8 @@ mod tests {
         assert!(
             script.starts_with("a\nmodule_or_path = unmoved(new URL('switchyard_bg.wasm', import.meta.url));\nb\n")
         );
-        assert!(script.contains("function unmoved(") && patch_wasm_url("nothing").is_err());
+        assert!(script.contains("function unmoved("));
+        assert!(patch_wasm_url("nothing").is_err());
         Ok(())
     }
 

@@ -185,11 +185,13 @@ mod tests {
     #[test]
     fn each_page_leads_to_the_manifest_from_where_it_is() -> Result<()> {
         let page = make_installable("learn/en/queues.html", HEAD)?;
-        assert!(page.contains("href=\"../../manifest.webmanifest\"") && page.contains("src=\"../../offline.js\""));
+        assert!(page.contains("href=\"../../manifest.webmanifest\""));
+        assert!(page.contains("src=\"../../offline.js\""));
         assert!(page.contains("connect-src 'self'; manifest-src 'self'; base-uri 'none'"));
         let page = make_installable("zh/index.html", &format!("<link rel=\"icon\" href=\"data:,x\">{HEAD}"))?;
         assert!(page.starts_with("<link rel=\"icon\" href=\"../logo.svg\"><meta"), "{page}");
-        assert!(page.contains("theme-color") && page.contains("href=\"../manifest.webmanifest\""));
+        assert!(page.contains("theme-color"));
+        assert!(page.contains("href=\"../manifest.webmanifest\""));
         for other in ["<html data-embed>", "<html>"] {
             assert_eq!(make_installable("embed/index.html", other)?, other);
         }

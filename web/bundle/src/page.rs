@@ -111,7 +111,8 @@ fn base_name(path: &str) -> &str {
 
 /// The page with something else in the place of each marked element.
 fn replace_marked(page: &str, mut by: impl FnMut(&str) -> Result<String>) -> Result<String> {
-    let (mut out, mut rest) = (String::new(), page);
+    let mut out = String::new();
+    let mut rest = page;
     while let Some(mark) = rest.find(MARK) {
         let start = rest[..mark].rfind('<').context("an element begins before its attributes")?;
         let end = mark + rest[mark..].find('>').context("an element has an end")? + 1;
@@ -160,10 +161,13 @@ mod tests {
         for there in ["data-bytes=\"7\"", "\"./worker-0b_loader.js\"", "data-wasm=\"./program-0a_bg.wasm\""] {
             assert!(page.contains(there), "{there}");
         }
-        assert!(!page.contains(MARK) && !page.contains("nonce") && !page.contains("{{"));
+        assert!(!page.contains(MARK));
+        assert!(!page.contains("nonce"));
+        assert!(!page.contains("{{"));
         assert!(page.find("start-") < page.find("<script"));
         let named = crate::sizes::blocking_files(&page);
-        assert!(named.len() == 3 && named.iter().all(|file| site.join(file).is_file()), "{named:?}");
+        assert!(named.len() == 3, "{named:?}");
+        assert!(named.iter().all(|file| site.join(file).is_file()), "{named:?}");
         Ok(fs::remove_dir_all(site)?)
     }
 }

@@ -65,9 +65,12 @@ mod tests {
         let page =
             "<html lang=\"en\"><meta charset=\"utf-8\" /><script src=\"./a.js\"></script><meta content=\"./w.js\">";
         let embedded = embed_page(page)?;
-        assert!(embedded.starts_with("<html lang=\"en\" data-embed>") && embedded.contains("noindex"));
-        assert!(embedded.contains("src=\"../a.js\"") && embedded.contains("content=\"../w.js\""));
-        assert!(embed_page("<html>").is_err() && subfolder_page("<a href=\"/a\">").is_err());
+        assert!(embedded.starts_with("<html lang=\"en\" data-embed>"));
+        assert!(embedded.contains("noindex"));
+        assert!(embedded.contains("src=\"../a.js\""));
+        assert!(embedded.contains("content=\"../w.js\""));
+        assert!(embed_page("<html>").is_err());
+        assert!(subfolder_page("<a href=\"/a\">").is_err());
         Ok(())
     }
 

@@ -34,12 +34,14 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let files: Vec<String> = sizes::blocking_files(&page).iter().map(|file| within(file)).collect();
     let loader = page.split('<').find(|tag| attribute(tag, "data-wasm").is_some()).context("the page has a loader")?;
     let named = |name| attribute(loader, name).map(within).context("the loader names the program");
-    let (start, script) = (named("src")?, named("data-script")?);
+    let start = named("src")?;
+    let script = named("data-script")?;
     let engine = page.split('"').find_map(|value| value.strip_suffix("_loader.js")).context("the page has a worker")?;
     // Hosts pack as well as they can; for a program that is not published, that takes a quarter of a minute.
     let level = if profile == Profile::Release { Compression::best() } else { Compression::fast() };
     let packed = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
-    let (program, interpreter) = (packed(&named("data-wasm")?)?, packed(&(within(engine) + SCRIPT))?);
+    let program = packed(&named("data-wasm")?)?;
+    let interpreter = packed(&(within(engine) + SCRIPT))?;
     let mut parts = match write_unpacker(root, dist, profile)? {
         Some(decoder) => {
             let smaller = fs::read(dist.join(named("data-wasm")? + EXTENSION))?;
@@ -129,8 +131,10 @@ mod tests {
         assert_eq!(gaps, ["LANG", "QUERY", "SITE", "TITLE", "NAME", "PICTURE", "ALT", "WORDS"]);
         // As `printf 'let a;' | openssl dgst -sha256 -binary | base64` has it.
         assert!(page.contains("'sha256-81WALLbUROF1pWdYjuQYKuIcGgY/+TqVJr8UsV6Tkvo='"), "{page}");
-        assert!(page.contains("<script>let a;</script>") && page.contains("<script type=\"module\">let b;</script>"));
-        assert!(page.contains(&format!("style-src{};", hash("p { color: red }"))) && !page.contains("unsafe-inline"));
+        assert!(page.contains("<script>let a;</script>"));
+        assert!(page.contains("<script type=\"module\">let b;</script>"));
+        assert!(page.contains(&format!("style-src{};", hash("p { color: red }"))));
+        assert!(!page.contains("unsafe-inline"));
         assert!(assemble_page("", &[], "", "'</script>'").is_err());
         Ok(())
     }

@@ -272,7 +272,8 @@ mod tests {
             format!("laboratory 0.0 0.0 0.0 of {}", kilobytes(LAB_PAGE_MAX)),
             "first paint of index.html 2.0 0.9 0.8 of 60.0".to_owned(),
         ];
-        assert!(expected.iter().all(|line| lines.contains(line)) && lines.len() == 16, "{table}");
+        assert!(expected.iter().all(|line| lines.contains(line)), "{table}");
+        assert!(lines.len() == 16, "{table}");
         assert!(sizes.budget_violations().is_empty());
         sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999, 1));
         sizes.paints[0].gzip = 60_001;

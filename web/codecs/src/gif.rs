@@ -35,7 +35,8 @@ impl Gif {
         let transparent = palette.colours.len() as u8;
         let buffer = changed().map(|pixel| pixel.map_or(transparent, |pixel| palette.index_of(pixel))).collect();
         palette.colours.push([0; 3]);
-        let (palette, transparent) = (Some(palette.colours.concat()), Some(transparent));
+        let palette = Some(palette.colours.concat());
+        let transparent = Some(transparent);
         self.encoder.write_frame(&Frame { palette, transparent, buffer, ..self.frame.clone() })?;
         self.before = pixels.to_vec();
         Ok(())

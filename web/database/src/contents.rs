@@ -203,7 +203,8 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         Ok(())
     })?;
     for_each_row_of(reader, "estimates", &mut sweeps, |sweep, row| {
-        let (setting, baseline) = (text(row, 2)?.to_owned(), text(row, 7)?.to_owned());
+        let setting = text(row, 2)?.to_owned();
+        let baseline = text(row, 7)?.to_owned();
         let (estimate, difference) = (estimate(row, 4)?, estimate(row, 8)?);
         let read = Row { setting, seeds: count(row, 3)?, estimate, baseline, difference, wins: count(row, 11)? > 0 };
         sweep.estimates.entry(text(row, 1)?.to_owned()).or_default().insert(read.setting.clone(), read);

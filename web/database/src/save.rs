@@ -38,7 +38,8 @@ pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveF
     drop(ahead);
 
     let origin = Origin { source, overrides: &[], scenario, all_events: false };
-    let (mut fingerprint, mut recorder) = (Fingerprint::default(), Recorder::new(&origin));
+    let mut fingerprint = Fingerprint::default();
+    let mut recorder = Recorder::new(&origin);
     let mut has_arrived = false;
     while !has_arrived {
         has_arrived =

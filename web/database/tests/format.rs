@@ -105,7 +105,8 @@ fn sqlite_reads_and_changes_trees_of_every_shape() {
     for (place, mut samples) in shapes.chain(edges).enumerate() {
         let scratch = Scratch::new("shapes");
         fs::write(&scratch.0, written(&samples)).unwrap();
-        let (db, what) = (scratch.open(), format!("shape {place}"));
+        let db = scratch.open();
+        let what = format!("shape {place}");
         assert_whole(&db, &what);
         let lines = |samples: &[_]| rows(samples).iter().map(|row| format!("{row:?}")).collect::<Vec<_>>();
         assert!(theirs(&db, "SELECT * FROM plain ORDER BY rowid") == lines(&samples), "{what}");
@@ -122,7 +123,8 @@ fn sqlite_reads_and_changes_trees_of_every_shape() {
 #[test]
 fn a_schema_of_any_length_has_its_root_on_the_first_page() {
     for length in (3_900..4_100).step_by(10).chain([20_000]) {
-        let (scratch, mut writer) = (Scratch::new("schema"), Writer::default());
+        let scratch = Scratch::new("schema");
+        let mut writer = Writer::default();
         writer.view("long", &format!("CREATE VIEW long AS SELECT length('{}')", "x".repeat(length)));
         fs::write(&scratch.0, writer.finish((7, 3)).unwrap()).unwrap();
         let found = theirs(&scratch.open(), "SELECT * FROM long, pragma_application_id, pragma_user_version");
@@ -144,7 +146,8 @@ fn what_sqlite_writes_is_read_at_every_size_of_page() {
             .unwrap();
         for table in ["plain", "keyed"] {
             let read = ours(&scratch.bytes("db"), &[], table).unwrap();
-            assert!(read.len() > 500 && read == theirs(&db, &format!("SELECT * FROM {table}")), "{table}, {size}");
+            assert!(read.len() > 500, "{table}, {size}");
+            assert!(read == theirs(&db, &format!("SELECT * FROM {table}")), "{table}, {size}");
         }
     }
 }
@@ -160,7 +163,8 @@ fn a_log_counts_up_to_its_last_whole_commit() {
     };
     add();
     add();
-    let (file, mut log) = (scratch.bytes("db"), scratch.bytes("db-wal"));
+    let file = scratch.bytes("db");
+    let mut log = scratch.bytes("db-wal");
     let count = |file: &[u8], log: &[u8]| ours(file, log, "plain").unwrap().len();
     assert_eq!([count(&file, &[]), count(&file, &log), count(&file, &log[..log.len() - 1])], [0, 2, 1]);
     *log.last_mut().unwrap() ^= 1;
@@ -179,7 +183,8 @@ fn a_damaged_file_gives_rows_or_an_error() {
     };
     assert_eq!(read(&file), Ok(()));
     assert!((0..file.len()).step_by(97).all(|length| read(&file[..length]) == Err(Damaged)));
-    let (mut rng, mut refused) = (Rng::stream(1, "damage"), 0);
+    let mut rng = Rng::stream(1, "damage");
+    let mut refused = 0;
     for _ in 0..3_000 {
         let mut file = file.clone();
         for _ in 0..6 {

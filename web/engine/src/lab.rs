@@ -18,7 +18,8 @@ pub fn serve() {
     let mut open: Option<(JsValue, Result<Handler, String>)> = None;
     scope::listen(move |message| {
         let message: Array = message.unchecked_into();
-        let (request, source) = (message.get(0).as_string().unwrap_or_default(), message.get(1));
+        let request = message.get(0).as_string().unwrap_or_default();
+        let source = message.get(1);
         open.take_if(|(known, _)| *known != source);
         let (_, handler) =
             open.get_or_insert_with(|| (source.clone(), Handler::open(&source.as_string().unwrap_or_default())));

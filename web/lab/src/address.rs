@@ -61,7 +61,8 @@ impl Query {
         let pairs = self.pairs();
         let frame = format!("{page}?embed&language={spoken}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
         let model = self.consistency.as_deref().map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
-        let (view, model) = (view_key(self.view.unwrap_or(View::Operations)), model.unwrap_or_default());
+        let view = view_key(self.view.unwrap_or(View::Operations));
+        let model = model.unwrap_or_default();
         let [site, link, title, frame] = [site, link, title, &frame].map(escaped);
         format!(
             "<div data-switchyard=\"{link}\" data-views=\"{view}\"{model} data-language=\"{spoken}\" data-autoplay=\"true\">\n\

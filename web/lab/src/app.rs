@@ -111,7 +111,8 @@ impl Component for Lab {
 
     fn create(cx: &Context<Self>) -> Self {
         let on = |name: &'static str, message: fn(&Event) -> Option<Message>| {
-            let (link, options) = (cx.link().clone(), EventListenerOptions::enable_prevent_default());
+            let link = cx.link().clone();
+            let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&browser::window(), name, options, move |event| {
                 link.send_message_batch(message(event).into_iter().collect());
             })
@@ -159,7 +160,8 @@ impl Component for Lab {
             Message::Window(window) => self.request_view(cx, ViewSettings { window, ..self.requested.clone() }),
             Message::Condition((condition, typed)) => {
                 if let Some(searched) = &mut self.search_target {
-                    (searched.condition, searched.typed) = (condition, typed);
+                    searched.condition = condition;
+                    searched.typed = typed;
                 }
             }
             Message::Resized => return self.on_resize(cx),
@@ -214,7 +216,9 @@ impl Lab {
 
     fn draw_options(&self, view_settings: &ViewSettings) -> DrawOptions {
         let Query { view, consistency, key } = view_settings.query.clone();
-        let (window, width, language) = (view_settings.window, self.width, self.language);
+        let window = view_settings.window;
+        let width = self.width;
+        let language = self.language;
         DrawOptions { consistency, view, key, window, width, language, theme: Theme::Page }
     }
 
@@ -224,7 +228,8 @@ impl Lab {
 
     fn send_request(&mut self, cx: &Context<Self>) {
         if self.pending.is_none() {
-            let (view_settings, options) = (self.requested.clone(), self.draw_options(&self.requested));
+            let view_settings = self.requested.clone();
+            let options = self.draw_options(&self.requested);
             self.connection(cx).send(&Request::Show(options.clone()), &view_settings.source);
             self.pending = Some((view_settings, options));
         }

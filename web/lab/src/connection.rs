@@ -16,7 +16,8 @@ pub struct Connection(Option<Worker>);
 impl Connection {
     /// Starts a worker. Its failure to start is a [`Reply::Lost`] like any later one.
     pub fn open(hear: Callback<Reply>) -> Self {
-        let (heard, lost) = (hear.clone(), hear.clone());
+        let heard = hear.clone();
+        let lost = hear.clone();
         let on_message = move |data: JsValue| {
             let reply = serde_json::from_str(&data.as_string().unwrap_or_default());
             heard.emit(reply.unwrap_or_else(|error| Reply::Lost(error.to_string())));

@@ -25,7 +25,8 @@ pub struct SelectProps {
 #[component]
 pub fn Select(props: &SelectProps) -> Html {
     let node = use_node_ref();
-    let (shown, value) = (node.clone(), props.value.clone());
+    let shown = node.clone();
+    let value = props.value.clone();
     use_effect(move || {
         if let Some(select) = shown.cast::<HtmlSelectElement>() {
             select.set_value(&value);

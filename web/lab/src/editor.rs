@@ -25,7 +25,8 @@ pub struct Props {
 /// The text with the numbers of its lines. An error marks its line and puts the caret there.
 #[component]
 pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
-    let (node, draft) = (use_node_ref(), use_state_eq(|| text.clone()));
+    let node = use_node_ref();
+    let draft = use_state_eq(|| text.clone());
     let reset = draft.setter();
     use_effect_with(text.clone(), move |text| reset.set(text.clone()));
     let lines = draft.split('\n').count();

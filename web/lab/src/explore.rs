@@ -126,7 +126,8 @@ impl Explore {
 }
 
 fn progress(seen: &Exploration, language: Language) -> Html {
-    let (states, depth) = (format_count(seen.states), seen.depth);
+    let states = format_count(seen.states);
+    let depth = seen.depth;
     html! {
         <label class="progress" data-testid="explore-progress">
             <progress />{ translate!(language, "{states} states, depth {depth}", "{states} 个状态，深度 {depth}") }
@@ -156,7 +157,8 @@ fn exploration_result(props: &Props, exploration: &Exploration) -> Html {
 }
 
 fn property(props: &Props, outcome: &Outcome) -> Html {
-    let (language, steps) = (props.language, outcome.steps);
+    let language = props.language;
+    let steps = outcome.steps;
     let expected = match outcome.expect.as_str() {
         "sometimes" => translate!(language, "Sometimes", "有时成立"),
         "eventually" => translate!(language, "Eventually", "最终成立"),

@@ -83,7 +83,8 @@ impl Component for Futures {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let (language, worded) = (cx.props().options.language, &cx.props().condition_label);
+        let language = cx.props().options.language;
+        let worded = &cx.props().condition_label;
         let title = translate!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
         let button = match (&self.connection, &self.curve) {
             (None, _) => translate!(language, "Sample futures", "模拟其他可能"),

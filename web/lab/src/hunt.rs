@@ -173,7 +173,8 @@ impl Hunt {
 
     fn result(&self, props: &Props) -> Html {
         let State::Finished { ranges, seconds } = &self.state else { return Html::default() };
-        let (language, tried) = (props.language, format_count(ranges.tried()));
+        let language = props.language;
+        let tried = format_count(ranges.tried());
         let words = match (ranges.is_over(), ranges.best()) {
             (true, Some(counterexample)) => return counterexample_result(props, counterexample, *seconds),
             (true, None) => translate!(
@@ -210,7 +211,8 @@ fn conditions(props: &Props, running: bool) -> Html {
 }
 
 fn progress(ranges: &SeedRanges, language: Language) -> Html {
-    let (tried, all) = (format_count(ranges.tried()), format_count(ranges.end()));
+    let tried = format_count(ranges.tried());
+    let all = format_count(ranges.end());
     html! {
         <label class="progress" data-testid="hunt-progress">
             <progress max={ranges.end().to_string()} value={ranges.tried().to_string()} />
@@ -221,7 +223,8 @@ fn progress(ranges: &SeedRanges, language: Language) -> Html {
 
 fn counterexample_result(props: &Props, counterexample: &Counterexample, seconds: f64) -> Html {
     let Counterexample { seed, steps_before, steps, .. } = counterexample;
-    let (language, text) = (props.language, counterexample.text.clone());
+    let language = props.language;
+    let text = counterexample.text.clone();
     html! {
         <div class="result">
             <h3>{ translate!(language, "Found with seed {seed}", "用种子 {seed} 找到了") }</h3>

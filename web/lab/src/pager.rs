@@ -45,7 +45,8 @@ impl<'p> Pager<'p> {
 
     /// The position, for a screen reader.
     fn describe(self, language: Language) -> String {
-        let ((first, last), all) = (self.numbers(), format_count(self.pages.len() as u64));
+        let (first, last) = self.numbers();
+        let all = format_count(self.pages.len() as u64);
         if self.is_on_a_page() {
             translate!(language, "Page {first} of {all}", "第 {first} 页，共 {all} 页")
         } else if first == last {
@@ -57,10 +58,12 @@ impl<'p> Pager<'p> {
 
     /// A field for the page number, and the two buttons. They come last, one Shift+Tab from the picture.
     pub fn view(self, language: Language, show: &Callback<Window>) -> Html {
-        let ((first, last), all) = (self.numbers(), format_count(self.pages.len() as u64));
+        let (first, last) = self.numbers();
+        let all = format_count(self.pages.len() as u64);
         let value = if self.is_on_a_page() { first.to_string() } else { String::new() };
         let placeholder = if first == last { first.to_string() } else { format!("{first}–{last}") };
-        let (pages, go) = (self.pages.to_vec(), show.clone());
+        let pages = self.pages.to_vec();
+        let go = show.clone();
         let onchange = move |event: Event| {
             if let Some(page) =
                 nearest_page(&pages, event.target_unchecked_into::<HtmlInputElement>().value_as_number())
@@ -111,7 +114,9 @@ mod tests {
         ];
         for (window, previous, next, position) in cases {
             let pager = Pager::new(&PAGES, None, window).unwrap();
-            assert_eq!((pager.previous(), pager.next(), &*pager.describe(Language::En)), (previous, next, position));
+            assert_eq!(pager.previous(), previous);
+            assert_eq!(pager.next(), next);
+            assert_eq!(&*pager.describe(Language::En), position);
         }
         assert!(Pager::new(&PAGES[..1], None, (0, 5)).is_none());
     }

@@ -29,7 +29,9 @@ pub struct Props {
 /// The picture, the sentence of the stop that is pointed at, the legend, and all sentences as a list.
 #[component]
 pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html {
-    let (node, place, listed) = (use_node_ref(), use_state_eq(|| None::<usize>), use_state_eq(|| false));
+    let node = use_node_ref();
+    let place = use_state_eq(|| None::<usize>);
+    let listed = use_state_eq(|| false);
     let reset = place.setter();
     use_effect_with(drawing.stops.clone(), move |_| reset.set(None));
     let stop = place.and_then(|place| drawing.stops.get(place));
@@ -40,7 +42,8 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         move || drop(classes.map(|classes| classes.remove_1("at")))
     });
     let point = {
-        let (place, drawing) = (place.setter(), Rc::clone(drawing));
+        let place = place.setter();
+        let drawing = Rc::clone(drawing);
         move |event: &Event| {
             place.set(target_stop(event).and_then(|id| drawing.stops.iter().position(|it| it.id == id)))
         }
@@ -59,7 +62,9 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         }
     };
     let onkeydown = {
-        let (node, place, drawing) = (node.clone(), place.clone(), Rc::clone(drawing));
+        let node = node.clone();
+        let place = place.clone();
+        let drawing = Rc::clone(drawing);
         move |event: KeyboardEvent| {
             let plain = !(event.alt_key() || event.ctrl_key() || event.meta_key());
             if event.key() == "Escape" {

@@ -26,9 +26,11 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
     // The text that was to be copied, and whether the clipboard took it.
     let copied = use_state_eq(|| None::<(String, bool)>);
     let copy = |text: &String| {
-        let (text, copied) = (text.clone(), copied.setter());
+        let text = text.clone();
+        let copied = copied.setter();
         move |_| {
-            let (text, copied) = (text.clone(), copied.clone());
+            let text = text.clone();
+            let copied = copied.clone();
             wasm_bindgen_futures::spawn_local(async move {
                 let done = browser::copy(&text).await;
                 copied.set(Some((text, done)));

@@ -18,7 +18,8 @@ impl WindowMove {
     pub fn apply(self, window: (i64, i64), whole: (i64, i64)) -> Option<(i64, i64)> {
         // Times come from files, and their differences need not fit 64 bits.
         let [from, to, first, last] = [window.0, window.1, whole.0, whole.1].map(i128::from);
-        let (length, half) = (to - from, (to - from + 1) / 2);
+        let length = to - from;
+        let half = (to - from + 1) / 2;
         let (start, length) = match self {
             Self::Earlier if from > first => (from - half, length),
             Self::Later if to < last => (from + half, length),

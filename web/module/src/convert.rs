@@ -52,7 +52,8 @@ impl Limits {
     /// when a limit was met first.
     pub fn run_within(self, before: u64, mut advance: impl FnMut(u64) -> (bool, u64)) -> bool {
         let most = self.max_events.unwrap_or(EVENTS_DEFAULT);
-        let (mut left, mut happened) = (most.saturating_mul(8), 0_u64);
+        let mut left = most.saturating_mul(8);
+        let mut happened = 0_u64;
         while left > 0 && happened < most {
             // Close to the end single steps, so that it is not passed by far.
             let steps = ((most - happened) / 16).clamp(1, 100_000).min(left);

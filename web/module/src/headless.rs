@@ -52,7 +52,8 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
 pub fn report(config: &RunConfig, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
     world.check_scripts()?;
     let report = Report::new(&config.scenario, view, world, fingerprint);
-    let (progress, notes) = (world.progress(), world.notes_after(config.notes()));
+    let progress = world.progress();
+    let notes = world.notes_after(config.notes());
     to_js(&Outcome { over: view.over, met: report.is_met(), report, progress, notes })
 }
 

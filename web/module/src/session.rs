@@ -147,7 +147,8 @@ impl Session {
         #[wasm_bindgen(unchecked_optional_param_type = "Limits", param_description = "how far to go at most")]
         limits: JsValue,
     ) -> Result<bool, Thrown> {
-        let (to, limits) = (time(&to)?, options::<Limits>(&limits)?);
+        let to = time(&to)?;
+        let limits = options::<Limits>(&limits)?;
         record_call(format!("seek {to}"))?;
         Ok(self.advance_within(to, limits))
     }
@@ -218,7 +219,8 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "Outcome")]
     pub fn report(&self) -> Result<JsValue, Thrown> {
         record_call("report".to_owned())?;
-        let (view, fingerprint) = (self.inner.view(), self.inner.fingerprint());
+        let view = self.inner.view();
+        let fingerprint = self.inner.fingerprint();
         report(&self.inner.to_config(), &view, self.inner.world(), fingerprint)
     }
 

@@ -97,7 +97,8 @@ pub fn grade_class(
     };
     let own = exercises.iter().zip(1..).map(read).collect::<Result<Vec<_>, _>>()?;
     let class = Class::new(&text, &own, lang).map_err(|error| Thrown::argument(&error))?;
-    let (summary, table) = (class.summary(), class.table());
+    let summary = class.summary();
+    let table = class.table();
     to_js(&ClassReport {
         entries: class.entries(),
         summary,

@@ -104,14 +104,13 @@ fn is_interface(schema: &Map<String, Value>) -> bool {
 fn doc(schema: &Value, indent: &str) -> String {
     let Some(text) = schema.get("description").and_then(Value::as_str) else { return String::new() };
     let text = strip_doc_links(text);
-    match text.contains('\n') || text.len() + indent.len() > WIDTH {
-        false => format!("{indent}/** {text} */\n"),
-        true => {
-            let paragraphs = text.split("\n\n").map(|paragraph| paragraph.replace('\n', " "));
-            let lines = paragraphs.flat_map(|paragraph| wrap(&paragraph, WIDTH - indent.len()));
-            let lines: String = lines.map(|line| format!("{indent} * {line}").trim_end().to_owned() + "\n").collect();
-            format!("{indent}/**\n{lines}{indent} */\n")
-        }
+    if text.contains('\n') || text.len() + indent.len() > WIDTH {
+        let paragraphs = text.split("\n\n").map(|paragraph| paragraph.replace('\n', " "));
+        let lines = paragraphs.flat_map(|paragraph| wrap(&paragraph, WIDTH - indent.len()));
+        let lines: String = lines.map(|line| format!("{indent} * {line}").trim_end().to_owned() + "\n").collect();
+        format!("{indent}/**\n{lines}{indent} */\n")
+    } else {
+        format!("{indent}/** {text} */\n")
     }
 }
 

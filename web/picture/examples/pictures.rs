@@ -14,10 +14,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<_> = env::args().skip(1).collect();
     let [folder, sizes, names @ ..] = &arguments[..] else { return Err("a folder, sizes and names are needed".into()) };
     let has = |word: &str| names.iter().any(|name| name == word);
-    let (colour_scheme, lang) = (
-        if has("dark") { ColourScheme::Dark } else { ColourScheme::Light },
-        if has("zh") { Lang::Zh } else { Lang::En },
-    );
+    let colour_scheme = if has("dark") { ColourScheme::Dark } else { ColourScheme::Light };
+    let lang = if has("zh") { Lang::Zh } else { Lang::En };
     fs::create_dir_all(folder)?;
     for name in names {
         let (wanted, seconds) = name.split_once('@').map_or((name.as_str(), None), |(name, at)| (name, Some(at)));
@@ -34,10 +32,8 @@ fn main() -> Result<(), Box<dyn Error>> {
             println!("{key} at {} µs: {} | {}", frame.view.now.0, caption.text, caption.detail);
             for size in sizes.split(',') {
                 let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
-                let (canvas, mut pen) = (
-                    Canvas::new(&frame, lang, [width.parse()?, height.parse()?]),
-                    SvgBuilder::painting(colour_scheme.paint()),
-                );
+                let canvas = Canvas::new(&frame, lang, [width.parse()?, height.parse()?]);
+                let mut pen = SvgBuilder::painting(colour_scheme.paint());
                 let mut height = canvas.area.height;
                 pen.moved(16.0, 16.0, 1.0, |pen| height = height.max((picture.draw)(pen, &canvas)));
                 pen.text(16.0, height + 38.0, TextStyle::new(13.0, Colour::Soft), &format!("{key}: {}", caption.text));

@@ -11,15 +11,22 @@ enum Open<'a> {
 pub fn field_at(text: &str, caret: usize) -> String {
     let units = text.char_indices().flat_map(|(at, sign)| std::iter::repeat_n(at, sign.len_utf16())).nth(caret);
     let caret = units.unwrap_or(text.len());
-    let (mut open, mut depth) = (Vec::new(), 0);
+    let mut open = Vec::new();
+    let mut depth = 0;
     // Where the line and the present scalar began, and the byte that ends a quotation or a comment.
-    let (mut line, mut scalar, mut until) = (0, None, None);
+    let mut line = 0;
+    let mut scalar = None;
+    let mut until = None;
     let bytes = text.as_bytes();
     for (at, &byte) in bytes.iter().enumerate() {
         let before_blank = bytes.get(at + 1).is_none_or(u8::is_ascii_whitespace);
         match byte {
             b'\n' if at >= caret => break,
-            b'\n' => (line, scalar, until) = (at + 1, None, None),
+            b'\n' => {
+                line = at + 1;
+                scalar = None;
+                until = None;
+            }
             _ if until.is_some() => until = until.filter(|end| *end != byte),
             b'#' if at == line || bytes[at - 1] == b' ' => until = Some(b'\n'),
             b':' if before_blank => {
@@ -48,7 +55,10 @@ pub fn field_at(text: &str, caret: usize) -> String {
             }
             b' ' => {}
             b'-' if before_blank => {}
-            _ if scalar.is_none() => (scalar, until) = (Some(at), matches!(byte, b'"' | b'\'').then_some(byte)),
+            _ if scalar.is_none() => {
+                scalar = Some(at);
+                until = matches!(byte, b'"' | b'\'').then_some(byte);
+            }
             _ => {}
         }
     }

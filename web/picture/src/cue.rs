@@ -136,7 +136,8 @@ impl Cues {
             (EventKind::Consensus { .. } | EventKind::Protocol { .. }, Site::Control(id)) => {
                 match event.kind.milestone() {
                     Some(Milestone::Became(Role::Leader, _)) => {
-                        (self.leader, self.is_leader_unknown) = (Some(id), false);
+                        self.leader = Some(id);
+                        self.is_leader_unknown = false;
                         CueTopic::Event(seq)
                     }
                     Some(Milestone::Became(Role::Candidate, _)) if !self.is_leader_unknown => {
@@ -150,7 +151,8 @@ impl Cues {
                 if self.leader != Some(id) {
                     return self.insert(at, CueTopic::Event(seq));
                 }
-                (self.leader, self.is_leader_unknown) = (None, true);
+                self.leader = None;
+                self.is_leader_unknown = true;
                 CueTopic::Leader(seq)
             }
             (EventKind::NetworkCut { .. }, _) if self.leader.is_some() => {

@@ -81,7 +81,9 @@ impl EmbedOptions {
                 Some(_) => return Err(format!("views has more than one panel: {}", hint::short(view))),
                 None if view == "stage" => embed.stage = true,
                 None if view == "subject" || view == "main" => {
-                    (embed.stage, embed.starts_with_picture, embed.main_only) = (true, true, view == "main");
+                    embed.stage = true;
+                    embed.starts_with_picture = true;
+                    embed.main_only = view == "main";
                 }
                 None => {
                     let tabs = Tab::ALL.map(Tab::key).join(", ");
@@ -235,10 +237,13 @@ mod tests {
             ("language", "zh"),
         ];
         let wanted = read(&pairs).unwrap();
-        assert_eq!((wanted.theme, wanted.lang, wanted.autoplay), (Some(Theme::Dark), Some(Lang::Zh), true));
+        assert_eq!(wanted.theme, Some(Theme::Dark));
+        assert_eq!(wanted.lang, Some(Lang::Zh));
+        assert!(wanted.autoplay);
         let (player, shown) = wanted.open().unwrap();
         assert_eq!(shown.embed, Some(EmbedLayout { panel: Some(Tab::Lanes), controls: false, ..EmbedLayout::STAGE }));
-        assert_eq!((player.session().borrow().now(), player.playing()), (Time(2_500_000), true));
+        assert_eq!(player.session().borrow().now(), Time(2_500_000));
+        assert!(player.playing());
         let own = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
         assert_eq!(own.open().unwrap().0.view().workers.len(), 3);
     }

@@ -194,7 +194,8 @@ impl Frame {
     /// The name that the scenario gives to a task which arrives later, in the known future.
     fn future_task_name(&self, id: TaskId) -> Option<String> {
         let (class, at, before) = self.timeline.arrival(id)?;
-        let (session, class) = (self.session(), &self.view.classes.get(class.index())?.name);
+        let session = self.session();
+        let class = &self.view.classes.get(class.index())?.name;
         let sources = session.scenario().workload.iter();
         let listed = sources
             .flat_map(|source| source.tasks.iter().map(|task| (task.class.as_ref().unwrap_or(&source.class), task)));

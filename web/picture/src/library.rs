@@ -94,9 +94,10 @@ pub type OpenResult = Result<Contents, OpenError>;
 /// The first thing that is wrong.
 pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
     let is_table = || import::Incoming::new(bytes).is_ok_and(|file| file.log(None, name) == Some(Format::Csv));
-    Ok(match columns.is_some() || is_table() {
-        true => import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()))?,
-        false => import::open(name, bytes)?.into(),
+    Ok(if columns.is_some() || is_table() {
+        import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()))?
+    } else {
+        import::open(name, bytes)?.into()
     })
 }
 
@@ -125,10 +126,10 @@ pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
 
 /// Reads a link, an exercise or a scenario and drops the result, to learn whether that takes the interpreter of scripts.
 pub fn probe_for_script(text: &str) {
-    match link::is_link(text.trim()) {
-        true => drop(link::RunLink::decode(text)),
-        false if text.contains(script::KEY) => drop((Assignment::parse(text), RunConfig::parse(text))),
-        false => {}
+    if link::is_link(text.trim()) {
+        drop(link::RunLink::decode(text))
+    } else if text.contains(script::KEY) {
+        drop((Assignment::parse(text), RunConfig::parse(text)))
     }
 }
 
@@ -173,6 +174,7 @@ mod tests {
             assert_eq!(open_light(name, text.as_bytes(), None), expected, "{name}");
         }
         let refusal = open_light("a.yaml", b"{version: 1, nodes: 3}", None).unwrap().unwrap_err();
-        assert!(refusal.is_field && refusal.path == "nodes", "{refusal:?}");
+        assert!(refusal.is_field, "{refusal:?}");
+        assert!(refusal.path == "nodes", "{refusal:?}");
     }
 }

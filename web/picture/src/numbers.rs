@@ -5,9 +5,12 @@ use switchyard::clock::{Duration, SECOND, Time};
 /// A point in time as on a stopwatch: `0:12.413`, `1:02:03.400`.
 pub fn format_time(at: Time) -> String {
     let millis = at.0 / 1_000;
-    let (seconds, millis) = (millis / 1_000, millis % 1_000);
-    let (minutes, seconds) = (seconds / 60, seconds % 60);
-    let (hours, minutes) = (minutes / 60, minutes % 60);
+    let seconds = millis / 1_000;
+    let millis = millis % 1_000;
+    let minutes = seconds / 60;
+    let seconds = seconds % 60;
+    let hours = minutes / 60;
+    let minutes = minutes % 60;
     match hours {
         0 => format!("{minutes}:{seconds:02}.{millis:03}"),
         _ => format!("{hours}:{minutes:02}:{seconds:02}.{millis:03}"),
@@ -60,7 +63,8 @@ pub fn format_decimal(value: f64, digits: u32) -> String {
     let scale = 10_u64.pow(digits);
     let scaled = (value.abs() * scale as f64 + 0.5) as u64;
     let sign = if value < 0.0 && scaled > 0 { "−" } else { "" };
-    let (whole, rest) = (scaled / scale, scaled % scale);
+    let whole = scaled / scale;
+    let rest = scaled % scale;
     match digits {
         0 => format!("{sign}{whole}"),
         _ => format!("{sign}{whole}.{rest:0width$}", width = digits as usize),
@@ -70,10 +74,7 @@ pub fn format_decimal(value: f64, digits: u32) -> String {
 /// `value` with at most `digits` after the point, trailing zeros left out.
 pub fn format_trimmed(value: f64, digits: u32) -> String {
     let text = format_decimal(value, digits);
-    match text.contains('.') {
-        true => text.trim_end_matches('0').trim_end_matches('.').to_owned(),
-        false => text,
-    }
+    if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
 }
 
 /// The number of a script, from a score or a key: with 3 decimals, or with all 6 below 1.

@@ -211,10 +211,12 @@ impl Player {
         let to = (session.now() + due).min(limit).min(self.target_cue.unwrap_or(Time::NEVER));
         self.is_behind = false;
         loop {
-            let advanced = match self.watch.is_empty() {
-                true if session.advance(to, BATCH) => Advanced::Arrived,
-                true => Advanced::Paused,
-                false => session.advance_until(to, BATCH, &mut self.watch),
+            let advanced = if !self.watch.is_empty() {
+                session.advance_until(to, BATCH, &mut self.watch)
+            } else if session.advance(to, BATCH) {
+                Advanced::Arrived
+            } else {
+                Advanced::Paused
             };
             if let Advanced::Stopped(hit) = advanced {
                 let sentence = self.watch.predicates().nth(hit.sentence).map(|sentence| sentence.text().to_owned());
@@ -264,7 +266,8 @@ impl Player {
 
     /// Changes the speed.
     pub fn set_speed(&mut self, speed: Speed) {
-        (self.speed, self.is_speed_chosen) = (speed, true);
+        self.speed = speed;
+        self.is_speed_chosen = true;
         self.easing.override_speed();
         self.carry = TimeRemainder::default();
         self.is_behind = false;
@@ -288,13 +291,15 @@ impl Player {
 
     /// One event on, and stop.
     pub fn step(&mut self) -> Option<Seq> {
-        (self.playing, self.seek_target) = (false, None);
+        self.playing = false;
+        self.seek_target = None;
         self.session.borrow_mut().step()
     }
 
     /// One event back, and stop.
     pub fn step_back(&mut self) -> Option<Seq> {
-        (self.playing, self.seek_target) = (false, None);
+        self.playing = false;
+        self.seek_target = None;
         self.session.borrow_mut().step_back()
     }
 
@@ -307,7 +312,9 @@ impl Player {
             self.check_in_lanes(&input)?;
         }
         // What comes next is another thing from here on.
-        (self.target_cue, self.seek_target, self.link_fingerprints) = (None, None, None);
+        self.target_cue = None;
+        self.seek_target = None;
+        self.link_fingerprints = None;
         self.easing.reset();
         self.session.borrow_mut().act(input)
     }

@@ -123,7 +123,8 @@ impl Lanes {
     /// The same for lanes that differ in anything.
     pub(crate) fn of(config: &RunConfig, settings: &[Setting]) -> Result<Self, Refused> {
         let lane = |lane: race::LaneConfig| {
-            let (name, notes) = (lane.setting.name, lane.config.notes().into());
+            let name = lane.setting.name;
+            let notes = lane.config.notes().into();
             let session = Session::from_config_keeping(lane.config, EVENTS_MAX)
                 .map_err(|problem| Refused { lane: name, problem })?;
             Ok(Lane { session: Rc::new(RefCell::new(session)), next: Seq(0), divergence: Divergence::default(), notes })
@@ -158,10 +159,7 @@ impl Lanes {
     /// The same lanes, which show what `others` last showed until they have caught up.
     #[must_use]
     pub fn inherit_shown(self, others: &Self) -> Self {
-        match others.lanes.len() == self.lanes.len() {
-            true => Self { shown: others.shown(), ..self },
-            false => self,
-        }
+        if others.lanes.len() == self.lanes.len() { Self { shown: others.shown(), ..self } } else { self }
     }
 
     /// True when every lane is at `now`, or was stopped before it by a script.
@@ -243,7 +241,8 @@ mod tests {
         let endless = switchyard::script::Script::new("fn key(task, now) { loop {} }");
         let choices = [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)].map(LaneChoice::of);
         let mut lanes = Lanes::new(&scenario.clone().into(), &choices).unwrap();
-        assert!(lanes.seek(Time(26_000_000), &mut || false) && lanes.are_at(Time(26_000_000)));
+        assert!(lanes.seek(Time(26_000_000), &mut || false));
+        assert!(lanes.are_at(Time(26_000_000)));
         assert!(lanes.shown()[1].session().world().script_fault().is_some());
     }
 

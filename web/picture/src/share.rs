@@ -64,7 +64,8 @@ pub fn read(fragment: &str) -> Result<OpenedLink, String> {
     let mut shared = RunLink::decode(fragment).map_err(|error| error.to_string())?;
     let link = &mut shared.link;
     let params = std::mem::take(&mut link.view);
-    let (lanes, mut sets) = (std::mem::take(&mut link.lanes), std::mem::take(&mut link.lane_sets).into_iter());
+    let lanes = std::mem::take(&mut link.lanes);
+    let mut sets = std::mem::take(&mut link.lane_sets).into_iter();
     let mut player = Player::open(shared)?;
     player.set_playing(false);
     let choice = |policies| LaneChoice::new(policies, sets.next().unwrap_or_default());

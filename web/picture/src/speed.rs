@@ -129,7 +129,8 @@ mod tests {
     #[test]
     fn fractions_are_carried_exactly() {
         for (index, (num, den)) in SPEEDS.into_iter().enumerate() {
-            let (speed, mut carry) = (Speed::at(index), TimeRemainder::default());
+            let speed = Speed::at(index);
+            let mut carry = TimeRemainder::default();
             // Sixty seconds in frames of 16,667 and 16,666 µs.
             let frames = (0..3_600).map(|n| Duration(if n % 3 == 2 { 16_666 } else { 16_667 }));
             let passed: Duration = frames.map(|frame| speed.advance(frame, &mut carry)).sum();

@@ -142,7 +142,8 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     }
     let least = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTHS.start() };
     let width = f64::from(request.width.clamp(least, *WIDTHS.end()));
-    let (lang, mut pen) = (request.lang, SvgBuilder::new(request.colour_scheme));
+    let lang = request.lang;
+    let mut pen = SvgBuilder::new(request.colour_scheme);
     let events = match request.kind {
         Kind::Storyboard => {
             let frames = request.frames.clamp(1, FRAMES_MAX);
@@ -170,10 +171,8 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
         pen.text(24.0, bottom, TextStyle::new(13.0, Colour::Bad), &line);
     }
     let link = request.link.as_deref().filter(|link| link.starts_with("https://") || link.starts_with("http://"));
-    let below = match request.caption {
-        true => caption(&mut pen, lang, &title, &sentence, link, bottom + 12.0, width),
-        false => bottom,
-    };
+    let below =
+        if request.caption { caption(&mut pen, lang, &title, &sentence, link, bottom + 12.0, width) } else { bottom };
     let ground = if matches!(request.kind, Kind::Stage | Kind::Subject) { Colour::Stage } else { Colour::Panel };
     pen.finish([width, (below + 16.0).ceil()], ground, lang.tag(), &title, &told)
 }
@@ -320,6 +319,8 @@ workload: [{class: "<script>&\"'", tasks: [{name: "]]><i>&\"'", arrival: 1s, wor
             let request = Request { link: Some(link.to_owned()), ..Request::default() };
             draw(&mut player, Time(1_000_000), &request).contains("<a ")
         };
-        assert!(linked("https://example.org/#1") && !linked("javascript:alert(1)") && !linked("data:text/html,x"));
+        assert!(linked("https://example.org/#1"));
+        assert!(!linked("javascript:alert(1)"));
+        assert!(!linked("data:text/html,x"));
     }
 }

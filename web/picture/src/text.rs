@@ -67,8 +67,10 @@ mod tests {
     #[test]
     fn every_text_has_both_languages_with_the_same_placeholders() {
         for text in Text::ALL {
-            let (english, chinese) = (text.english(), text.chinese());
-            assert!(!english.trim().is_empty() && !chinese.trim().is_empty(), "{text:?}");
+            let english = text.english();
+            let chinese = text.chinese();
+            assert!(!english.trim().is_empty(), "{text:?}");
+            assert!(!chinese.trim().is_empty(), "{text:?}");
             assert_eq!(placeholders(english), placeholders(chinese), "{text:?}");
         }
     }

@@ -227,7 +227,8 @@ mod tests {
         assert!(timeline.counts.len() <= BUCKETS_MAX);
         let heights = timeline.density_heights(Time(1 << 31), 4);
         assert_eq!(heights[0], 1.0);
-        assert!(heights[2] > 0.3 && heights[3] == 0.0, "{heights:?}");
+        assert!(heights[2] > 0.3, "{heights:?}");
+        assert!(heights[3] == 0.0, "{heights:?}");
     }
 
     #[test]

@@ -81,8 +81,9 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             fill(Text::EvFenced, &[message_name(lang, what), &node(n), &attempt.to_string(), &current.to_string()])
         }
         EventKind::MessageSent { to, what, task: about, .. } => {
-            let (what, from, to) =
-                (message_name(lang, what), site_name(frame, lang, event.site), site_name(frame, lang, to));
+            let what = message_name(lang, what);
+            let from = site_name(frame, lang, event.site);
+            let to = site_name(frame, lang, to);
             match about {
                 Some(about) => fill(Text::EvSentFor, &[what, &from, &to, &task(about)]),
                 None => fill(Text::EvSent, &[what, &from, &to]),
@@ -129,7 +130,8 @@ fn order_refused(frame: &Frame, lang: Lang, node: NodeId, what: MessageKind, abo
 
 /// The part of [`sentence`] about one control node, or the network between them.
 fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) -> String {
-    let (name, words) = (frame.replica_name(id), Vocabulary::of(&frame.view, lang));
+    let name = frame.replica_name(id);
+    let words = Vocabulary::of(&frame.view, lang);
     match *kind {
         EventKind::Protocol { ref note } => vocabulary::reason(frame, lang, id, note),
         EventKind::Consensus { ref note } => raft::sentence(frame, lang, id, note),

@@ -30,13 +30,18 @@ impl Place {
         let tight: String = lines().flat_map(str::split_whitespace).collect();
         let has = |marks: &[&str]| marks.iter().any(|mark| tight.contains(mark));
         let first = lines().next()?.to_ascii_lowercase();
-        match () {
-            () if has_key(&EXPERIMENT) => Some(Self::Laboratory),
-            () if has_key(&SCENARIO) || has(&["\"nodes\":["]) => None,
-            () if has_key(&DEPLOYMENT) || has(&WORKLOAD) || has(&["digraph"]) && has(&["->"]) => Some(Self::Playground),
-            () if name.to_ascii_lowercase().ends_with(".swf") => Some(Self::Playground),
-            () if has(&RECORDED) || lines().take(4).any(has_vector_clock) => Some(Self::Laboratory),
-            () => of_table(&first),
+        if has_key(&EXPERIMENT) {
+            Some(Self::Laboratory)
+        } else if has_key(&SCENARIO) || has(&["\"nodes\":["]) {
+            None
+        } else if has_key(&DEPLOYMENT) || has(&WORKLOAD) || has(&["digraph"]) && has(&["->"]) {
+            Some(Self::Playground)
+        } else if name.to_ascii_lowercase().ends_with(".swf") {
+            Some(Self::Playground)
+        } else if has(&RECORDED) || lines().take(4).any(has_vector_clock) {
+            Some(Self::Laboratory)
+        } else {
+            of_table(&first)
         }
     }
 }

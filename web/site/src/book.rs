@@ -123,7 +123,8 @@ fn write_both_languages(
     chapters: impl Fn(Lang, &RunCache) -> Result<Chapters> + Sync,
 ) -> Result<()> {
     let write = |lang, folder| {
-        let (out, runs) = (std::path::absolute(out.join(folder))?, book.runs());
+        let out = std::path::absolute(out.join(folder))?;
+        let runs = book.runs();
         let made = render(book, &out, chapters(lang, &runs)?, &runs, lang)?;
         prune(&out)?;
         finish(book, &out, &made, shared, lang)
@@ -252,10 +253,10 @@ fn prune(out: &Path) -> Result<()> {
     for entry in fs::read_dir(out)? {
         let path = entry?.path();
         let page = path.extension().is_some_and(|ending| ending == "html") && !path.ends_with("toc.html");
-        match path.is_dir() {
-            true => fs::remove_dir_all(&path)?,
-            false if !page => fs::remove_file(&path)?,
-            false => {}
+        if path.is_dir() {
+            fs::remove_dir_all(&path)?
+        } else if !page {
+            fs::remove_file(&path)?
         }
     }
     Ok(())
@@ -289,10 +290,8 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
         // Long lines of code and wide tables scroll, with keys too.
         page = page.replace("<pre>", "<pre tabindex=\"0\">");
         page = page.replace("<div class=\"table-wrapper\">", "<div class=\"table-wrapper\" tabindex=\"0\">");
-        page = match file == "print.html" {
-            true => print::page(&page).replace(ELEMENT, ""),
-            false => print::dedup_run_links(&page),
-        };
+        page =
+            if file == "print.html" { print::page(&page).replace(ELEMENT, "") } else { print::dedup_run_links(&page) };
         for (name, english, chinese) in book.translations.iter().chain(&WORDS) {
             page = page.replace(&format!("[[{name}]]"), lang.pick(english, chinese));
         }

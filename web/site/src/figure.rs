@@ -69,9 +69,10 @@ fn parse_in_range(text: &str, least: u32, most: u32) -> Result<u32, String> {
 }
 
 fn parse_url(text: &str) -> Result<String, String> {
-    match text.starts_with("https://") || text.starts_with("http://") {
-        true => Ok(text.to_owned()),
-        false => Err("expected an address that begins with https:// or http://".to_owned()),
+    if text.starts_with("https://") || text.starts_with("http://") {
+        Ok(text.to_owned())
+    } else {
+        Err("expected an address that begins with https:// or http://".to_owned())
     }
 }
 

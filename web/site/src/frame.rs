@@ -21,7 +21,8 @@ const WORDS: [book::Translation; 2] = [
 
 /// The header of a written page, whose twin in the other language is at `other`.
 pub fn header(place: Option<Place>, lang: Lang, other: &str) -> String {
-    let (tag, name) = (lang.other().tag(), lang.pick("中文", "English"));
+    let tag = lang.other().tag();
+    let name = lang.pick("中文", "English");
     let theme = lang.pick("Light or dark", "浅色或深色");
     format!(
         "<header class=\"top\">{}{}<div class=\"tools\"><a href=\"{other}\" hreflang=\"{tag}\" lang=\"{tag}\" data-lang=\"{tag}\">{name}</a>\
@@ -56,7 +57,8 @@ impl Page<'_> {
             Some(place) => format!("{}/{}/", place.folder(), book::folder_of(lang)),
             None => lang.pick("", "zh/").to_owned(),
         };
-        let (lang, here) = (self.lang, folder(self.lang));
+        let lang = self.lang;
+        let here = folder(self.lang);
         let root = if here.is_empty() { "./".to_owned() } else { "../".repeat(here.matches('/').count()) };
         let other = format!("{root}{}", folder(lang.other()));
         let mut page = book::link_assets(&book::read_static("landing/frame.html")?, &write_assets(&out.join("book"))?);

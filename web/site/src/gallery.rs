@@ -94,7 +94,8 @@ pub fn samples(lang: Lang) -> Result<String> {
 }
 
 fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
-    let (mut links, mut sections) = (String::new(), String::new());
+    let mut links = String::new();
+    let mut sections = String::new();
     for Topic { id, title, cards } in topics {
         let title = escaped(title);
         links += &format!("<li><a href=\"#{id}\">{title} <small>{}</small></a></li>", cards.len());
@@ -120,7 +121,8 @@ fn list(cards: &[Card], lang: Lang) -> String {
 fn tools(lang: Lang) -> [Value; 3] {
     TOOLS.map(|(address, keywords, words)| {
         let [page, text] = words.map(|[english, chinese]| lang.pick(english, chinese));
-        let (href, kind) = (format!("../../{address}"), lang.pick("Tool", "工具"));
+        let href = format!("../../{address}");
+        let kind = lang.pick("Tool", "工具");
         json!({ "href": href, "kind": kind, "page": page, "title": "", "text": text, "keywords": keywords })
     })
 }

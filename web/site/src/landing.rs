@@ -74,7 +74,8 @@ fn lessons(lang: Lang, folder: &str) -> Result<String> {
     let item = |item: &BookItem| match item {
         BookItem::PartTitle(title) => format!("</ol></div><div><h3>{}</h3><ol>", escaped(title)),
         BookItem::Chapter(chapter) => {
-            let (file, title) = (contents::address(chapter), escaped(&chapter.name));
+            let file = contents::address(chapter);
+            let title = escaped(&chapter.name);
             format!("<li><a href=\"[[root]]learn/{folder}/{file}\">{title}</a></li>")
         }
         _ => String::new(),

@@ -27,7 +27,8 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
     fonts.set_sans_serif_family(face);
     let tree = Tree::from_str(&resolve_css_vars(svg), &options).context("the picture cannot be read back")?;
     let size = tree.size().to_int_size();
-    let (width, height) = (size.width() * SCALE, size.height() * SCALE);
+    let width = size.width() * SCALE;
+    let height = size.height() * SCALE;
     ensure!(
         u64::from(width) * u64::from(height) <= PIXELS_MAX,
         "{width} by {height} pixels are too many: write it as .svg"
@@ -64,8 +65,10 @@ mod tests {
     fn a_picture_has_two_pixels_for_each_of_css_and_its_colours() {
         let svg = "<svg xmlns='http://www.w3.org/2000/svg' width='20' height='10'><style>.a{fill:var(--x,#0000ff)}</style><rect class='a' width='10' height='10'/></svg>";
         let picture = Pixmap::decode_png(&png(svg).unwrap()).unwrap();
-        assert_eq!((picture.width(), picture.height()), (40, 20));
+        assert_eq!(picture.width(), 40);
+        assert_eq!(picture.height(), 20);
         let at = |x, y| picture.pixel(x, y).map(|pixel| (pixel.red(), pixel.blue(), pixel.alpha()));
-        assert_eq!((at(5, 5), at(30, 5)), (Some((0, 255, 255)), Some((0, 0, 0))));
+        assert_eq!(at(5, 5), Some((0, 255, 255)));
+        assert_eq!(at(30, 5), Some((0, 0, 0)));
     }
 }

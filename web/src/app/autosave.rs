@@ -160,7 +160,8 @@ impl App {
     }
 
     fn find_abandoned(&self) {
-        let (emit, address) = (self.emit.clone(), self.last_fragment.clone());
+        let emit = self.emit.clone();
+        let address = self.last_fragment.clone();
         spawn_local(async move {
             let Ok(listing) = store::entries().await else { return };
             let alive = alive::ids().await;
@@ -243,7 +244,8 @@ impl App {
 
     fn save_run(&mut self) {
         let (link, name) = self.run_and_name();
-        let (emit, text) = (self.emit.clone(), link.encode());
+        let emit = self.emit.clone();
+        let text = link.encode();
         spawn_local(async move {
             emit.emit(Command::Saved(SaveCommand::Saved(store::save(&link, &text, &name).await)));
         });
@@ -268,9 +270,11 @@ impl App {
     }
 
     fn fetch(&mut self, entry: Box<SavedRun>) {
-        let (emit, lang) = (self.emit.clone(), self.ui.lang);
+        let emit = self.emit.clone();
+        let lang = self.ui.lang;
         let ui = self.ui_mut();
-        (ui.offer, ui.dialog) = (None, Dialog::None);
+        ui.offer = None;
+        ui.dialog = Dialog::None;
         spawn_local(async move {
             emit.emit(Command::Saved(match store::link(&entry.id).await {
                 Ok(text) => {

@@ -17,11 +17,17 @@ impl App {
         match request {
             BuildRequest::Open(template) => self.open_builder(template),
             BuildRequest::Close => self.ui_mut().builder = None,
-            BuildRequest::Select(part) => self.with_builder(|it| (it.selected, it.has_sheet) = (part, true)),
+            BuildRequest::Select(part) => self.with_builder(|it| {
+                it.selected = part;
+                it.has_sheet = true;
+            }),
             BuildRequest::CloseSheet => self.with_builder(|it| it.has_sheet = false),
             BuildRequest::ShowYaml(shows_yaml) => self.with_builder(|it| it.shows_yaml = shows_yaml),
             BuildRequest::Edit(edit) => self.edit_system(&edit),
-            BuildRequest::Vary(path) => self.with_builder(|it| (it.varied, it.search) = (Some(path), None)),
+            BuildRequest::Vary(path) => self.with_builder(|it| {
+                it.varied = Some(path);
+                it.search = None;
+            }),
             BuildRequest::Find => self.start_search(cx),
             BuildRequest::Cancel => self.with_builder(|it| it.search = None),
             BuildRequest::UseAnswer => self.use_answer(),
@@ -43,8 +49,11 @@ impl App {
         }
         let builder = BuilderState::new(&self.player.session().borrow(), self.player.run_id());
         let ui = self.ui_mut();
-        (ui.builder, ui.dialog) = (Some(builder), Dialog::None);
-        (ui.jobs, ui.cluster, ui.editor) = (None, None, None);
+        ui.builder = Some(builder);
+        ui.dialog = Dialog::None;
+        ui.jobs = None;
+        ui.cluster = None;
+        ui.editor = None;
     }
 
     /// Keeps the builder in step with the run, however that was changed.
@@ -72,7 +81,8 @@ impl App {
 
     fn edit_system(&mut self, edit: &Edit) {
         let Some(system) = self.ui.builder.as_ref().map(|builder| Rc::clone(&builder.system)) else { return };
-        let (config, at) = (self.player.session().borrow().to_config(), self.player.destination());
+        let config = self.player.session().borrow().to_config();
+        let at = self.player.destination();
         let is_paused = !self.player.playing() && !self.frame.at_end() || browser::prefers_reduced_motion();
         let rerun = edit.apply(config, &system).and_then(|config| self.rerun(config, None).map_err(OpenError::from));
         if let Err(refusal) = rerun {
@@ -102,7 +112,10 @@ impl App {
         let plan = FewestPlan { path: variable.path.clone(), start: variable.value, metric: goal.metric, seeds: SEEDS };
         let varied = Some(variable.path.clone());
         let search = Search { findings: Rc::default(), progress: Some(0.0) };
-        self.with_builder(|builder| (builder.varied, builder.search) = (varied, Some(search)));
+        self.with_builder(|builder| {
+            builder.varied = varied;
+            builder.search = Some(search);
+        });
         match SearchPool::start(config, plan, &cx.link().callback(Msg::FromSearch)) {
             Ok(pool) => self.search_pool = Some(pool),
             Err(why) => self.fail_search(&why),

@@ -283,19 +283,24 @@ impl App {
 
     /// Closes what lies on top; at last, looks at the whole system.
     fn close_topmost(&mut self, cx: &Context<Self>) {
-        match () {
-            () if self.ui.dialog != Dialog::None => self.ui_mut().dialog = Dialog::None,
-            () if self.ui.banner.is_some() => self.ui_mut().banner = None,
-            () if self.ui.presentation.is_some() => self.change_present(cx, PresentRequest::End),
-            () if self.frame.compared.is_some() => self.player.compare_branch(None),
-            () if self.ui.race.is_some() => self.open_race(false),
-            () if self.ui.jobs.is_some() => self.change_jobs(JobsRequest::Close),
-            () if self.ui.builder.is_some() => self.change_builder(cx, BuildRequest::CloseSheet),
-            () => {
-                let ui = self.ui_mut();
-                select(ui, Selected::System);
-                ui.pane = Pane::Stage;
-            }
+        if self.ui.dialog != Dialog::None {
+            self.ui_mut().dialog = Dialog::None;
+        } else if self.ui.banner.is_some() {
+            self.ui_mut().banner = None;
+        } else if self.ui.presentation.is_some() {
+            self.change_present(cx, PresentRequest::End)
+        } else if self.frame.compared.is_some() {
+            self.player.compare_branch(None)
+        } else if self.ui.race.is_some() {
+            self.open_race(false)
+        } else if self.ui.jobs.is_some() {
+            self.change_jobs(JobsRequest::Close)
+        } else if self.ui.builder.is_some() {
+            self.change_builder(cx, BuildRequest::CloseSheet)
+        } else {
+            let ui = self.ui_mut();
+            select(ui, Selected::System);
+            ui.pane = Pane::Stage;
         }
     }
 
@@ -340,7 +345,8 @@ impl App {
     pub(super) fn on_run_replaced(&mut self) {
         let known = identify_builtin(&self.player);
         let ui = self.ui_mut();
-        ((ui.builtin_index, ui.scaled_workers), ui.knob) = (known, None);
+        (ui.builtin_index, ui.scaled_workers) = known;
+        ui.knob = None;
         ui.forget_event();
     }
 
@@ -354,11 +360,13 @@ impl App {
         let writing = EditorState::of(self.player.session().borrow().scenario(), task.as_deref());
         let ui = self.ui_mut();
         ui.builder.take_if(|_| task.is_some());
-        (ui.exercise, ui.editor) = (task, writing.filter(|_| ui.builder.is_none()));
+        ui.exercise = task;
+        ui.editor = writing.filter(|_| ui.builder.is_none());
         ui.tab = tab;
         ui.forget_selection();
         ui.prefers_picture = None;
-        (ui.jobs, ui.cluster) = (None, None);
+        ui.jobs = None;
+        ui.cluster = None;
         ui.banner = None;
         crash_box::remember_seed(self.player.session().borrow().scenario().seed);
         self.carry_over_race();
@@ -373,7 +381,8 @@ impl App {
                 return;
             }
         };
-        let (emit, is_copied) = (self.emit.clone(), browser::copy(&address::link(&fragment)));
+        let emit = self.emit.clone();
+        let is_copied = browser::copy(&address::link(&fragment));
         spawn_local(async move { emit.emit(Command::LinkCopied(is_copied.await)) });
     }
 
@@ -433,13 +442,14 @@ impl App {
             Ok(shared) => {
                 let player = apply_loaded_link(self.ui_mut(), shared);
                 self.player.replace(player);
-                (self.sweep_worker, self.loading_file) = (None, None);
+                self.sweep_worker = None;
+                self.loading_file = None;
                 self.discard_autosave();
                 true
             }
             Err(detail) => {
-                let (title, detail) =
-                    (self.ui.lang.translate(Text::LinkFailedHere).to_owned(), self.ui.lang.translate_error(&detail));
+                let title = self.ui.lang.translate(Text::LinkFailedHere).to_owned();
+                let detail = self.ui.lang.translate_error(&detail);
                 self.ui_mut().banner = Some(Banner::error(title, detail));
                 false
             }

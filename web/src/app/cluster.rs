@@ -23,7 +23,10 @@ impl App {
         self.player.compare_branch(None);
         self.player.set_playing(false);
         let ui = self.ui_mut();
-        (ui.cluster, ui.jobs, ui.banner, ui.dialog) = (dump, None, None, Dialog::None);
+        ui.cluster = dump;
+        ui.jobs = None;
+        ui.banner = None;
+        ui.dialog = Dialog::None;
         browser::focus_soon("stage".to_owned());
     }
 

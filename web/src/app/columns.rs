@@ -17,7 +17,8 @@ impl App {
     pub(super) fn offer_columns(&mut self, mapping: Option<ColumnDialog>) {
         let ui = self.ui_mut();
         if mapping.as_ref().is_some_and(|mapping| mapping.chooser.needs_choice() && !mapping.is_answered) {
-            (ui.dialog, ui.banner) = (Dialog::Columns, None);
+            ui.dialog = Dialog::Columns;
+            ui.banner = None;
         } else if ui.dialog == Dialog::Columns {
             ui.dialog = Dialog::None;
         }
@@ -53,7 +54,10 @@ impl App {
         let ui = self.ui_mut();
         match request {
             // A banner would lie under the sheet.
-            Request::Show => (ui.dialog, ui.banner) = (Dialog::Columns, None),
+            Request::Show => {
+                ui.dialog = Dialog::Columns;
+                ui.banner = None;
+            }
             Request::Pick(column, heading) => {
                 if let Some(mapping) = &mut ui.column_mapping {
                     Rc::make_mut(mapping).chooser.pick(column, heading);
@@ -65,7 +69,8 @@ impl App {
 
     fn apply_columns(&mut self, cx: &Context<Self>) {
         let Some(mapping) = self.ui.column_mapping.clone() else { return };
-        let (lang, map) = (self.ui.lang, mapping.chooser.column_map());
+        let lang = self.ui.lang;
+        let map = mapping.chooser.column_map();
         self.ui_mut().dialog = Dialog::None;
         match &mapping.origin {
             Origin::File(name, bytes) => {

@@ -13,9 +13,13 @@ impl App {
     pub(super) fn change_database(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         // A banner would lie under the sheet.
-        (ui.dialog, ui.banner) = (Dialog::None, None);
+        ui.dialog = Dialog::None;
+        ui.banner = None;
         match request {
-            Request::Show(opened) => (ui.database, ui.dialog) = (Some(opened), Dialog::Database),
+            Request::Show(opened) => {
+                ui.database = Some(opened);
+                ui.dialog = Dialog::Database;
+            }
             Request::Refuse(name, refusal) => {
                 ui.banner =
                     Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), refusal.describe(ui.lang, &name)));
@@ -34,7 +38,8 @@ impl App {
         if !self.begin_scenario(scenario, &name) {
             return;
         }
-        let (version, kept) = (truncate(&run.version), truncate(&run.fingerprint));
+        let version = truncate(&run.version);
+        let kept = truncate(&run.fingerprint);
         self.ui_mut().banner = Some(match replay {
             ReplayOutcome::Same => return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name])),
             ReplayOutcome::Other(here) => Banner::error(

@@ -145,9 +145,11 @@ impl App {
         if self.ui.exercise.is_some() {
             return Err("vary: an exercise keeps its scenario".to_owned());
         }
-        let (mut to, mut plays) = (self.player.destination(), self.player.playing());
+        let mut to = self.player.destination();
+        let mut plays = self.player.playing();
         if *self.player.session().borrow().config() == config {
-            (to, plays) = (at, false);
+            to = at;
+            plays = false;
         } else {
             self.rerun(config, None)?;
         }

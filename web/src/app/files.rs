@@ -66,7 +66,8 @@ impl App {
         mapping: Option<ColumnDialog>,
     ) {
         self.ui_mut().note = Some(self.ui.lang.fill(Text::Opening, &[&name]));
-        (self.loading_file, self.note_timer) = (Some(name.clone()), None);
+        self.loading_file = Some(name.clone());
+        self.note_timer = None;
         cx.link().send_future(async move {
             let opened = background::open(&name, &bytes, columns.as_ref()).await;
             Msg::FileOpened(name, Box::new(opened), mapping)
@@ -96,23 +97,22 @@ impl App {
             Ok(contents) => (Ok(contents.config), self.sheet_note.iter().cloned().chain(contents.ignored).collect()),
             Err(refusal) => (Err(refusal), Vec::new()),
         };
-        match self.begin_scenario(opened, name) {
-            true if ignored.is_empty() => self.show_note(cx, self.ui.lang.fill(Text::Opened, &[name])),
-            true => {
-                let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
-                self.ui_mut().banner = Some(Banner::notice(title, summarise(self.ui.lang, &ignored)));
+        if !self.begin_scenario(opened, name) {
+            if let (Some(note), Some(banner)) = (self.sheet_note.clone(), &mut self.ui_mut().banner) {
+                banner.detail = format!("{} ({note})", banner.detail);
             }
-            false => {
-                if let (Some(note), Some(banner)) = (self.sheet_note.clone(), &mut self.ui_mut().banner) {
-                    banner.detail = format!("{} ({note})", banner.detail);
-                }
-            }
+        } else if ignored.is_empty() {
+            self.show_note(cx, self.ui.lang.fill(Text::Opened, &[name]))
+        } else {
+            let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
+            self.ui_mut().banner = Some(Banner::notice(title, summarise(self.ui.lang, &ignored)));
         }
         self.offer_columns(mapping);
     }
 
     pub(super) fn refuse_file(&mut self, name: &str, detail: &str) {
-        let (title, detail) = (self.ui.lang.fill(Text::FileFailed, &[name]), self.ui.lang.translate_error(detail));
+        let title = self.ui.lang.fill(Text::FileFailed, &[name]);
+        let detail = self.ui.lang.translate_error(detail);
         self.ui_mut().banner = Some(Banner::error(title, detail));
     }
 }

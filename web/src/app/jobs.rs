@@ -23,7 +23,9 @@ impl App {
             }
             JobsRequest::Copy => {
                 let text = self.ui.jobs.as_ref().and_then(|jobs| results_tsv(self.ui.lang, jobs));
-                let (is_copied, emit, lang) = (text.map(|it| browser::copy(&it)), self.emit.clone(), self.ui.lang);
+                let is_copied = text.map(|it| browser::copy(&it));
+                let emit = self.emit.clone();
+                let lang = self.ui.lang;
                 spawn_local(async move {
                     let is_copied = if let Some(is_copied) = is_copied { is_copied.await } else { false };
                     let note = lang.translate(if is_copied { Text::QuoteCopied } else { Text::QuoteNotCopied });
@@ -55,6 +57,8 @@ impl App {
         let ui = self.ui_mut();
         ui.selected = Selected::System;
         ui.banner = None;
-        (ui.jobs, ui.cluster, ui.editor) = (Some(jobs), None, None);
+        ui.jobs = Some(jobs);
+        ui.cluster = None;
+        ui.editor = None;
     }
 }

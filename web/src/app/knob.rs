@@ -8,7 +8,8 @@ use switchyard_picture::text::Text;
 
 impl App {
     pub(super) fn turn_knob(&mut self, index: usize) {
-        let (frame, experiment) = (self.frame.clone(), self.knob_comparison.clone());
+        let frame = self.frame.clone();
+        let experiment = self.knob_comparison.clone();
         let unturned = || KnobState::new(frame.session().scenario().clone(), self.ui.builtin_index, 0);
         let mut turned = self.ui.knob.clone().unwrap_or_else(unturned);
         let Some((knob, chosen)) = experiment.knob() else { return };
@@ -55,7 +56,8 @@ impl App {
         self.stop_reading();
         self.on_run_replaced();
         let ui = self.ui_mut();
-        (ui.knob, ui.banner) = (turned, None);
+        ui.knob = turned;
+        ui.banner = None;
         ui.forget_selection();
         if let Some(speed) = speed {
             self.player.set_speed(speed);

@@ -29,7 +29,10 @@ impl App {
                     self.player.seek(Time::ZERO);
                 }
                 let ui = self.ui_mut();
-                (ui.jobs, ui.dialog, ui.banner, ui.pane) = (None, Dialog::None, None, Pane::Stage);
+                ui.jobs = None;
+                ui.dialog = Dialog::None;
+                ui.banner = None;
+                ui.pane = Pane::Stage;
                 ui.presentation = Some(Presentation { dark, blank: false });
             }
             (PresentRequest::End, Some(_)) => {

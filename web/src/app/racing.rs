@@ -55,10 +55,7 @@ pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice
         Some(LaneChoice::of(&scenario.with(&sets).ok()?))
     };
     let choices: Vec<_> = known.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
-    match choices.len() >= LANES_MIN {
-        true => choices,
-        false => vec![own.clone(), next_choice(&[own])],
-    }
+    if choices.len() >= LANES_MIN { choices } else { vec![own.clone(), next_choice(&[own])] }
 }
 
 /// A lane unlike these: the first one's policies with the first discipline of the table that none of them has.
@@ -155,9 +152,10 @@ impl App {
         }
         // What was swept was another race.
         race.sweep = SweepStatus::Idle;
-        match self.restart_race() {
-            true => self.sweep_worker = None,
-            false => self.ui_mut().race = Some(before),
+        if self.restart_race() {
+            self.sweep_worker = None;
+        } else {
+            self.ui_mut().race = Some(before);
         }
     }
 
@@ -239,7 +237,8 @@ mod tests {
             scenario.lanes.clear();
             let choices = initial_choices(&scenario, None);
             let scripted: Vec<_> = choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
-            assert!(scripted[0] && !scripted[1..].contains(&true), "{role:?}");
+            assert!(scripted[0], "{role:?}");
+            assert!(!scripted[1..].contains(&true), "{role:?}");
             assert!(Lanes::new(&scenario.into(), &choices).is_ok(), "{role:?}");
         }
     }

@@ -59,7 +59,8 @@ impl App {
     /// Opens a `.rhai` file in the editor of the role whose function it defines.
     pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
         let source = String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
-        let (lang, open) = (self.ui.lang, self.ui.editor.as_ref().map(|writing| writing.role));
+        let lang = self.ui.lang;
+        let open = self.ui.editor.as_ref().map(|writing| writing.role);
         let refusal = |why| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(why).to_owned()));
         let Some(role) = role_in(&source).or(open) else { return self.ui_mut().banner = refusal(Text::ScriptNoRole) };
         if open != Some(role) {
@@ -84,7 +85,10 @@ impl App {
             return self.open_sample(role);
         }
         let ui = self.ui_mut();
-        (ui.jobs, ui.cluster, ui.knob, ui.selected) = (None, None, None, Selected::System);
+        ui.jobs = None;
+        ui.cluster = None;
+        ui.knob = None;
+        ui.selected = Selected::System;
         ui.editor = Some(EditorState::of_role(&scenario, role));
         browser::focus_soon("script".to_owned());
     }
@@ -96,7 +100,8 @@ impl App {
         if self.begin_scenario(Ok(scenario), "") {
             self.player.seek(at);
             self.player.set_playing(false);
-            (self.ui_mut().editor, self.ui_mut().exercise) = (Some(writing), None);
+            self.ui_mut().editor = Some(writing);
+            self.ui_mut().exercise = None;
         }
     }
 
@@ -146,7 +151,8 @@ impl App {
 
     /// Replaces the run and keeps its moment, so that 2 versions can be compared; a run that was over is shown at its end.
     fn run_again(&mut self, scenario: impl Into<RunConfig>) -> Result<(), Fault> {
-        let (was_playing, speed) = (self.player.playing(), self.player.speed_override());
+        let was_playing = self.player.playing();
+        let speed = self.player.speed_override();
         let at = self.player.destination();
         self.player.load(scenario).map_err(|message| Fault::new(0, message))?;
         if let Some(speed) = speed {

@@ -39,7 +39,8 @@ impl SearchPool {
         if self.workers.iter_mut().any(|(_, running)| running.take_if(|it| *it == trial).is_some()) {
             self.search.record(trial, outcome)?;
         }
-        let (done, due) = (f64::from(self.search.done()), self.hand_out()?);
+        let done = f64::from(self.search.done());
+        let due = self.hand_out()?;
         Ok((due > 0).then(|| done / (done + due as f64)))
     }
 

@@ -40,7 +40,8 @@ pub(crate) fn section(scene: &Scene) -> Html {
 }
 
 fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
-    let (all, mut figures) = (&scene.frame.view, Vec::new());
+    let all = &scene.frame.view;
+    let mut figures = Vec::new();
     if let [first, others @ ..] = &view.autoscalers[..] {
         let replicas: u32 = view.autoscalers.iter().map(|scaler| u32::from(scaler.replicas)).sum();
         let reversals: u32 = view.autoscalers.iter().map(|scaler| scaler.reversals).sum();

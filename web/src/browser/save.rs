@@ -67,7 +67,8 @@ async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
     canvas.set_width((image.natural_width() * scale).min(SIDE_MAX));
     canvas.set_height((image.natural_height() * scale).min(SIDE_MAX));
     let pen = canvas.get_context("2d")?.ok_or(JsValue::NULL)?.unchecked_into::<CanvasRenderingContext2d>();
-    let (width, height) = (f64::from(canvas.width()), f64::from(canvas.height()));
+    let width = f64::from(canvas.width());
+    let height = f64::from(canvas.height());
     pen.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
     let give = Closure::once_into_js(move |blob: Option<Blob>| {
         // Without room for so many dots there is no picture, and nothing to save.

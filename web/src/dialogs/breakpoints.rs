@@ -31,7 +31,8 @@ pub fn category_text(kind: EventCategory) -> Text {
 pub fn BreakpointsDialog(scene: &Scene) -> Html {
     let field = use_node_ref();
     let onsubmit = {
-        let (emit, field) = (scene.emit.clone(), field.clone());
+        let emit = scene.emit.clone();
+        let field = field.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlInputElement>() {
@@ -40,7 +41,8 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
         })
     };
     let example = |text: &'static str| {
-        let (emit, field) = (scene.emit.clone(), field.clone());
+        let emit = scene.emit.clone();
+        let field = field.clone();
         let onclick = Callback::from(move |_: yew::MouseEvent| {
             if let Some(field) = field.cast::<HtmlInputElement>() {
                 field.set_value(text);

@@ -82,7 +82,8 @@ impl Component for Editor {
         }
         let field = field_at(&text, area.selection_start().ok().flatten().unwrap_or_default() as usize);
         let changed = text != self.text || field != self.field;
-        (self.text, self.field) = (text, field);
+        self.text = text;
+        self.field = field;
         changed
     }
 

@@ -198,7 +198,8 @@ impl Component for EmbedDialog {
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         if !matches!(msg, Msg::FromWorker(_) | Msg::Sizes(_) | Msg::PreviewHeight(_)) {
-            (self.copied, self.problem) = (None, None);
+            self.copied = None;
+            self.problem = None;
         }
         match msg {
             Msg::Form(form) => self.form = form,
@@ -275,7 +276,8 @@ impl Component for EmbedDialog {
 
 /// Hears the previewed figure say how high it wants to be.
 fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
-    let (link, window) = (cx.link().clone(), browser::window()?);
+    let link = cx.link().clone();
+    let window = browser::window()?;
     let own = window.location().origin().ok()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| event.origin() == own) else { return };
@@ -391,7 +393,9 @@ impl EmbedDialog {
             }
             WorkerMessage::Failed(why) => {
                 // A worker that failed may be gone: the next order has a new one.
-                (self.pending_count, self.background, self.problem) = (0, None, Some(why));
+                self.pending_count = 0;
+                self.background = None;
+                self.problem = Some(why);
             }
             WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
         }
@@ -415,7 +419,8 @@ impl EmbedDialog {
     fn pack(&self, scene: &Scene, template: &str) -> Result<(), String> {
         let svg = self.svg.as_deref().ok_or_else(|| scene.translate(Text::ExportDrawing).to_owned())?;
         let lang = self.lang.unwrap_or(scene.ui.lang);
-        let (wanted, site) = (self.inline_options(), address::site());
+        let wanted = self.inline_options();
+        let site = address::site();
         if wanted.scenario.len() > VALUE_BYTES_MAX {
             return Err(format!("scenario has more than {VALUE_BYTES_MAX} bytes"));
         }

@@ -96,7 +96,8 @@ impl Component for ExerciseMaker {
             }
             Msg::Save => self.status = save::text(&self.yaml(), FILE).err().unwrap_or_default(),
             Msg::Copy(text) => {
-                let (is_copied, lang) = (browser::copy(&text), scene.ui.lang);
+                let is_copied = browser::copy(&text);
+                let lang = scene.ui.lang;
                 cx.link().send_future(async move {
                     let is_copied = is_copied.await;
                     Msg::Finished(

@@ -130,7 +130,8 @@ impl Component for Palette {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let (scene, link) = (cx.props(), cx.link());
+        let scene = cx.props();
+        let link = cx.link();
         let oninput = link.callback(|event: InputEvent| {
             Msg::Query(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
         });
@@ -200,7 +201,8 @@ fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
     };
     let situation = ActionContext::of(&scene.frame, &scene.ui);
     for action in ACTIONS.iter().filter(|action| action.key != "palette") {
-        let (label, reason) = (scene.translate(action.label).to_owned(), situation.command(action).err());
+        let label = scene.translate(action.label).to_owned();
+        let reason = situation.command(action).err();
         let kind = scene.translate(Text::EntryVerb).to_owned();
         take(Entry { kind, label, alias: action.key, pick: Pick::Verb(action), reason });
     }

@@ -86,7 +86,10 @@ impl Component for SavedRunsDialog {
             Msg::Listed(Err(error)) => self.error = Some(error),
             Msg::Done(done) => {
                 match done {
-                    Ok(status) => (self.status, self.error) = (status, None),
+                    Ok(status) => {
+                        self.status = status;
+                        self.error = None;
+                    }
                     Err(error) => self.error = Some(error),
                 }
                 read(cx);
@@ -129,7 +132,8 @@ impl Component for SavedRunsDialog {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let (scene, link) = (cx.props(), cx.link());
+        let scene = cx.props();
+        let link = cx.link();
         let onsubmit = link.callback(|event: SubmitEvent| {
             event.prevent_default();
             Msg::Save
@@ -195,7 +199,9 @@ impl SavedRunsDialog {
             field.set_value("");
         }
         let run = share::link_of(&scene.frame.session(), &scene.ui);
-        let (text, emit, lang) = (run.encode(), scene.emit.clone(), scene.ui.lang);
+        let text = run.encode();
+        let emit = scene.emit.clone();
+        let lang = scene.ui.lang;
         self.run_then_reload(cx, async move {
             let name = store::save(&run, &text, &name).await?;
             emit.emit(Command::Saved(SaveCommand::Saved(Ok(name.clone()))));
@@ -271,9 +277,11 @@ impl SavedRunsDialog {
 
     /// A kept run.
     fn line(&self, cx: &Context<Self>, entry: &SavedRun) -> Html {
-        let (scene, link) = (cx.props(), cx.link());
+        let scene = cx.props();
+        let link = cx.link();
         let lang = scene.ui.lang;
-        let (id, name) = (&entry.id, display_name(entry, lang));
+        let id = &entry.id;
+        let name = display_name(entry, lang);
         let verb = |key: &str, text: Text, msg: fn(String) -> Msg| {
             let id = id.clone();
             let label = scene.fill(Text::BranchTells, &[&name, scene.translate(text)]);

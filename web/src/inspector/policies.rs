@@ -169,7 +169,8 @@ pub fn Chooser(props: &Props) -> Html {
     let onchange = filter_callback(emit, move |event: Event| choose(&browser::selected_value(&event)?));
     let field = |param: &'static Param| {
         let value = policy.params.iter().find(|(key, _)| *key == param.key)?.1.clone();
-        let (changed, emit) = (policy.clone(), emit.clone());
+        let changed = policy.clone();
+        let emit = emit.clone();
         let set = Callback::from(move |value: Value| {
             if let Some(input) = adjust(&changed, param.key, value) {
                 emit.emit(input);

@@ -88,19 +88,16 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
     let names = |set: ReplicaSet| set.iter().map(|id| scene.frame.replica_name(id)).collect::<Vec<_>>().join(" ");
     let of = scene.frame.leader().unwrap_or(node);
     let members = of.replica.membership;
-    let (text, verbs_of_it): (String, &[&'static str]) = match () {
-        () if members.is_joint() => {
-            let text = scene.fill(Text::MemberJoint, &[&names(members.outgoing), &names(members.voters)]);
-            (text, &[])
-        }
-        () if members.voters.contains(node.id) => {
-            let text = scene.fill(Text::MemberVoter, &[&members.voters.len().to_string()]);
-            (text, &["remove-member", "remove-jointly"])
-        }
-        () if members.learners.contains(node.id) => {
-            (scene.translate(Text::MemberLearner).to_owned(), &["promote", "promote-jointly", "remove-member"])
-        }
-        () => (scene.translate(Text::MemberOutside).to_owned(), &["add-learner", "promote", "promote-jointly"]),
+    let (text, verbs_of_it): (String, &[&'static str]) = if members.is_joint() {
+        let text = scene.fill(Text::MemberJoint, &[&names(members.outgoing), &names(members.voters)]);
+        (text, &[])
+    } else if members.voters.contains(node.id) {
+        let text = scene.fill(Text::MemberVoter, &[&members.voters.len().to_string()]);
+        (text, &["remove-member", "remove-jointly"])
+    } else if members.learners.contains(node.id) {
+        (scene.translate(Text::MemberLearner).to_owned(), &["promote", "promote-jointly", "remove-member"])
+    } else {
+        (scene.translate(Text::MemberOutside).to_owned(), &["add-learner", "promote", "promote-jointly"])
     };
     html! {
         <section data-testid="members">

@@ -15,7 +15,8 @@ use yew::{Callback, Event, Html, html};
 
 /// The section of the inspector: folded in a run that uses none of it.
 pub fn section(scene: &Scene) -> Html {
-    let (view, session) = (scene.frame.view.metrics.resilience.as_ref(), scene.frame.session());
+    let view = scene.frame.view.metrics.resilience.as_ref();
+    let session = scene.frame.session();
     let form = ResilienceForm { lang: scene.ui.lang, prefix: "", emit: scene.emit.reform(Command::ApplyInput) };
     let errors = view.map(|view| view.errors.clone()).unwrap_or_default();
     let rate = form.field(
@@ -133,7 +134,8 @@ impl ResilienceForm<'_> {
         input: fn(Vec<Policy<F>>) -> Option<Input>,
     ) -> Html {
         let slot = |place: usize| {
-            let (own, all) = (policies.get(place).map(PolicyView::of), policies.to_vec());
+            let own = policies.get(place).map(PolicyView::of);
+            let all = policies.to_vec();
             let table = PolicyTable::of::<F>(self.lang, own.as_ref().map_or(F::TABLE[0].key, |own| own.key))?;
             let edit = filter_callback(&self.emit, move |edit| {
                 let new = match edit {
@@ -161,7 +163,8 @@ impl ResilienceForm<'_> {
         empty: Option<Text>,
         edit: &Callback<Edit>,
     ) -> Html {
-        let (lang, key) = (self.lang, own.map_or("", |own| own.key));
+        let lang = self.lang;
+        let key = own.map_or("", |own| own.key);
         let choices = empty.map(|text| ("", lang.translate(text))).into_iter().chain(table.choices.iter().copied());
         let values = own.map_or(&[][..], |own| &own.params);
         let field = |(param, (_, value)): (&'static Param, &(&str, Value))| {

@@ -80,7 +80,8 @@ impl Component for Scale {
                 emit.emit(Command::OpenScaled(*size));
             }
         };
-        let (count, open) = (workers.to_string(), self.open);
+        let count = workers.to_string();
+        let open = self.open;
         html! {
             <section class="scale" data-testid="scale">
                 <h3>{ scene.translate(Text::ScaleTitle) }</h3>

@@ -21,9 +21,14 @@ pub(super) struct Props {
 #[component]
 pub(super) fn SubmitForm(props: &Props) -> Html {
     let Props { classes, lang, emit } = props;
-    let (class, count, work) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let class = use_node_ref();
+    let count = use_node_ref();
+    let work = use_node_ref();
     let onsubmit = {
-        let (class, count, work, emit) = (class.clone(), count.clone(), work.clone(), emit.clone());
+        let class = class.clone();
+        let count = count.clone();
+        let work = work.clone();
+        let emit = emit.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(submit) = read(&class, &count, &work) {

@@ -53,14 +53,13 @@ fn has_work(scene: &Scene) -> bool {
 
 /// What tells two runs apart. Only while time stands still: it changes with every event.
 fn fingerprint(scene: &Scene) -> Html {
-    let said = match scene.frame.playing {
-        true => html! { <p class="soft">{ scene.translate(Text::FingerprintPaused) }</p> },
-        false => {
-            let value = format!("{:016x}", scene.frame.session().fingerprint().value());
-            html! {
-                <p class="fingerprint"><code data-testid="fingerprint">{ value }</code>
-                    <small>{ scene.translate(Text::FingerprintHint) }</small></p>
-            }
+    let said = if scene.frame.playing {
+        html! { <p class="soft">{ scene.translate(Text::FingerprintPaused) }</p> }
+    } else {
+        let value = format!("{:016x}", scene.frame.session().fingerprint().value());
+        html! {
+            <p class="fingerprint"><code data-testid="fingerprint">{ value }</code>
+                <small>{ scene.translate(Text::FingerprintHint) }</small></p>
         }
     };
     html! { <section><h3>{ scene.translate(Text::Fingerprint) }</h3>{ said }</section> }
@@ -248,8 +247,10 @@ fn containers(scene: &Scene) -> Html {
 
 /// Where tasks stand.
 fn tally(scene: &Scene) -> Html {
-    let (tally, session) = (&scene.frame.view.tally, scene.frame.session());
-    let (cancelled, unavailable) = (session.world().cancelled(), session.world().unavailable());
+    let tally = &scene.frame.view.tally;
+    let session = scene.frame.session();
+    let cancelled = session.world().cancelled();
+    let unavailable = session.world().unavailable();
     let lines = [
         ("arrived", Text::Arrived, tally.arrived),
         ("submitting", Text::Submitting, tally.submitting),

@@ -120,9 +120,10 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -
 /// What the numbers are; where a search has found a plan, they are about all of it.
 fn caption(lang: Lang, scale: ScoreKind, candidates: &[Candidate]) -> String {
     let said = lang.translate(scale.name());
-    match candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {
-        true => lang.fill(Text::OfPlan, &[said]),
-        false => said.to_owned(),
+    if candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {
+        lang.fill(Text::OfPlan, &[said])
+    } else {
+        said.to_owned()
     }
 }
 

@@ -24,9 +24,10 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
         if state.outcome.is_none() { TierLoad::of(&state.system, &scene.frame.view) } else { TierLoad::default() };
     let load = state.outcome.as_ref().map_or(&so_far, |outcome| &outcome.load);
     let is_known = state.outcome.is_some() || !scene.frame.is_looking_ahead;
-    let said = match is_known {
-        true => headline(&state.system, load, scene.ui.lang),
-        false => scene.translate(Text::BuildComputing).to_owned(),
+    let said = if is_known {
+        headline(&state.system, load, scene.ui.lang)
+    } else {
+        scene.translate(Text::BuildComputing).to_owned()
     };
     let tab = |is_yaml: bool, id: &'static str, name: &'static str| {
         html! {

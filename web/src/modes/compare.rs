@@ -103,15 +103,13 @@ fn divergence(scene: &Scene, beside: &ComparedBranch, names: &[String; 2]) -> Ht
 fn describe_event(scene: &Scene, event: Option<&Event>, parted: Time) -> String {
     let Some(event) = event else { return scene.translate(Text::PartsNothing).to_owned() };
     let sentence = wording::sentence(&scene.frame, scene.ui.lang, event);
-    match event.at == parted {
-        true => sentence,
-        false => scene.fill(Text::PartsLater, &[&sentence, &format_time(event.at)]),
-    }
+    if event.at == parted { sentence } else { scene.fill(Text::PartsLater, &[&sentence, &format_time(event.at)]) }
 }
 
 /// One branch: its timeline, its stage, and what happened there last.
 fn branch_view(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
-    let (view, place) = (&scene.frame.view, usize::from(scene.frame.side == StageSide::Compared));
+    let view = &scene.frame.view;
+    let place = usize::from(scene.frame.side == StageSide::Compared);
     let tally = &view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
     let label = scene.fill(Text::CompareColumn, &[name, &counts[0], &counts[1], &counts[2]]);
@@ -131,7 +129,8 @@ fn branch_view(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
 
 /// Density, marks, the parting and the playhead of one branch.
 fn strip(scene: &Scene, beside: &ComparedBranch) -> Html {
-    let (reach, timeline) = (scene.frame.timeline_end, &scene.frame.timeline);
+    let reach = scene.frame.timeline_end;
+    let timeline = &scene.frame.timeline;
     let place = |at: Time| plot::left_style(Window { from: Time::ZERO, to: reach }.percent(at));
     let seek = seek_on(scene, ".compare-strip", reach);
     let parted = beside.branch_point.as_ref().map(|parting| parting.at);

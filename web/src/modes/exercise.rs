@@ -23,7 +23,8 @@ use yew::{Event, Html, TargetCast as _, classes, html};
 
 /// The exercise beside the figure.
 pub fn sidebar(scene: &Scene, task: &ActiveExercise) -> Html {
-    let (file, exercise) = (task.assignment.file(), task.assignment.exercise());
+    let file = task.assignment.file();
+    let exercise = task.assignment.exercise();
     if !file.choices.is_empty() {
         return html! { <Prediction ..scene.clone() /> };
     }
@@ -117,9 +118,12 @@ fn student(scene: &Scene, task: &ActiveExercise) -> Html {
 }
 
 fn solved_notice(scene: &Scene, heading: Text, code: &str) -> Html {
-    let (emit, lang, text) = (scene.emit.clone(), scene.ui.lang, code.to_owned());
+    let emit = scene.emit.clone();
+    let lang = scene.ui.lang;
+    let text = code.to_owned();
     let copy = move |_| {
-        let (emit, is_copied) = (emit.clone(), browser::copy(&text));
+        let emit = emit.clone();
+        let is_copied = browser::copy(&text);
         spawn_local(async move {
             let is_copied = is_copied.await || browser::select_and_copy(".solved code").is_some();
             emit.emit(Command::ShowNote(lang.translate(if is_copied {

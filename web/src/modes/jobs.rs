@@ -141,7 +141,9 @@ fn homework(lang: Lang, jobs: &JobTable) -> String {
     let page = Place::Guide.address(lang).replace("index.html", "homework.html");
     let Settings { rules: Rules { quantum, arrival_first, larger_first }, next_burst, preempted_to_back, .. } =
         jobs.settings;
-    let (policy, quantum, switch) = (jobs.method.key(), number(quantum.0), number(jobs.settings.context_switch.0));
+    let policy = jobs.method.key();
+    let quantum = number(quantum.0);
+    let switch = number(jobs.settings.context_switch.0);
     let levels = Level::format_all(&jobs.settings.levels).replace(' ', "+");
     format!(
         "../{page}#table={rows}&policies={policy}&quantum={quantum}&preemptedFirst={}&largerFirst={larger_first}\

@@ -87,7 +87,8 @@ fn stage_caption(scene: &Scene) -> Option<StageCaption> {
 
 /// The question that is open, or what was decided last.
 fn question(scene: &Scene) -> StageCaption {
-    let (frame, lang) = (&scene.frame, scene.ui.lang);
+    let frame = &scene.frame;
+    let lang = scene.ui.lang;
     if !frame.protocol_frames.is_empty() {
         let said = protocols::headline(&frame.protocol_frames, lang).unwrap_or_else(|| title(scene));
         return StageCaption { text: said, detail: String::new() };
@@ -158,7 +159,8 @@ fn leadership_changes(frame: &Frame, lang: Lang) -> String {
 
 /// An event that decides something: what, and how it came about or how things are.
 fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
-    let (frame, lang) = (&scene.frame, scene.ui.lang);
+    let frame = &scene.frame;
+    let lang = scene.ui.lang;
     let name = wording::site_name(frame, lang, event.site);
     match &event.kind {
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => StageCaption {

@@ -26,7 +26,8 @@ const STYLESHEET: &str = include_str!("protocols/style.css");
 
 /// The view.
 pub fn protocols(scene: &Scene) -> Html {
-    let (lanes, lang) = (&scene.frame.protocol_frames, scene.ui.lang);
+    let lanes = &scene.frame.protocol_frames;
+    let lang = scene.ui.lang;
     let said = protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
     let node = selected(scene);
     let log_of = node

@@ -109,7 +109,9 @@ fn printed_output(scene: &Scene, role: Role) -> Html {
     let own: Vec<_> = world.script_output().iter().filter(|line| line.role == role).collect();
     let last = &own[own.len().saturating_sub(PRINTED_LINES)..];
     let lines: Vec<_> = last.iter().map(|line| format!("{}  {}", format_time(line.at), line.text)).collect();
-    let (is_empty, is_cut, text) = (lines.is_empty(), world.is_script_output_cut(), lines.join("\n"));
+    let is_empty = lines.is_empty();
+    let is_cut = world.is_script_output_cut();
+    let text = lines.join("\n");
     html! {
         if !is_empty {
             <div class="desk-printed" data-testid="script-printed" role="group" aria-label={scene.translate(Text::ScriptPrinted)} tabindex="0">
@@ -125,7 +127,8 @@ fn printed_output(scene: &Scene, role: Role) -> Html {
 fn Loading(Props { scene, state }: &Props) -> Html {
     let emit = scene.emit.clone();
     use_effect_with(state.clone(), move |state| {
-        let (source, is_wanted) = (Rc::clone(&state.source), Rc::new(()));
+        let source = Rc::clone(&state.source);
+        let is_wanted = Rc::new(());
         let wanted = Rc::downgrade(&is_wanted);
         spawn_local(async move {
             switchyard_interpreter::preload().await;
@@ -172,7 +175,9 @@ fn examples(scene: &Scene, writing: &EditorState) -> Html {
 
 fn download(scene: &Scene, writing: &EditorState) -> Html {
     let name = format!("{}.rhai", scene.ui.exercise.as_ref().map_or(writing.role.key(), |task| task.assignment.name()));
-    let (label, source, emit) = (scene.fill(Text::QuoteSave, &[&name]), Rc::clone(&writing.source), scene.emit.clone());
+    let label = scene.fill(Text::QuoteSave, &[&name]);
+    let source = Rc::clone(&writing.source);
+    let emit = scene.emit.clone();
     let onclick = move |_| {
         if let Err(why) = save::text(&source, &name) {
             emit.emit(Command::ReadFailed(name.clone(), why));

@@ -132,7 +132,8 @@ impl Scope {
 
 /// The places of a run, as the chooser lists them.
 fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
-    let (frame, lang) = (&scene.frame, scene.ui.lang);
+    let frame = &scene.frame;
+    let lang = scene.ui.lang;
     let view = &frame.view;
     let clients = view.classes.iter().map(|class| Site::Client(class.id));
     let gateway = [Site::Gateway].into_iter().filter(|_| !view.classes.is_empty());
@@ -267,7 +268,8 @@ impl Events {
 
     /// Reads what happened since.
     fn find(&mut self, cx: &Context<Self>) {
-        let (scene, filter) = (cx.props(), &self.filter);
+        let scene = cx.props();
+        let filter = &self.filter;
         self.scan.update(&scene.frame, |event| filter.matches(scene, event));
     }
 

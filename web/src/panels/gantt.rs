@@ -115,8 +115,9 @@ impl Component for Gantt {
             .focused_span(scene, &shown)
             .and_then(|span| Some((span, in_percent.area(span, (Time::ZERO, Time::NEVER))?)));
         let drawing = drawing(None, Some(all + AXIS), {
-            let (frame, rows, spans) =
-                (frame.clone(), rows.clone(), shown.iter().map(|span| **span).collect::<Vec<_>>());
+            let frame = frame.clone();
+            let rows = rows.clone();
+            let spans = shown.iter().map(|span| **span).collect::<Vec<_>>();
             move |pen, area| {
                 let caption = &|span: &Span| frame.task_name(span.task);
                 let chart = gantt::Gantt { caption, ..chart(&frame, &rows, window, Area { height: all, ..area }) };
@@ -159,7 +160,9 @@ impl Gantt {
     /// What stands over the bar that has the tab stop, with its name and the keys that lead away from it.
     fn tab_stop(&self, cx: &Context<Self>, span: &Span, area: Area) -> Html {
         let scene = cx.props();
-        let (link, visit, started) = (cx.link().clone(), scene.on(Command::ExplainEvent(span.started)), span.started);
+        let link = cx.link().clone();
+        let visit = scene.on(Command::ExplainEvent(span.started));
+        let started = span.started;
         let onfocus = link.callback(move |_| Msg::Focus(started));
         let onkeydown = move |event: KeyboardEvent| {
             let key = event.key();
@@ -207,7 +210,8 @@ fn visit(scene: &Scene) -> Callback<MouseEvent> {
 
 fn label(scene: &Scene, span: &Span) -> String {
     let end = span.end.unwrap_or(scene.frame.view.now.max(span.start));
-    let (task, node) = (scene.frame.task_name(span.task), scene.frame.node_name(span.node));
+    let task = scene.frame.task_name(span.task);
+    let node = scene.frame.node_name(span.node);
     let text = match span.stretch {
         TaskPhase::Run => Text::GanttBar,
         TaskPhase::Io => Text::GanttIo,

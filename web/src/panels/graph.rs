@@ -106,9 +106,10 @@ impl GraphModel {
         };
         let items: Vec<Item> = vertices.iter().map(item).collect();
         let small = items.len() <= TASKS_MAX && Layers::slot_count(&items) <= SLOTS_MAX;
-        let picture = match small {
-            true => GraphLayout::Boxes(Boxes::of(&vertices, &items, narrow)),
-            false => GraphLayout::Squares(Squares::of(&vertices, narrow)),
+        let picture = if small {
+            GraphLayout::Boxes(Boxes::of(&vertices, &items, narrow))
+        } else {
+            GraphLayout::Squares(Squares::of(&vertices, narrow))
         };
         let work = vertices.iter().filter(|vertex| vertex.critical).map(|vertex| vertex.work.0).sum();
         let levels = vertices.iter().map(|vertex| vertex.level + 1).max().unwrap_or(0);
@@ -125,7 +126,8 @@ pub fn Graph(scene: &Scene) -> Html {
     let known = use_mut_ref(|| CachedModel::None);
     let mut known = known.borrow_mut();
     let session = scene.frame.session();
-    let (run, narrow) = (scene.frame.run_id, browser::is_narrow());
+    let run = scene.frame.run_id;
+    let narrow = browser::is_narrow();
     if known.as_ref().is_none_or(|(of, room, _)| (*of, *room) != (run, narrow)) {
         *known = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
     }
@@ -191,7 +193,8 @@ impl Props {
 
     /// What is read out of a task.
     fn label(&self, place: usize) -> String {
-        let (name, mark) = (&self.plan.vertices[place].name, &self.marks[place]);
+        let name = &self.plan.vertices[place].name;
+        let mark = &self.marks[place];
         let state = self.lang.translate(mark.state.appearance().2);
         match self.node(mark) {
             Some(node) => self.lang.fill(Text::GraphLabelOn, &[name, state, node]),
@@ -224,7 +227,8 @@ fn truncate_middle(name: &str, most: usize) -> String {
     if count <= most {
         return name.to_owned();
     }
-    let (head, tail) = ((most - 1).div_ceil(2), (most - 1) / 2);
+    let head = (most - 1).div_ceil(2);
+    let tail = (most - 1) / 2;
     name.chars().take(head).chain(['…']).chain(name.chars().skip(count - tail)).collect()
 }
 

@@ -51,15 +51,22 @@ impl ServiceHealth {
         let own = scene.frame.view.containers.iter().filter(|container| container.service == service.id);
         let is = |wanted: fn(ContainerStatus) -> bool| own.clone().any(|container| wanted(container.status));
         let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
-        match () {
-            () if is(|it| matches!(it, ContainerStatus::Failed | ContainerStatus::BackingOff)) => Self::Failing,
-            () if is(|it| matches!(it, ContainerStatus::Unhealthy | ContainerStatus::Lost)) => Self::Failing,
-            () if service.gave_up => Self::Failing,
-            () if service.containers > 0 && own.clone().all(|container| container.stop.is_some()) => Self::Stopping,
-            () if service.desired == 0 && service.containers == 0 => Self::Empty,
-            () if done >= service.desired && service.updated >= service.desired => Self::Ready,
-            () if service.containers == 0 => Self::Waiting,
-            () => Self::Starting,
+        if is(|it| matches!(it, ContainerStatus::Failed | ContainerStatus::BackingOff)) {
+            Self::Failing
+        } else if is(|it| matches!(it, ContainerStatus::Unhealthy | ContainerStatus::Lost)) {
+            Self::Failing
+        } else if service.gave_up {
+            Self::Failing
+        } else if service.containers > 0 && own.clone().all(|container| container.stop.is_some()) {
+            Self::Stopping
+        } else if service.desired == 0 && service.containers == 0 {
+            Self::Empty
+        } else if done >= service.desired && service.updated >= service.desired {
+            Self::Ready
+        } else if service.containers == 0 {
+            Self::Waiting
+        } else {
+            Self::Starting
         }
     }
 
@@ -151,7 +158,8 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, chosen: Se
     let label = scene.fill(Text::ServiceLabel, &[&service.name, scene.translate(words), &counts]);
     let id = service.id;
     let look = scene.on(Command::Select(Selected::Service(id)));
-    let (emit, near) = (scene.emit.clone(), layout.neighbours(id.index()));
+    let emit = scene.emit.clone();
+    let near = layout.neighbours(id.index());
     let onkeydown = move |event: KeyboardEvent| {
         let way = match event.key().as_str() {
             "ArrowLeft" => near[0],

@@ -290,7 +290,8 @@ impl SpaceTime {
     /// The line above the diagram: what is pointed at and what it came of, and the zoom.
     fn head(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let (frame, lang) = (&scene.frame, scene.ui.lang);
+        let frame = &scene.frame;
+        let lang = scene.ui.lang;
         let session = frame.session();
         let told = |seq: Seq| session.trace().get(seq).map(|event| wording::sentence(frame, lang, event));
         let said = match &self.target {
@@ -327,7 +328,8 @@ impl SpaceTime {
     }
 
     fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
-        let (link, emit) = (cx.link().clone(), cx.props().emit.clone());
+        let link = cx.link().clone();
+        let emit = cx.props().emit.clone();
         let aimed = self.target.as_ref().map(|aim| aim.seq);
         move |event: KeyboardEvent| {
             let key = event.key();

@@ -31,7 +31,8 @@ pub struct Announcer {
 impl Announcer {
     /// Takes in what happened until this frame, at `now_ms` of the page's clock.
     pub fn update(&mut self, frame: &Frame, lang: Lang, now_ms: f64) {
-        let (place, view) = ((frame.run_id, Some(frame.branch)), &frame.view);
+        let place = (frame.run_id, Some(frame.branch));
+        let view = &frame.view;
         let from = std::mem::replace(&mut self.next, view.next);
         let same = std::mem::replace(&mut self.run_key, place) == place;
         let played = std::mem::replace(&mut self.playing, frame.playing);
@@ -109,7 +110,8 @@ mod tests {
     /// A tenth of a second between frames, as the page draws them; what happens in each frame is given.
     fn said(frames: &[&[EventKind]]) -> Vec<(u64, u64)> {
         let mut announcer = Announcer::default();
-        let (mut seq, mut said) = (0, Vec::new());
+        let mut seq = 0;
+        let mut said = Vec::new();
         for (frame, kinds) in frames.iter().enumerate() {
             for kind in *kinds {
                 let site = Site::Control(ReplicaId(0));
@@ -144,7 +146,9 @@ mod tests {
         // The first is said at once; a crash, the leader after it and a loss come while it is read.
         let mut frames: Vec<&[EventKind]> = vec![&[]; 60];
         let [first, second, third] = [[lost.clone(), late], [CRASH, OFFICE], [lost.clone(), lost]];
-        (frames[0], frames[4], frames[9]) = (&first, &second, &third);
+        frames[0] = &first;
+        frames[4] = &second;
+        frames[9] = &third;
         assert_eq!(said(&frames), [(0, 1), (2_500, 3)], "what weighs less is not said later");
     }
 

@@ -57,12 +57,15 @@ impl Headline {
         if let Some(question) = mistake_question(view, scene.ui.lang).filter(|_| view.classes.is_empty()) {
             return Self { message: question.to_owned(), offer: None };
         }
-        match () {
+        if scene.ui.shows_picture(&scene.frame) {
             // The picture tells what happens, and its knob is the thing to try.
-            () if scene.ui.shows_picture(&scene.frame) => Self { message: summary(scene), offer: None },
-            () if view.control.len() > 1 => Self::of_ring(scene),
-            () if view.workers.len() > 1 && !view.classes.is_empty() => Self::of_workers(scene),
-            () => Self { message: summary(scene), offer: race(scene) },
+            Self { message: summary(scene), offer: None }
+        } else if view.control.len() > 1 {
+            Self::of_ring(scene)
+        } else if view.workers.len() > 1 && !view.classes.is_empty() {
+            Self::of_workers(scene)
+        } else {
+            Self { message: summary(scene), offer: race(scene) }
         }
     }
 
@@ -78,7 +81,8 @@ impl Headline {
 
     /// Control nodes: their leader is there to be crashed, and what is down to be brought back.
     fn of_ring(scene: &Scene) -> Self {
-        let (frame, lang) = (&scene.frame, scene.ui.lang);
+        let frame = &scene.frame;
+        let lang = scene.ui.lang;
         let nodes = &frame.view.control;
         let members: Vec<_> = nodes.iter().filter(|node| node.health != Health::Removed).collect();
         let down: Vec<_> = members.iter().filter(|node| node.health == Health::Crashed).collect();
@@ -122,7 +126,8 @@ impl Headline {
 
     /// Workers without control nodes: the busiest may crash where its tasks go on elsewhere, and comes back.
     fn of_workers(scene: &Scene) -> Self {
-        let (frame, lang) = (&scene.frame, scene.ui.lang);
+        let frame = &scene.frame;
+        let lang = scene.ui.lang;
         let workers = &frame.view.workers;
         let watched = frame.session().scenario().policies.detect.is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {

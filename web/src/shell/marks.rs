@@ -21,8 +21,11 @@ const FONT: Font = Font { size: 13.5, bold: true };
 
 /// A sign for each group of marks, with its name on the side that has room for it.
 pub fn marks(scene: &Scene) -> Html {
-    let (frame, lang, width) = (&scene.frame, scene.ui.lang, browser::timeline_px());
-    let (known, reach) = (frame.final_frame.as_ref().unwrap_or(frame), frame.timeline_end.0.max(1) as f64);
+    let frame = &scene.frame;
+    let lang = scene.ui.lang;
+    let width = browser::timeline_px();
+    let known = frame.final_frame.as_ref().unwrap_or(frame);
+    let reach = frame.timeline_end.0.max(1) as f64;
     let groups: Vec<_> = group_marks(known.timeline.marks(), reach * MARK_PX / width).collect();
     let x = |group: &[TimelineMark]| (group[0].at.0 as f64 / reach).min(1.0) * width;
     let result = frame.final_frame.as_ref().map(|_| scene.translate(Text::MarkResult));
@@ -31,16 +34,20 @@ pub fn marks(scene: &Scene) -> Html {
     // Where the last sign or name ends.
     let mut taken = -MARK_PX / 2.0;
     let mark = |(index, group): (usize, &&[TimelineMark])| {
-        let (gravest, (class, sign)) = (most_severe(group), sign(group));
+        let gravest = most_severe(group);
+        let (class, sign) = sign(group);
         let name = name(known, lang, gravest);
-        let (at, needed) = (x(group), FONT.width(&name) + MARK_PX);
+        let at = x(group);
+        let needed = FONT.width(&name) + MARK_PX;
         let is_before = at - needed >= taken;
         let is_after = !is_before && at + needed <= groups.get(index + 1).map_or(end, |next| x(next));
         taken = at + if is_after { needed - MARK_PX / 2.0 } else { 0.0 };
         let class = classes!(class, (group[0].at > frame.view.now).then_some("coming"), is_before.then_some("before"));
         // Its sentences are written when they are asked for: the marks are drawn anew while the run plays.
-        let (scene, group) = (scene.clone(), *group);
-        let (named, count) = (group[..group.len().min(NAMED_EVENTS_MAX)].to_vec(), group.len());
+        let scene = scene.clone();
+        let group = *group;
+        let named = group[..group.len().min(NAMED_EVENTS_MAX)].to_vec();
+        let count = group.len();
         let onpointerover = move |event: PointerEvent| {
             event.target_unchecked_into::<HtmlElement>().set_title(&describe(&scene, &named, count));
         };
@@ -103,7 +110,8 @@ fn name(frame: &Frame, lang: Lang, mark: &TimelineMark) -> String {
 /// A line for each of the first marks of a group of `count`, and how many more there are.
 fn describe(scene: &Scene, named: &[TimelineMark], count: usize) -> String {
     let frame = scene.frame.final_frame.as_ref().unwrap_or(&scene.frame);
-    let (trace, lang) = (frame.trace(), scene.ui.lang);
+    let trace = frame.trace();
+    let lang = scene.ui.lang;
     let sentence = |mark: &TimelineMark| {
         let told =
             trace.get(mark.seq).map_or_else(|| name(frame, lang, mark), |event| wording::sentence(frame, lang, event));

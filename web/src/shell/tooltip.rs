@@ -83,7 +83,8 @@ impl Component for Tooltip {
                 true
             }
             Msg::Out => {
-                (self.over, self.hover_timer) = (None, None);
+                self.over = None;
+                self.hover_timer = None;
                 std::mem::take(&mut self.shown)
             }
         }
@@ -122,9 +123,10 @@ fn position_style(x: f64, y: f64) -> String {
     let window = browser::window();
     let (width, height) = window.map_or((1_000.0, 800.0), |it| (size(it.inner_width()), size(it.inner_height())));
     let left = (x + 14.0).min(width - SIZE.0 - 8.0).max(8.0) as u32;
-    match y + SIZE.1 + 24.0 > height {
-        true => format!("left:{left}px;bottom:{}px", (height - y + 12.0).max(8.0) as u32),
-        false => format!("left:{left}px;top:{}px", (y + 16.0) as u32),
+    if y + SIZE.1 + 24.0 > height {
+        format!("left:{left}px;bottom:{}px", (height - y + 12.0).max(8.0) as u32)
+    } else {
+        format!("left:{left}px;top:{}px", (y + 16.0) as u32)
     }
 }
 
@@ -145,7 +147,8 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
         let lines = vec![scene.vocabulary().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
         return Some(Card { title: scene.vocabulary().translate(Text::FigTerm), lines });
     }
-    let (frame, subject) = (&scene.frame, parse_about(word)?);
+    let frame = &scene.frame;
+    let subject = parse_about(word)?;
     let session = frame.session();
     let card = |title: String, state: String| {
         // Reasons are read in the branch that is shown.
@@ -222,7 +225,8 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
 
 /// An event, with what it came of.
 fn event(scene: &Scene, seq: Seq) -> Option<Card> {
-    let (frame, lang) = (&scene.frame, scene.ui.lang);
+    let frame = &scene.frame;
+    let lang = scene.ui.lang;
     let session = frame.session();
     let event = session.trace().get(seq)?;
     let rule = decision::brief_explanation(&scene.frame, scene.ui.lang, seq).map(|(_, rule)| rule);

@@ -44,7 +44,8 @@ pub fn top_bar(scene: &Scene) -> Html {
 }
 
 fn chooser(scene: &Scene) -> Html {
-    let (hidden, typing) = (scene.ui.cluster.is_some(), scene.ui.jobs.is_some());
+    let hidden = scene.ui.cluster.is_some();
+    let typing = scene.ui.jobs.is_some();
     let chosen = scene.ui.builtin_index.filter(|_| !hidden);
     let onchange = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;

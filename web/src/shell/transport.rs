@@ -120,7 +120,9 @@ fn timeline(scene: &Scene) -> Html {
 
 /// Arrows, Home and End on the focused timeline: the same verbs as elsewhere, with jumps where a step would be too small.
 fn slider_keys(scene: &Scene) -> Callback<KeyboardEvent> {
-    let (frame, emit, ui) = (scene.frame.clone(), scene.emit.clone(), std::rc::Rc::clone(&scene.ui));
+    let frame = scene.frame.clone();
+    let emit = scene.emit.clone();
+    let ui = std::rc::Rc::clone(&scene.ui);
     Callback::from(move |event: KeyboardEvent| {
         let name = match event.key().as_str() {
             "ArrowLeft" | "ArrowDown" | "PageDown" => "Shift+ArrowLeft",

@@ -64,12 +64,14 @@ impl Dot {
         let Some(sign) = &self.sign else { return };
         write(sign, "class", if granted.is_some() { "sign" } else { "off" });
         write(sign, "d", if granted == Some(true) { PLUS } else { MINUS });
-        (self.granted, self.at) = (granted, None);
+        self.granted = granted;
+        self.at = None;
     }
 
     pub(super) fn move_to(&mut self, point: Point) {
         if self.at != Some(point) {
-            let (x, y) = (coordinate(point.x, 1), coordinate(point.y, 1));
+            let x = coordinate(point.x, 1);
+            let y = coordinate(point.y, 1);
             if let Some(sign) = self.sign.as_ref().filter(|_| self.granted.is_some()) {
                 write(sign, "transform", &format!("translate({x} {y})"));
             }

@@ -108,7 +108,8 @@ impl Painter {
             let Some(mark) = bar.get_attribute("data-run") else { continue };
             let Some((node, task)) = mark.split_once(':') else { continue };
             if let (Ok(node), Ok(task)) = (node.parse(), task.parse()) {
-                let (node, task) = (NodeId(node), TaskId(task));
+                let node = NodeId(node);
+                let task = TaskId(task);
                 let same =
                     |run: &&ProgressBar| run.node == node && run.task == task && run.bar.is_same_node(Some(&bar));
                 let done = known.iter().find(same).and_then(|run| run.done);
@@ -260,9 +261,10 @@ impl Painter {
     /// How far a message is. Where motion is unwelcome, it stands on its track as long as it is on its way, each a little
     /// aside from the others.
     fn progress(&self, message: &MessageView, now: Time) -> f64 {
-        match self.reduced_motion {
-            true => resting_progress(message.id.0),
-            false => now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64,
+        if self.reduced_motion {
+            resting_progress(message.id.0)
+        } else {
+            now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64
         }
     }
 
@@ -322,8 +324,10 @@ fn rect(scene_view: &Element, site: &str) -> Option<Rect> {
 }
 
 fn relative_rect(scene_view: &Element, element: &Element) -> Rect {
-    let (outer, inner) = (scene_view.get_bounding_client_rect(), element.get_bounding_client_rect());
-    let (right, down) = (f64::from(scene_view.scroll_left()), f64::from(scene_view.scroll_top()));
+    let outer = scene_view.get_bounding_client_rect();
+    let inner = element.get_bounding_client_rect();
+    let right = f64::from(scene_view.scroll_left());
+    let down = f64::from(scene_view.scroll_top());
     Rect {
         x: inner.x() - outer.x() + right,
         y: inner.y() - outer.y() + down,
@@ -343,7 +347,8 @@ mod tests {
         assert!((1..40).all(|next| (places[next] - places[next - 1]).abs() > 0.05), "{places:?}");
         let mut states: Vec<_> = (0..=500).map(|value| quantise(value, 500, true)).collect();
         states.dedup();
-        assert_eq!((states.len(), states[0]), (REDUCED_MOTION_STEPS as usize, 0), "{states:?}");
+        assert_eq!(states.len(), REDUCED_MOTION_STEPS as usize, "{states:?}");
+        assert_eq!(states[0], 0, "{states:?}");
         assert_eq!(quantise(123, 500, false), 123);
     }
 }

@@ -22,7 +22,8 @@ const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
 
 /// The box of the picture.
 pub fn picture(scene: &Scene) -> Html {
-    let (clicked, pressed) = (scene.emit.clone(), scene.emit.clone());
+    let clicked = scene.emit.clone();
+    let pressed = scene.emit.clone();
     let onclick = move |event: MouseEvent| command(&event).into_iter().for_each(|command| clicked.emit(command));
     let onkeydown =
         move |event: KeyboardEvent| match command(&event).filter(|_| ["Enter", " "].contains(&&*event.key())) {
@@ -87,14 +88,13 @@ impl PicturePainter {
             self.content.clear();
         }
         if is_new || may_differ {
-            let (shape, [width, height]) = (
-                drawing.get_bounding_client_rect(),
-                if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX },
-            );
+            let shape = drawing.get_bounding_client_rect();
+            let [width, height] = if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX };
             let zoom = (shape.width() / width).min(shape.height() / height).max(1.0);
             self.size = [shape.width() / zoom, shape.height() / zoom];
         }
-        let (canvas, mut pen) = (Canvas::new(frame, ui.lang, self.size), SvgBuilder::painting(Colour::variable));
+        let canvas = Canvas::new(frame, ui.lang, self.size);
+        let mut pen = SvgBuilder::painting(Colour::variable);
         let picture = picture.main_only_if(ui.embed.is_some_and(|embed| embed.main_only));
         let height = (picture.draw)(&mut pen, &canvas).max(canvas.area.height);
         let view_box = format!("0 0 {} {}", number(canvas.area.width), number(height));

@@ -56,7 +56,8 @@ fn mesh(view: &View) -> Html {
         if groups[a] != groups[b] {
             return html! {};
         }
-        let ([x1, y1], [x2, y2]) = (seat_at(a, count), seat_at(b, count));
+        let [x1, y1] = seat_at(a, count);
+        let [x2, y2] = seat_at(b, count);
         let cut =
             |from: usize, to: usize| view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)));
         let (class, open) = match (cut(a, b), cut(b, a)) {
@@ -116,7 +117,8 @@ fn Glyph(props: &Props) -> Html {
     let id = model.id;
     let subject = Selected::Replica(id);
     let hold = roving_focus::on_focus(emit, subject);
-    let (lang, role) = (vocabulary.lang, model.role_label);
+    let lang = vocabulary.lang;
+    let role = model.role_label;
     let (health, condition) = model.health_label();
     let state = condition.map_or(role, |text| lang.translate(text));
     let rest = if condition.is_some() { role } else { lang.translate(Text::Up) };

@@ -40,7 +40,8 @@ impl FocusMove {
 
 /// The member of a group that the tab key leads to: the one that had the focus last, else the selected one, else `first`.
 pub fn tab_stop(ui: &Ui, mut members: impl Iterator<Item = Selected>, first: Option<Selected>) -> Option<Selected> {
-    let (mut chosen, mut any) = (None, None);
+    let mut chosen = None;
+    let mut any = None;
     for member in &mut members {
         if ui.last_focused.contains(&Some(member)) {
             return Some(member);

@@ -36,7 +36,8 @@ impl MessageSwarm {
             width.and(style.set_property("height", &format!("{height}px"))).ok()
         };
         size(0, 0)?;
-        let (width, height) = (scene_view.scroll_width(), scene_view.scroll_height());
+        let width = scene_view.scroll_width();
+        let height = scene_view.scroll_height();
         size(width, height)?;
         let (context, _) = batch::prepare_context(&canvas, f64::from(width), f64::from(height))?;
         context.set_line_width(LINE);

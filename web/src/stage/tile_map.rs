@@ -155,7 +155,8 @@ impl Component for TileMap {
         let scene = cx.props();
         let count = scene.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
         let link = cx.link();
-        let (width, height) = (self.available_size.0 * self.zoom, self.available_size.1 * self.zoom);
+        let width = self.available_size.0 * self.zoom;
+        let height = self.available_size.1 * self.zoom;
         let chosen = match scene.ui.selected {
             Selected::Worker(id) => Some(id),
             _ => None,
@@ -262,7 +263,9 @@ impl TileMap {
     }
 
     fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
-        let (link, emit, aim) = (cx.link().clone(), cx.props().emit.clone(), self.target);
+        let link = cx.link().clone();
+        let emit = cx.props().emit.clone();
+        let aim = self.target;
         move |event: KeyboardEvent| {
             match (event.key().as_str(), aim) {
                 ("ArrowLeft", _) => link.send_message(Msg::Go(-1, 0)),
@@ -300,7 +303,8 @@ impl TileMap {
         let scene = cx.props();
         let view = &scene.frame.view;
         let shown: Vec<&WorkerView> = view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
-        let (width, height) = (self.available_size.0 * self.zoom, self.available_size.1 * self.zoom);
+        let width = self.available_size.0 * self.zoom;
+        let height = self.available_size.1 * self.zoom;
         let workers = shown.iter().map(|worker| (worker.id, worker.region)).collect();
         let planned = LayoutKey { width, height, workers };
         let anew = self.layout_key != planned;

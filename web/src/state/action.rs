@@ -269,9 +269,10 @@ fn embed(s: &ActionContext) -> Result<Command, String> {
 }
 
 fn present(s: &ActionContext) -> Result<Command, String> {
-    match s.embedded {
-        true => refuse(s, Text::QuotedAlready),
-        false => Ok(Command::Present(if s.is_presenting { PresentRequest::End } else { PresentRequest::Begin })),
+    if s.embedded {
+        refuse(s, Text::QuotedAlready)
+    } else {
+        Ok(Command::Present(if s.is_presenting { PresentRequest::End } else { PresentRequest::Begin }))
     }
 }
 
@@ -281,11 +282,14 @@ fn when_presenting(s: &ActionContext, request: PresentRequest) -> Result<Command
 
 /// Opens the race where there is something to race with, and closes it.
 fn race(s: &ActionContext) -> Result<Command, String> {
-    match s.frame.race_lanes.is_some() {
-        true => Ok(Command::Race(false)),
-        false if s.frame.view.metrics.resilience.is_some() => Ok(Command::Race(true)),
-        false if s.frame.view.classes.is_empty() || s.frame.view.workers.is_empty() => refuse(s, Text::RaceNothing),
-        false => Ok(Command::Race(true)),
+    if s.frame.race_lanes.is_some() {
+        Ok(Command::Race(false))
+    } else if s.frame.view.metrics.resilience.is_some() {
+        Ok(Command::Race(true))
+    } else if s.frame.view.classes.is_empty() || s.frame.view.workers.is_empty() {
+        refuse(s, Text::RaceNothing)
+    } else {
+        Ok(Command::Race(true))
     }
 }
 

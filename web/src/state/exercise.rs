@@ -228,10 +228,12 @@ mod tests {
         let done =
             task.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap());
         assert_eq!([marks(&done, 16, false), marks(&done, 59, false)], ["+--", "++-"], "nothing is told ahead");
-        assert!(done.code().is_none() && done.reveal_solved(Time(59_000_000), false).is_none());
+        assert!(done.code().is_none());
+        assert!(done.reveal_solved(Time(59_000_000), false).is_none());
         let done = done.reveal_solved(Time(60_000_000), true).unwrap();
         assert_eq!(marks(&done, 0, false), "+++", "what was seen stays");
         assert!(done.code().is_some_and(|code| code.starts_with("SY1.queues.")));
-        assert!(!task.is_graded_for(&done.inputs) && done != late);
+        assert!(!task.is_graded_for(&done.inputs));
+        assert!(done != late);
     }
 }

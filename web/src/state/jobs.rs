@@ -140,7 +140,8 @@ impl JobTable {
 
     /// Changes the table; what is not about it is left to the page. True when its run is another one now.
     pub fn change(&mut self, request: JobsRequest) -> bool {
-        let (rows, rules) = (self.rows.clone(), (self.settings.clone(), self.method));
+        let rows = self.rows.clone();
+        let rules = (self.settings.clone(), self.method);
         if matches!(request, JobsRequest::Type(..) | JobsRequest::Paste(..)) {
             self.rows_before_practice = None;
         }
@@ -178,7 +179,8 @@ impl JobTable {
             JobsRequest::Practice(PracticeRequest::End) => self.practice = None,
             JobsRequest::Practice(request) => self.practice.iter_mut().for_each(|it| it.change(request)),
             JobsRequest::Restore => {
-                (self.rows, self.practice) = (self.rows_before_practice.take().unwrap_or_else(|| rows.clone()), None)
+                self.rows = self.rows_before_practice.take().unwrap_or_else(|| rows.clone());
+                self.practice = None;
             }
             JobsRequest::Open | JobsRequest::Close | JobsRequest::Copy | JobsRequest::Remove(_) => {}
         }
@@ -213,7 +215,8 @@ mod tests {
 
     #[test]
     fn practice_keeps_the_typed_table_and_a_chart_whose_question_stays() {
-        let (mut jobs, practice) = (JobTable::example(), JobsRequest::Practice);
+        let mut jobs = JobTable::example();
+        let practice = JobsRequest::Practice;
         assert!(jobs.change(practice(PracticeRequest::Begin(1, false))));
         // The first job runs first, so the second slot is the first that is open.
         for request in [PracticeRequest::Fill(Some(0)), PracticeRequest::MoveBy(99), PracticeRequest::Check] {
@@ -227,6 +230,8 @@ mod tests {
         {
             jobs.change(request);
         }
-        assert_eq!((jobs.rows, jobs.practice, jobs.rows_before_practice), (JobTable::example().rows, None, None));
+        assert_eq!(jobs.rows, JobTable::example().rows);
+        assert_eq!(jobs.practice, None);
+        assert_eq!(jobs.rows_before_practice, None);
     }
 }

@@ -89,7 +89,8 @@ impl KnobComparison {
         for (index, end) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
             let end = end.as_ref().filter(|_| is_compared);
             if self.ends[index].as_ref() != end {
-                (self.ends[index], self.outcomes[index]) = (end.cloned(), end.map(|end| Rc::new(Outcome::of(end))));
+                self.ends[index] = end.cloned();
+                self.outcomes[index] = end.map(|end| Rc::new(Outcome::of(end)));
             }
         }
     }

@@ -116,7 +116,8 @@ mod tests {
     #[test]
     fn no_panel_stands_beside_itself() {
         let layout = Layout { pinned_tab: Some(Tab::Gantt), ..Layout::default() };
-        assert_eq!((layout.pinned_beside(Tab::Lanes), layout.pinned_beside(Tab::Gantt)), (Some(Tab::Gantt), None));
+        assert_eq!(layout.pinned_beside(Tab::Lanes), Some(Tab::Gantt));
+        assert_eq!(layout.pinned_beside(Tab::Gantt), None);
         assert_eq!(Layout { wide: false, ..layout }.pinned_beside(Tab::Lanes), None);
     }
 }

@@ -51,17 +51,20 @@ impl Practice {
         self.answer.resize(last + 1, None);
         match request {
             PracticeRequest::Fill(job) => {
-                (self.answer[self.cursor], self.is_checked) = (Some(job), false);
+                self.answer[self.cursor] = Some(job);
+                self.is_checked = false;
                 self.cursor = (self.cursor + 1).min(last);
             }
             PracticeRequest::Erase => {
                 self.cursor = self.cursor.saturating_sub(self.answer[self.cursor].is_none().into());
-                (self.answer[self.cursor], self.is_checked) = (None, false);
+                self.answer[self.cursor] = None;
+                self.is_checked = false;
             }
             PracticeRequest::MoveBy(slots) => self.cursor = self.cursor.saturating_add_signed(slots).min(last),
             PracticeRequest::MoveTo(slot) => self.cursor = slot.min(last),
             PracticeRequest::Check => {
-                (self.cursor, self.is_checked) = (self.first_unsolved_slot().unwrap_or(self.cursor), true)
+                self.cursor = self.first_unsolved_slot().unwrap_or(self.cursor);
+                self.is_checked = true;
             }
             PracticeRequest::Begin(..) | PracticeRequest::End => {}
         }

@@ -154,10 +154,9 @@ mod tests {
         for subject in [Selected::Gateway, Selected::Control, Selected::Worker(NodeId(12)), Selected::Task(TaskId(7))] {
             assert_eq!(about_attribute(subject).and_then(|word| parse_about(&word)), Some(subject));
         }
-        assert_eq!(
-            (parse_about("event-3"), parse_about("nothing"), about_attribute(Selected::System)),
-            (None, None, None)
-        );
+        assert_eq!(parse_about("event-3"), None);
+        assert_eq!(parse_about("nothing"), None);
+        assert_eq!(about_attribute(Selected::System), None);
     }
 
     #[test]

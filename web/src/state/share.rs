@@ -99,7 +99,8 @@ pub fn ui_for(shown: ViewRequest, player: &Player) -> Ui {
     };
     if let Some(embed) = shown.embed {
         ui.tab = embed.panel.unwrap_or_else(|| panel::initial_tab(ui.tab, &session));
-        (ui.embed, ui.presentation) = (Some(embed), None);
+        ui.embed = Some(embed);
+        ui.presentation = None;
     }
     ui
 }
@@ -132,7 +133,8 @@ mod tests {
             ..Ui::default()
         };
         let shared = open_fragment(&fragment_of(&player, &ui)).unwrap();
-        assert_eq!((shared.departure.is_none(), &shared.ui), (true, &ui));
+        assert!(shared.departure.is_none());
+        assert_eq!(&shared.ui, &ui);
         assert_eq!(shared.player.view(), player.view());
     }
 
@@ -154,7 +156,8 @@ mod tests {
         let wanted = embed::EmbedOptions::read(|key| (key == "views").then(|| "stage,lanes".to_owned())).unwrap();
         let (player, shown) = wanted.open().unwrap();
         let ui = ui_for(shown, &player);
-        assert_eq!((ui.tab, ui.embed), (Tab::Lanes, Some(wanted.embed)));
+        assert_eq!(ui.tab, Tab::Lanes);
+        assert_eq!(ui.embed, Some(wanted.embed));
     }
 
     #[test]
@@ -200,7 +203,8 @@ mod tests {
         let scenario = switchyard::builtin::scenario("node-pools").unwrap();
         let mut choices = LaneChoice::declared_in(&scenario);
         choices.remove(1);
-        let (player, race) = (Player::new(scenario).unwrap(), Some(Race::of(choices)));
+        let player = Player::new(scenario).unwrap();
+        let race = Some(Race::of(choices));
         let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
         assert_eq!(open_fragment(&fragment).unwrap().ui.race, race);
         let link = link::decode(&fragment).unwrap();

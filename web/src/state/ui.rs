@@ -221,7 +221,8 @@ impl Ui {
 
     /// What the scenario that runs is called.
     pub fn title(&self, frame: &Frame) -> String {
-        let (lang, session) = (self.lang, frame.session());
+        let lang = self.lang;
+        let session = frame.session();
         let own = Some(session.scenario().title.as_str()).filter(|own| !own.is_empty());
         (self.cluster.as_ref().map(|_| lang.translate(Text::ClusterTitle)))
             .or_else(|| self.exercise.as_ref()?.title(lang))
@@ -260,7 +261,9 @@ impl Ui {
 
     /// Opens a panel, on a phone too, and in the place of the script editor or the builder.
     pub fn show_panel(&mut self, tab: Tab) {
-        (self.tab, self.pane, self.builder) = (tab, Pane::Panel, None);
+        self.tab = tab;
+        self.pane = Pane::Panel;
+        self.builder = None;
         self.editor.take_if(|_| self.exercise.is_none());
     }
 
@@ -271,12 +274,14 @@ impl Ui {
 
     /// Nothing is selected any more: it was of another run.
     pub fn forget_selection(&mut self) {
-        (self.selected, self.last_focused) = (Selected::System, [None; 2]);
+        self.selected = Selected::System;
+        self.last_focused = [None; 2];
         self.forget_event();
     }
 
     /// No event is picked any more, and nothing is asked.
     pub fn forget_event(&mut self) {
-        (self.selected_event, self.explained_event) = (None, None);
+        self.selected_event = None;
+        self.explained_event = None;
     }
 }

@@ -24,7 +24,9 @@ pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)
 
 /// The sentence; in its place, once the knob is turned, how the whole run differs.
 fn sentence(scene: &Scene, said: String) -> Html {
-    let (knob, outcomes, frame) = (scene.knob_comparison.knob(), &scene.knob_comparison.outcomes, &scene.frame);
+    let knob = scene.knob_comparison.knob();
+    let outcomes = &scene.knob_comparison.outcomes;
+    let frame = &scene.frame;
     let is_known =
         outcomes.iter().all(Option::is_some) || frame.is_looking_ahead && frame.session().inputs().is_empty();
     let is_compared = is_known && frame.view.broken.is_none();
@@ -67,11 +69,14 @@ pub fn summary(scene: &Scene) -> String {
     if let Some(headline) = key(scene).and_then(|key| scenario_headline(scene.ui.lang, key)) {
         return headline.to_owned();
     }
-    let (text, title) = (whole_summary(scene), scene.frame.session().scenario().title.clone());
-    match () {
-        () if !text.is_empty() => first_sentence(scene.ui.lang, &text).to_owned(),
-        () if !title.is_empty() => title,
-        () => scene.translate(Text::LeadOwn).to_owned(),
+    let text = whole_summary(scene);
+    let title = scene.frame.session().scenario().title.clone();
+    if !text.is_empty() {
+        first_sentence(scene.ui.lang, &text).to_owned()
+    } else if !title.is_empty() {
+        title
+    } else {
+        scene.translate(Text::LeadOwn).to_owned()
     }
 }
 

@@ -24,7 +24,8 @@ fn key(element: &Element) -> Option<&str> {
 pub fn mirror(document: &Document, parent: &Dom, old: Vec<Mirrored>, new: Vec<Element>) -> Vec<Mirrored> {
     let mut old: Vec<_> = old.into_iter().map(Some).collect();
     let mut kept: Vec<Mirrored> = Vec::with_capacity(new.len());
-    let (mut next_plain, mut settled) = (0, 0);
+    let mut next_plain = 0;
+    let mut settled = 0;
     for mut element in new {
         let fits = |place: &usize| old[*place].as_ref().is_some_and(|it| key(&it.drawn) == key(&element));
         let found = match key(&element) {

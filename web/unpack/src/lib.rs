@@ -39,7 +39,8 @@ impl Unpacker {
     /// # Errors
     /// When it is not LZMA2.
     pub fn unpack(&mut self, mut piece: &[u8]) -> io::Result<Vec<u8>> {
-        let (mut content, mut buffer) = (Vec::new(), vec![0; 1 << 16]);
+        let mut content = Vec::new();
+        let mut buffer = vec![0; 1 << 16];
         loop {
             let step = self.0.process(piece, &mut buffer, Action::Run)?;
             if step.bytes_consumed + step.bytes_produced == 0 {

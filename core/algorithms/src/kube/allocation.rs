@@ -70,7 +70,8 @@ impl BrokenLinear {
             None => self.points[self.points.len() - 1].1,
             Some(0) => self.points[0].1,
             Some(after) => {
-                let ((x0, y0), (x1, y1)) = (self.points[after - 1], self.points[after]);
+                let (x0, y0) = self.points[after - 1];
+                let (x1, y1) = self.points[after];
                 y0 + (y1 - y0) * (x - x0) / (x1 - x0)
             }
         }
@@ -160,7 +161,8 @@ impl<'a> FitScorer<'a> {
     /// Integer division twice: for each resource, and over the weights.
     #[inline]
     fn mean(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, score: impl Fn(i64, i64) -> i64) -> i64 {
-        let (mut sum, mut weights) = (0, 0);
+        let mut sum = 0;
+        let mut weights = 0;
         self.parts.for_each(cluster, node, room, |part, share| {
             if share.allocatable != 0 {
                 sum += part.weight * score(share.allocatable, share.nonzero_requested + part.requested);
@@ -178,7 +180,8 @@ impl<'a> FitScorer<'a> {
 
     /// Resources whose score is 0 are left out, and halves are rounded up.
     fn ratio(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, shape: &BrokenLinear) -> i64 {
-        let (mut sum, mut weights) = (0, 0);
+        let mut sum = 0;
+        let mut weights = 0;
         self.parts.for_each(cluster, node, room, |part, share| {
             if share.allocatable != 0 {
                 let score = shape.at(percentage(share.allocatable, share.nonzero_requested + part.requested));
@@ -227,10 +230,13 @@ impl BalanceScorer {
     /// 100 less the standard deviation, in percent, of how much of each resource would be taken.
     #[inline]
     pub(super) fn score(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity) -> i64 {
-        let (mut count, mut first, mut last) = (0_u32, 0.0, 0.0);
+        let mut count = 0_u32;
+        let mut first = 0.0;
+        let mut last = 0.0;
         self.parts.for_each(cluster, node, room, |part, share| {
             if let Some(fraction) = fraction(part, share) {
-                (first, last) = (last, fraction);
+                first = last;
+                last = fraction;
                 count += 1;
             }
         });
@@ -244,7 +250,8 @@ impl BalanceScorer {
 
     /// Of a population of more than two.
     fn deviation(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, count: f64) -> f64 {
-        let (mut sum, mut squares) = (0.0, 0.0);
+        let mut sum = 0.0;
+        let mut squares = 0.0;
         self.parts.for_each(cluster, node, room, |part, share| sum += fraction(part, share).unwrap_or(0.0));
         let mean = sum / count;
         self.parts.for_each(cluster, node, room, |part, share| {
@@ -274,7 +281,8 @@ pub(super) struct FastScores {
 impl FastScores {
     /// `None` when something is otherwise.
     pub(super) fn new(allocated: (i64, &FitScorer), balanced: (i64, &BalanceScorer)) -> Option<Self> {
-        let (by_fit, by_balance) = (allocated.1.parts.main.as_ref()?, balanced.1.parts.main.as_ref()?);
+        let by_fit = allocated.1.parts.main.as_ref()?;
+        let by_balance = balanced.1.parts.main.as_ref()?;
         let is_even = *allocated.1.strategy == Strategy::LeastAllocated && by_fit[0].weight == by_fit[1].weight;
         let asked = |parts: &[Part; 2]| [parts[0].requested, parts[1].requested];
         let weights = [allocated.0, balanced.0];

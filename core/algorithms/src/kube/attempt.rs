@@ -21,7 +21,8 @@ pub(super) struct Attempt<'a> {
 impl<'a> Attempt<'a> {
     pub(super) fn new(cluster: &'a Cluster, template: TemplateId) -> Self {
         let template = cluster.template(template);
-        let (spread, pods) = (SpreadFilter::new(cluster, template), PodFilter::new(cluster, template));
+        let spread = SpreadFilter::new(cluster, template);
+        let pods = PodFilter::new(cluster, template);
         Self { cluster, template, spread, pods }
     }
 
@@ -58,9 +59,11 @@ impl<'a> Attempt<'a> {
         start: usize,
         mut each: impl FnMut(NodeId, &NodeCapacity),
     ) -> usize {
-        let (all, there) = (self.cluster.node_id_count(), self.cluster.node_count());
+        let all = self.cluster.node_id_count();
+        let there = self.cluster.node_count();
         let enough = Some(profile.sampling.enough(there)).filter(|enough| *enough < there).unwrap_or(usize::MAX);
-        let (mut left, mut looked_at) = (0, 0);
+        let mut left = 0;
+        let mut looked_at = 0;
         for range in [start..all, 0..start] {
             for (node, mark, room) in self.cluster.node_rows(range) {
                 if left == enough {
@@ -78,7 +81,8 @@ impl<'a> Attempt<'a> {
 
     /// Everything that keeps the pod away from a node that is there, in the order of the filters.
     pub(super) fn rejections(&self, node: NodeId) -> Vec<Rejection> {
-        let (pod, known) = (&*self.template.pod, self.cluster.existing_node(node));
+        let pod = &*self.template.pod;
+        let known = self.cluster.existing_node(node);
         let mut rejections = Vec::new();
         let mut reject = |filter, reason: Option<Reason>| {
             rejections.extend(reason.map(|reason| Rejection::new(filter, reason)));
@@ -101,7 +105,8 @@ impl<'a> Attempt<'a> {
     /// What decides the [`Self::rejections`] of a node, if they have nothing of that node alone, such as its free room.
     #[inline]
     pub(super) fn rejection_key(&self, node: NodeId, taint_class: u32) -> Option<impl Ord + use<>> {
-        let (cluster, template) = (self.cluster, self.template);
+        let cluster = self.cluster;
+        let template = self.template;
         let is_common = !template.selects_nodes
             && fit::fits(&template.demand, cluster.capacity_of(node), |resource| cluster.usage(resource, node))
             && self.pods.as_ref().is_none_or(|pods| pods.admits(node));
@@ -209,7 +214,8 @@ impl Scorer<'_> {
     }
 
     fn raw_scores(&self, plugin: Plugin, nodes: &[NodeId], column: &mut Vec<i64>) -> RawScores {
-        let (cluster, template) = (self.cluster, self.template);
+        let cluster = self.cluster;
+        let template = self.template;
         let pod = &*template.pod;
         let any = |is_any| if is_any { RawScores::Each } else { RawScores::Skipped };
         match plugin {

@@ -123,7 +123,8 @@ mod tests {
     #[test]
     fn what_is_not_said_is_a_default_and_what_is_0_stays_0() {
         let silent = PodTemplate { containers: vec![Container::default()], ..PodTemplate::default() };
-        assert_eq!((demand(&silent).requested, demand(&silent).nonzero_requested), ([0, 0], [100, 200 << 20]));
+        assert_eq!(demand(&silent).requested, [0, 0]);
+        assert_eq!(demand(&silent).nonzero_requested, [100, 200 << 20]);
         let zero = PodTemplate { containers: vec![container(&[("cpu", 0), ("memory", 0)])], ..PodTemplate::default() };
         assert_eq!(demand(&zero).nonzero_requested, [0, 0]);
         assert_eq!(demand(&PodTemplate::default()), Demand::default());

@@ -15,12 +15,15 @@ impl Scheduler {
     pub fn fill(&mut self, id: TemplateId, most: usize) {
         // The filters borrow a cluster while this one changes.
         let before = self.cluster().clone();
-        let (template, mut attempt) = (before.template(id), Attempt::new(&before, id));
+        let template = before.template(id);
+        let mut attempt = Attempt::new(&before, id);
         let alone = NodeLocalPlugins::new(&before, template, self.profile());
         let open = before.nodes().map(|(node, _)| node).filter(|node| is_eligible(&before, template, *node));
         let mut with_room: Vec<(NodeId, i32)> =
             open.filter_map(|node| Some((node, alone.score_if_fits(node)?))).collect();
-        let (mut nodes, mut totals, mut column) = (Vec::new(), Vec::new(), Vec::new());
+        let mut nodes = Vec::new();
+        let mut totals = Vec::new();
+        let mut column = Vec::new();
         for _ in 0..most {
             nodes.clear();
             totals.clear();

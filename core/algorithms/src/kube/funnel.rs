@@ -285,9 +285,10 @@ impl Funnel {
         counts.order_by(Ord::cmp);
         let counts: Vec<String> = counts.iter().map(|(filter, count)| format!("{count} {filter:?}")).collect();
         let nodes = self.nodes.len();
-        Some(match counts.is_empty() {
-            true => "there are no nodes".to_owned(),
-            false => format!("0/{nodes} nodes are available: {}", counts.join(", ")),
+        Some(if counts.is_empty() {
+            "there are no nodes".to_owned()
+        } else {
+            format!("0/{nodes} nodes are available: {}", counts.join(", "))
         })
     }
 }

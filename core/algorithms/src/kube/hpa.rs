@@ -20,9 +20,11 @@ impl Autoscaler {
     /// counts as a recommendation, so nothing shrinks within the first window.
     pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
         let mut autoscaler = Self::new(replicas, replicas);
-        (autoscaler.up, autoscaler.down) = (up, down);
+        autoscaler.up = up;
+        autoscaler.down = down;
         autoscaler.step(Time::ZERO, replicas, replicas);
-        (autoscaler.min, autoscaler.max) = (min, max);
+        autoscaler.min = min;
+        autoscaler.max = max;
         autoscaler
     }
 }
@@ -136,7 +138,9 @@ fn recommend_by_usage(
     if pods.is_empty() {
         return Err(Invalid::new("pods", "expected at least one pod, not 0"));
     }
-    let (mut counted, mut missing, mut unready) = (Vec::new(), Vec::new(), Vec::new());
+    let mut counted = Vec::new();
+    let mut missing = Vec::new();
+    let mut unready = Vec::new();
     for Measured { request, usage } in pods {
         match usage {
             Usage::Ready(Some(usage)) => counted.push((*request, i128::from(*usage))),

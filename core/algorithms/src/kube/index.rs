@@ -101,7 +101,8 @@ impl TemplateNodes {
         let mut members: Vec<(i64, i64, Vec<NodeId>)> = Vec::new();
         let mut positions = vec![None; cluster.node_id_count()];
         for (id, node) in cluster.nodes().filter(|(id, _)| is_eligible(cluster, scorer.template, *id)) {
-            let (affinity, taints) = (scorer.node_affinity_score(id), taint::raw_score(&scorer.template.pod, node));
+            let affinity = scorer.node_affinity_score(id);
+            let taints = taint::raw_score(&scorer.template.pod, node);
             let same = members.iter().position(|class| (class.0, class.1) == (affinity, taints));
             let class = same.unwrap_or_else(|| {
                 members.push((affinity, taints, Vec::new()));
@@ -134,12 +135,14 @@ impl TemplateNodes {
         let left = || self.classes.iter().filter_map(|class| Some((class, class.tournament.best()?)));
         let most_affinity = left().map(|(class, _)| class.affinity).max().unwrap_or(0);
         let most_taints = left().map(|(class, _)| class.taints).max().unwrap_or(0);
-        let (affinity, taints) = (profile.weight(Plugin::NodeAffinity), profile.weight(Plugin::TaintToleration));
+        let affinity = profile.weight(Plugin::NodeAffinity);
+        let taints = profile.weight(Plugin::TaintToleration);
         let total = |(class, (score, _)): (&Class, (i32, usize))| {
             let taints = taints * normalized(Plugin::TaintToleration, class.taints, most_taints);
-            let affinity = match prefers_nodes {
-                true => affinity * normalized(Plugin::NodeAffinity, class.affinity, most_affinity),
-                false => 0,
+            let affinity = if prefers_nodes {
+                affinity * normalized(Plugin::NodeAffinity, class.affinity, most_affinity)
+            } else {
+                0
             };
             i64::from(score) + affinity + taints
         };

@@ -38,9 +38,10 @@ pub struct PodTerm {
 
 impl PodTerm {
     pub(super) fn check(&self) -> Result<(), Invalid> {
-        match self.topology_key.is_empty() {
-            true => Err(Invalid::new("topology_key", "expected the name of a label, not an empty text")),
-            false => Ok(()),
+        if self.topology_key.is_empty() {
+            Err(Invalid::new("topology_key", "expected the name of a label, not an empty text"))
+        } else {
+            Ok(())
         }
     }
 
@@ -137,7 +138,9 @@ impl<'a> PodFilter<'a> {
         }
         // Of several topologies by which others refuse the pod, a fault names that of the pod with the lowest id.
         order::sort_by_key(&mut there, |(first, _)| (0, first.0));
-        let (met, refused, refusing) = (DomainCounts::new(), DomainCounts::new(), DomainCounts::new());
+        let met = DomainCounts::new();
+        let refused = DomainCounts::new();
+        let refusing = DomainCounts::new();
         let mut filter = Self { cluster, pod, pairs: between.into(), met, met_anywhere: 0, refused, refusing };
         for (_, other) in there {
             cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
@@ -280,7 +283,8 @@ pub(super) fn is_relevant(cluster: &Cluster, template: &Template, profile: &Prof
 
 /// 0 for the least, 100 for the most, 0 for all when they are the same. A double, as upstream has it: 29 of 100 are 28.
 pub(super) fn normalize(scores: &mut [i64]) {
-    let (least, most) = (scores.iter().min().copied().unwrap_or(0), scores.iter().max().copied().unwrap_or(0));
+    let least = scores.iter().min().copied().unwrap_or(0);
+    let most = scores.iter().max().copied().unwrap_or(0);
     for score in scores {
         let share = if most > least { (*score - least) as f64 / (most - least) as f64 } else { 0.0 };
         *score = (SCORE_MAX as f64 * share) as i64;

@@ -56,7 +56,8 @@ impl<'a> NodeLocalPlugins<'a> {
 
     /// The weighted sum; `None` when the node has no room.
     pub(super) fn score_if_fits(&self, node: NodeId) -> Option<i32> {
-        let (room, share) = (self.cluster.capacity_of(node), |resource| self.cluster.usage(resource, node));
+        let room = self.cluster.capacity_of(node);
+        let share = |resource| self.cluster.usage(resource, node);
         fit::fits(&self.template.demand, room, share).then(|| self.score(node, room) as i32)
     }
 
@@ -65,7 +66,8 @@ impl<'a> NodeLocalPlugins<'a> {
     /// Most pods ask for CPU and memory and mind nothing else, and most nodes have both and are in no way special: for
     /// those this is a loop of its own, a few comparisons and the arithmetic.
     pub(super) fn offer_all(&self, attempt: &Attempt, leaders: &mut TopNodes) {
-        let (cluster, demand) = (self.cluster, &self.template.demand);
+        let cluster = self.cluster;
+        let demand = &self.template.demand;
         let plain = attempt.needs_only_capacity() && demand.other_requests.is_empty() && self.images.is_none();
         let even = self.fast.filter(|_| plain);
         // What is not asked for is never lacking.

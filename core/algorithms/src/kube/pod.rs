@@ -135,8 +135,9 @@ impl PodTemplate {
 }
 
 pub(super) fn check_weight(weight: i32) -> Result<(), Invalid> {
-    match (0..=100).contains(&weight) {
-        true => Ok(()),
-        false => Err(Invalid::new("weight", format!("expected a whole number from 0 to 100, not {weight}"))),
+    if (0..=100).contains(&weight) {
+        Ok(())
+    } else {
+        Err(Invalid::new("weight", format!("expected a whole number from 0 to 100, not {weight}")))
     }
 }

@@ -100,7 +100,8 @@ fn victims(
         return None;
     }
     let violating = guards.violating(cluster, &lower);
-    let (mut is_victim, mut violations) = (vec![false; lower.len()], 0);
+    let mut is_victim = vec![false; lower.len()];
+    let mut violations = 0;
     for of_budget in [true, false] {
         for place in (0..lower.len()).filter(|place| violating[*place] == of_budget) {
             trial.count(&lower[place].1, 1);

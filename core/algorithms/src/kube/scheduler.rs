@@ -73,7 +73,8 @@ impl Scheduler {
         };
         let index = (profile.search == Search::Index).then(Index::default);
         let history = History::new(profile.remembered);
-        let (cluster, scratch) = (Cluster::default(), Scratch::default());
+        let cluster = Cluster::default();
+        let scratch = Scratch::default();
         Ok(Self { cluster, profile, index, history, rng, start: 0, scratch })
     }
 
@@ -113,9 +114,11 @@ impl Scheduler {
     /// Looks at nodes until enough take the pod, scores those, and chooses.
     fn find_node(&mut self, template: TemplateId) -> Decision {
         let Scratch { nodes, totals, column, top_nodes } = &mut self.scratch;
-        let (cluster, profile) = (&self.cluster, &self.profile);
+        let cluster = &self.cluster;
+        let profile = &self.profile;
         let known = cluster.template(template);
-        let (attempt, alone) = (Attempt::new(cluster, template), NodeLocalPlugins::new(cluster, known, profile));
+        let attempt = Attempt::new(cluster, template);
+        let alone = NodeLocalPlugins::new(cluster, known, profile);
         let scorer = Scorer { cluster, template: known, profile };
         nodes.clear();
         totals.clear();
@@ -185,8 +188,10 @@ impl Scheduler {
     /// their first nodes. A node that lacks a resource is alone.
     #[doc(hidden)]
     pub fn filter_grouped(&self, template: TemplateId) -> Vec<(Vec<NodeId>, Vec<Rejection>)> {
-        let (attempt, taint_classes) = (Attempt::new(&self.cluster, template), self.cluster.taint_classes());
-        let (mut groups, mut indices) = (Vec::new(), BTreeMap::new());
+        let attempt = Attempt::new(&self.cluster, template);
+        let taint_classes = self.cluster.taint_classes();
+        let mut groups = Vec::new();
+        let mut indices = BTreeMap::new();
         for (node, _) in self.cluster.nodes() {
             let key = attempt.rejection_key(node, taint_classes[node.index()]);
             let index = key.map_or(groups.len(), |key| *indices.entry(key).or_insert(groups.len()));
@@ -221,9 +226,8 @@ fn verdicts(cluster: &Cluster, profile: &Profile, template: TemplateId, start: u
     let was_looked_at =
         |node: NodeId| (node.index() + cluster.node_id_count() - start) % cluster.node_id_count() < looked_at;
     let verdict = |(id, node): (NodeId, &Node)| {
-        let outcome = outcomes[id.index()].take().unwrap_or_else(|| match was_looked_at(id) {
-            true => Outcome::Rejected(attempt.rejections(id)),
-            false => Outcome::NotLookedAt,
+        let outcome = outcomes[id.index()].take().unwrap_or_else(|| {
+            if was_looked_at(id) { Outcome::Rejected(attempt.rejections(id)) } else { Outcome::NotLookedAt }
         });
         NodeVerdict { node: id, name: node.name.clone(), outcome }
     };

@@ -87,9 +87,10 @@ impl SpreadConstraint {
         if self.min_domains == Some(0) {
             return Err(Invalid::new("min_domains", "expected a whole number from 1 up, not 0"));
         }
-        match self.topology_key.is_empty() {
-            true => Err(Invalid::new("topology_key", "expected the name of a label, not an empty text")),
-            false => Ok(()),
+        if self.topology_key.is_empty() {
+            Err(Invalid::new("topology_key", "expected the name of a label, not an empty text"))
+        } else {
+            Ok(())
         }
     }
 
@@ -110,7 +111,8 @@ impl SpreadConstraint {
     }
 
     fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
-        let (pod, node) = (&*template.pod, || cluster.existing_node(node));
+        let pod = &*template.pod;
+        let node = || cluster.existing_node(node);
         (self.node_affinity_policy == NodePolicy::Ignore
             || !template.selects_nodes
             || affinity::matches_required(pod, node()))
@@ -161,7 +163,8 @@ impl<'a> Spread<'a> {
         nodes: &mut dyn Iterator<Item = NodeId>,
         is_eligible: &dyn Fn(NodeId) -> bool,
     ) -> Vec<Option<i64>> {
-        let (mut counts, mut unseen) = (vec![None; self.domains.len()], self.domains.len());
+        let mut counts = vec![None; self.domains.len()];
+        let mut unseen = self.domains.len();
         for domain in nodes.filter_map(|node| self.domains.of(node)) {
             unseen -= usize::from(counts[domain].replace(0).is_none());
             if unseen == 0 {
@@ -331,7 +334,8 @@ fn rounded(number: f64) -> i64 {
 /// 100 for the emptiest, less in proportion for others.
 pub(super) fn normalize(scores: &mut [i64]) {
     let there = || scores.iter().copied().filter(|score| *score != NO_TOPOLOGY);
-    let (least, most) = (there().min().unwrap_or(0), there().max().unwrap_or(0));
+    let least = there().min().unwrap_or(0);
+    let most = there().max().unwrap_or(0);
     for score in scores {
         *score = match *score {
             NO_TOPOLOGY => 0,

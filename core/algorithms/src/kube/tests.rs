@@ -75,7 +75,8 @@ fn what_makes_no_sense_is_refused_by_its_path() {
 #[test]
 fn a_node_that_goes_gives_its_pods_back() {
     let mut scheduler = Scheduler::default();
-    let (a, b) = (scheduler.add_node(node("a", 100)).unwrap(), scheduler.add_node(node("b", 100)).unwrap());
+    let a = scheduler.add_node(node("a", 100)).unwrap();
+    let b = scheduler.add_node(node("b", 100)).unwrap();
     let template = scheduler.template(pod(60)).unwrap();
     assert_eq!(scheduler.schedule(template).node, Some(a));
     scheduler.bind(template, a, 1).unwrap();

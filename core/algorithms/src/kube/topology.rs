@@ -19,7 +19,9 @@ const NONE: u32 = u32::MAX;
 
 impl Domains {
     pub(super) fn new(cluster: &Cluster, key: &str) -> Self {
-        let (mut by_node, mut values, mut known) = (vec![NONE; cluster.node_id_count()], Vec::new(), BTreeMap::new());
+        let mut by_node = vec![NONE; cluster.node_id_count()];
+        let mut values = Vec::new();
+        let mut known = BTreeMap::new();
         for (id, node) in cluster.nodes() {
             if let Some(value) = node.labels.get(key) {
                 by_node[id.index()] = *known.entry(value.as_str()).or_insert_with(|| {

@@ -29,7 +29,9 @@ pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
         let mut distance = vec![i64::MAX; columns];
         let mut from: Vec<Option<usize>> = vec![None; columns];
         let mut done = vec![false; columns];
-        let (mut row, mut reached, mut at) = (new, 0, None);
+        let mut row = new;
+        let mut reached = 0;
+        let mut at = None;
         let free = loop {
             for column in (0..columns).filter(|&column| !done[column]) {
                 let way = reached + cost[row][column] - row_price[row] - column_price[column];

@@ -122,7 +122,8 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
             best = kinds.bin_indices(&patterns, items);
         }
     }
-    let (value, bound) = (bins(&best) as i64, bound as i64);
+    let value = bins(&best) as i64;
+    let bound = bound as i64;
     Ok(Search { best: Some(Best { value, answer: best }), bound, proved: value == bound, steps: meter.steps })
 }
 

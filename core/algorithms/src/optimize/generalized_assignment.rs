@@ -111,7 +111,9 @@ impl Tree<'_> {
                 node.price[job] = cheapest * SCALE;
             }
         }
-        let (mut bound, mut stall, mut pace) = (i64::MIN, 0, 2.0);
+        let mut bound = i64::MIN;
+        let mut stall = 0;
+        let mut pace = 2.0;
         let mut at = (node.price.clone(), Vec::new());
         for _ in 0..rounds {
             let wanted = self.bidders(node, open);
@@ -120,7 +122,8 @@ impl Tree<'_> {
             };
             let value: i64 = open.iter().map(|&job| node.price[job] + gain(job)).sum();
             if value > bound {
-                (bound, stall) = (value, 0);
+                bound = value;
+                stall = 0;
                 at = (node.price.clone(), wanted.clone());
             } else {
                 stall += 1;
@@ -168,7 +171,9 @@ impl Tree<'_> {
     /// Makes an assignment of what the agents want: the cheapest of those that want a job, and for a job that no agent
     /// wants the cheapest with room.
     fn repair(&mut self, node: &Node, open: &[usize], wanted: &[Vec<usize>]) {
-        let (mut agents, mut free, mut value) = (node.agent.clone(), node.free.clone(), node.spent);
+        let mut agents = node.agent.clone();
+        let mut free = node.free.clone();
+        let mut value = node.spent;
         let mut left = Vec::new();
         for &job in open {
             match wanted[job].iter().copied().min_by_key(|&agent| self.cost[agent][job]) {
@@ -230,7 +235,8 @@ mod tests {
         let mut rng = Rng::stream(7, "assignment");
         let mut possible = 0;
         for _ in 0..300 {
-            let (agents, jobs) = (2 + rng.below(2) as usize, 1 + rng.below(7) as usize);
+            let agents = 2 + rng.below(2) as usize;
+            let jobs = 1 + rng.below(7) as usize;
             let mut table = |most: u64| -> Vec<Vec<u64>> {
                 (0..agents).map(|_| (0..jobs).map(|_| rng.below(most) + 1).collect()).collect()
             };

@@ -103,7 +103,9 @@ struct Core<'a> {
 
 impl<'a> Core<'a> {
     fn new(items: &'a [Item], capacity: i64, budget: Budget) -> Self {
-        let (mut split, mut weight, mut profit) = (0, 0, 0);
+        let mut split = 0;
+        let mut weight = 0;
+        let mut profit = 0;
         while let Some(item) = items.get(split).filter(|item| weight + item.weight <= capacity) {
             weight += item.weight;
             profit += item.profit;
@@ -148,10 +150,12 @@ impl<'a> Core<'a> {
             }
             return false;
         }
-        let (weight, profit) = (sign * self.items[item].weight, sign * self.items[item].profit);
+        let weight = sign * self.items[item].weight;
+        let profit = sign * self.items[item].profit;
         let old = std::mem::take(&mut self.states);
         let mut merged: Vec<State> = Vec::with_capacity(2 * count);
-        let (mut same, mut changed) = (0, 0);
+        let mut same = 0;
+        let mut changed = 0;
         while same < count || changed < count {
             let as_it_is = old.get(same);
             let other = old.get(changed).map(|state| (state.weight + weight, state.profit + profit, state.node));

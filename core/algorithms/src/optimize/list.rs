@@ -159,7 +159,8 @@ mod tests {
         ];
         for (rule, machine, makespan) in rules {
             let mapping = map(rule, &etc, &[0, 0, 0]);
-            assert_eq!((&mapping.machine, mapping.makespan()), (&machine, makespan), "{rule:?}");
+            assert_eq!(&mapping.machine, &machine, "{rule:?}");
+            assert_eq!(mapping.makespan(), makespan, "{rule:?}");
         }
     }
 

@@ -73,7 +73,8 @@ fn even_out(machines: usize, lengths: &[u64], machine_of: &mut [usize], bound: u
             for (&job, is_first) in jobs.iter().zip(half.answer) {
                 machine_of[job] = if is_first { last } else { other };
             }
-            (load[last], load[other]) = (half.value as u64, total - half.value as u64);
+            load[last] = half.value as u64;
+            load[other] = total - half.value as u64;
             continue 'sooner;
         }
         return;

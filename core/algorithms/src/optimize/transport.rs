@@ -92,7 +92,8 @@ impl Network<'_> {
                 part = part.min(self.amount[at][ways.before_source[at]]);
                 at = ways.before_sink[ways.before_source[at]];
             }
-            let (mut to, mut at) = (ways.nearest, ways.before_sink[ways.nearest]);
+            let mut to = ways.nearest;
+            let mut at = ways.before_sink[ways.nearest];
             self.amount[at][to] += part;
             while at != source {
                 to = ways.before_source[at];
@@ -108,7 +109,8 @@ impl Network<'_> {
 
     /// Dijkstra's way, to the nearest sink with room.
     fn shortest_paths(&self, from: usize, meter: &mut StepMeter) -> Option<ShortestPaths> {
-        let (sources, sinks) = (self.amount.len(), self.free.len());
+        let sources = self.amount.len();
+        let sinks = self.free.len();
         let mut ways = ShortestPaths {
             source: vec![None; sources],
             sink: vec![None; sinks],
@@ -127,7 +129,8 @@ impl Network<'_> {
                     let Some(cost) = *cost else { continue };
                     let way = reached + i128::from(cost) - self.sink_potential[sink];
                     if ways.sink[sink].is_none_or(|known| way < known) {
-                        (ways.sink[sink], ways.before_sink[sink]) = (Some(way), at);
+                        ways.sink[sink] = Some(way);
+                        ways.before_sink[sink] = at;
                     }
                 }
                 if !meter.spend(sinks as u64) {
@@ -138,13 +141,15 @@ impl Network<'_> {
             let (way, nearest) = open.filter_map(|sink| Some((ways.sink[sink]?, sink))).min()?;
             done[nearest] = true;
             if self.free[nearest] > 0 {
-                (ways.nearest, ways.length) = (nearest, way);
+                ways.nearest = nearest;
+                ways.length = way;
                 return Some(ways);
             }
             // Who sends there may give way, at no cost.
             for source in (0..sources).filter(|&source| self.amount[source][nearest] > 0) {
                 if ways.source[source].is_none() {
-                    (ways.source[source], ways.before_source[source]) = (Some(way), nearest);
+                    ways.source[source] = Some(way);
+                    ways.before_source[source] = nearest;
                     fresh.push(source);
                 }
             }

@@ -60,7 +60,8 @@ pub fn search(capacity: &[u64], items: &[Vec<u64>], budget: Budget) -> Result<Se
             }
         }
     }
-    let (value, bound) = (bins(&best) as i64, bound as i64);
+    let value = bins(&best) as i64;
+    let bound = bound as i64;
     Ok(Search { best: Some(Best { value, answer: best }), bound, proved: value == bound, steps: meter.steps })
 }
 
@@ -241,7 +242,8 @@ impl OpenBin<'_> {
         set_bits(free).any(|item| self.fits(item, room))
             || set_bits(held).any(|out| {
                 set_bits(free & self.search.dominators[out]).any(|larger| {
-                    let (larger, out) = (&self.search.items[larger], &self.search.items[out]);
+                    let larger = &self.search.items[larger];
+                    let out = &self.search.items[out];
                     larger != out && larger.iter().zip(out).zip(room).all(|((larger, out), room)| larger - out <= *room)
                 })
             })

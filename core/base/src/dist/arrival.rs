@@ -153,10 +153,7 @@ fn next_by_thinning(gaps: &mut Gaps, swing: f64, period: Duration, now: Time, rn
 }
 
 fn clamp_to_longest(micros: u64) -> Time {
-    match micros <= LONGEST {
-        true => Time(micros),
-        false => Time::NEVER,
-    }
+    if micros <= LONGEST { Time(micros) } else { Time::NEVER }
 }
 
 impl Arrivals {
@@ -177,12 +174,10 @@ impl Arrivals {
                 check_positive("on", on)?;
                 check_bounds("off", off)?;
                 let burst = rate * on.as_secs_f64();
-                match burst >= BURST_MIN {
-                    true => Ok(()),
-                    false => fault(
-                        "rate",
-                        format!("a mean burst has {burst} tasks (rate × on): expected at least {BURST_MIN}"),
-                    ),
+                if burst >= BURST_MIN {
+                    Ok(())
+                } else {
+                    fault("rate", format!("a mean burst has {burst} tasks (rate × on): expected at least {BURST_MIN}"))
                 }
             }
             Self::Diurnal { rate, swing, period } => {
@@ -192,12 +187,13 @@ impl Arrivals {
                     return fault("swing", format!("swing is {swing}: expected a number from 0 to 1"));
                 }
                 let tasks = rate * period.as_secs_f64();
-                match tasks <= PERIOD_TASKS_MAX {
-                    true => Ok(()),
-                    false => fault(
+                if tasks <= PERIOD_TASKS_MAX {
+                    Ok(())
+                } else {
+                    fault(
                         "period",
                         format!("a period has {tasks} tasks (rate × period): expected at most {PERIOD_TASKS_MAX}"),
-                    ),
+                    )
                 }
             }
         }
@@ -228,12 +224,10 @@ impl Arrivals {
 }
 
 fn check_rate(rate: f64) -> Result<(), Fault> {
-    match rate > 0.0 && rate <= RATE_MAX {
-        true => Ok(()),
-        false => fault(
-            "rate",
-            format!("rate is {rate}: expected a number of tasks per second above 0 and at most {RATE_MAX}"),
-        ),
+    if rate > 0.0 && rate <= RATE_MAX {
+        Ok(())
+    } else {
+        fault("rate", format!("rate is {rate}: expected a number of tasks per second above 0 and at most {RATE_MAX}"))
     }
 }
 

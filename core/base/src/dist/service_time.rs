@@ -158,7 +158,8 @@ impl Quantiles {
 
     fn at(&self, score: f64) -> f64 {
         let after = self.knots.partition_point(|knot| knot[0] < score).clamp(1, self.knots.len() - 1);
-        let ([low, from], [high, to]) = (self.knots[after - 1], self.knots[after]);
+        let [low, from] = self.knots[after - 1];
+        let [high, to] = self.knots[after];
         libm::exp(from + (to - from) * (score - low) / (high - low)).clamp(self.min, self.max)
     }
 }
@@ -185,7 +186,8 @@ mod tests {
     /// The time with its draws in ascending order, in seconds.
     fn draws(json: &str) -> (ServiceTime, Vec<f64>) {
         let time: ServiceTime = serde_json::from_str(json).expect("a service time");
-        let (sampler, mut rng) = (time.sampler().expect("a sound one"), Rng::stream(1, "service"));
+        let sampler = time.sampler().expect("a sound one");
+        let mut rng = Rng::stream(1, "service");
         let mut draws: Vec<_> = (0..100_000).map(|_| sampler.sample(&mut rng).as_secs_f64()).collect();
         draws.sort_by(f64::total_cmp);
         (time, draws)

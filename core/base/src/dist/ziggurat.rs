@@ -79,7 +79,8 @@ impl Ziggurat {
             if place == 0 {
                 start += TAIL;
             } else {
-                let (low, high) = (self.heights[place], self.heights[place + 1]);
+                let low = self.heights[place];
+                let high = self.heights[place + 1];
                 if low + rng.unit() * (high - low) < libm::exp(-x) {
                     return start + x;
                 }

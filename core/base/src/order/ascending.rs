@@ -84,9 +84,10 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
 
     #[inline]
     pub fn remove(&mut self, key: K) -> Option<V> {
-        match self.first_key() == Some(key) {
-            true => self.pop_first_if(|_| true).map(|(_, value)| value),
-            false => self.remove_non_first(key),
+        if self.first_key() == Some(key) {
+            self.pop_first_if(|_| true).map(|(_, value)| value)
+        } else {
+            self.remove_non_first(key)
         }
     }
 
@@ -191,7 +192,8 @@ mod tests {
     #[test]
     fn it_is_the_map_of_the_library() {
         let mut rng = Rng::stream(1, "ascending");
-        let (mut map, mut plain) = (AscendingMap::default(), BTreeMap::new());
+        let mut map = AscendingMap::default();
+        let mut plain = BTreeMap::new();
         for turn in 0..4_000 {
             let key = turn / 20 + rng.below(120);
             let inserts = if turn % 1_000 < 400 { 90 } else { 5 };
@@ -209,13 +211,15 @@ mod tests {
             let other = turn / 20 + rng.below(120);
             assert_eq!(map.get(other), plain.get(&other));
             assert!(map.iter_from(other).eq(plain.range(other..).map(|(key, value)| (*key, value))));
-            assert_eq!((map.len(), map.first_key()), (plain.len(), plain.keys().next().copied()));
+            assert_eq!(map.len(), plain.len());
+            assert_eq!(map.first_key(), plain.keys().next().copied());
         }
     }
 
     #[test]
     fn gaps_take_bounded_room_and_make_no_difference() {
-        let (mut worn, mut fresh) = (AscendingMap::default(), AscendingMap::default());
+        let mut worn = AscendingMap::default();
+        let mut fresh = AscendingMap::default();
         worn.insert(0, ());
         for key in 1..=1_000 {
             worn.insert(key, ());

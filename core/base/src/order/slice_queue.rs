@@ -93,10 +93,7 @@ impl<T> SliceQueue<T> {
 
     #[cold]
     fn compact_or_grow(&mut self) {
-        match self.popped_count >= SLACK.max(self.len()) {
-            true => self.compact(),
-            false => self.items.reserve(1),
-        }
+        if self.popped_count >= SLACK.max(self.len()) { self.compact() } else { self.items.reserve(1) }
     }
 
     fn compact(&mut self) {
@@ -161,7 +158,8 @@ mod tests {
     #[test]
     fn it_is_the_queue_of_the_library() {
         let mut rng = Rng::stream(1, "slice queue");
-        let (mut queue, mut plain) = (SliceQueue::EMPTY, VecDeque::new());
+        let mut queue = SliceQueue::EMPTY;
+        let mut plain = VecDeque::new();
         for item in 0..5_000 {
             let place = rng.below(plain.len() as u64 + 1) as usize;
             match rng.below(if item % 1_000 < 500 { 300 } else { 600 }) {
@@ -183,8 +181,11 @@ mod tests {
                 }
                 _ => assert_eq!(queue.advance().copied(), plain.pop_front()),
             }
-            assert!(queue.iter().eq(&plain) && queue.clone() == queue);
-            assert_eq!((queue.len(), queue.first(), queue.get(place)), (plain.len(), plain.front(), plain.get(place)));
+            assert!(queue.iter().eq(&plain));
+            assert!(queue.clone() == queue);
+            assert_eq!(queue.len(), plain.len());
+            assert_eq!(queue.first(), plain.front());
+            assert_eq!(queue.get(place), plain.get(place));
         }
     }
 

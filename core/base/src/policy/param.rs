@@ -19,7 +19,8 @@ impl Param {
     /// A length of time without an upper bound; `min` and `default` in milliseconds.
     #[doc(hidden)]
     pub const fn millis(key: &'static str, min: u64, default: u64, help: &'static str) -> Self {
-        let (min, default) = (Duration::from_millis(min), Duration::from_millis(default));
+        let min = Duration::from_millis(min);
+        let default = Duration::from_millis(default);
         Self { key, help, kind: ParamKind::Duration { min, max: Duration::LONGEST, default } }
     }
 

@@ -32,7 +32,8 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         let abbreviated = || Policy::new(F::ABBREVIATIONS.iter().find(|it| it.0.eq_ignore_ascii_case(key))?.1);
         Policy::new(key).or_else(number_or_text).or_else(abbreviated).ok_or_else(|| {
             let known: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
-            let (meant, key) = (suggestion::<F>(key, &known), short(key));
+            let meant = suggestion::<F>(key, &known);
+            let key = short(key);
             if known.is_empty() {
                 return E::custom(format!(
                     "there is no {} policy {key:?}: expected a script, {{script: {{source: ...}}}}",
@@ -169,9 +170,10 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
             ParamKind::Durations { .. } => OneOrMany::deserialize(deserializer).map(|list| Value::Durations(list.0)),
             ParamKind::Integers { .. } => OneOrMany::deserialize(deserializer).map(|list| Value::Integers(list.0)),
         }?;
-        match kind.allows(&value) {
-            true => Ok(value),
-            false => Err(de::Error::custom(format!("{key} of {} takes {kind}", self.policy.key()))),
+        if kind.allows(&value) {
+            Ok(value)
+        } else {
+            Err(de::Error::custom(format!("{key} of {} takes {kind}", self.policy.key())))
         }
     }
 }

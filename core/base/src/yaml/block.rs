@@ -44,9 +44,12 @@ struct Lines<'a> {
 
 impl<'a> Lines<'a> {
     fn map(&mut self, depth: u32) -> Option<Node<'a>> {
-        let (mark, first) = (self.mark, self.pairs.len());
+        let mark = self.mark;
+        let first = self.pairs.len();
         while self.mark.column == mark.column && !self.is_at_separator() {
-            let (key, key_mark, earlier) = (key(self.unread)?, self.mark, &self.pairs[first..]);
+            let key = key(self.unread)?;
+            let key_mark = self.mark;
+            let earlier = &self.pairs[first..];
             if earlier.len() == KEYS_MAX || earlier.iter().any(|pair| pair.key == key) {
                 return None;
             }
@@ -59,12 +62,14 @@ impl<'a> Lines<'a> {
 
     /// The value of the key of this length that the line goes on with.
     fn value(&mut self, key: usize, depth: u32) -> Option<Node<'a>> {
-        let (start, key_mark) = (self.start, self.mark);
+        let start = self.start;
+        let key_mark = self.mark;
         if depth >= DEPTH_MAX {
             return None;
         }
         self.skip(key + 1);
-        let (text, mark) = (self.unread, self.mark);
+        let text = self.unread;
+        let mark = self.mark;
         self.advance();
         let is_nested = self.mark.column > key_mark.column;
         let node = match text {
@@ -80,10 +85,13 @@ impl<'a> Lines<'a> {
     }
 
     fn list(&mut self, parent: Mark, depth: u32) -> Option<Node<'a>> {
-        let (column, mut mark, mut items) = (self.mark.column, self.mark, Vec::new());
+        let column = self.mark.column;
+        let mut mark = self.mark;
+        let mut items = Vec::new();
         while self.mark.column == column && self.is_at_item() {
             self.skip(1);
-            let (text, at) = (self.unread, self.mark);
+            let text = self.unread;
+            let at = self.mark;
             // For the parser, a list in the column of its key begins after its first dash.
             if items.is_empty() && column == parent.column {
                 mark = at;
@@ -230,12 +238,14 @@ last:
 
     #[test]
     fn values_and_places_are_those_of_the_parser() {
-        assert!(is_read_alike(SAMPLE) && is_read_alike(&SAMPLE.replace('\n', "\r\n")));
+        assert!(is_read_alike(SAMPLE));
+        assert!(is_read_alike(&SAMPLE.replace('\n', "\r\n")));
         let pieces: Vec<_> =
             "; ;  ;\n;\n  ;\r;\t;-;- ;:;: ;#; #;';\";\\;|;>+;&a ;*a;!!str ;? ;[;];{;,;é;\0;b: 1;---;...;<<"
                 .split(';')
                 .collect();
-        let (mut rng, mut read) = (Rng::stream(1, "block style"), 0);
+        let mut rng = Rng::stream(1, "block style");
+        let mut read = 0;
         for _ in 0..5_000 {
             let mut text = SAMPLE.to_owned();
             for _ in 0..=rng.below(3) {
@@ -252,6 +262,8 @@ last:
     fn bounds_are_left_to_the_parser() {
         let deep: String = (0..=DEPTH_MAX as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
         let wide: String = (0..=KEYS_MAX).map(|key| format!("{key}:\n")).collect();
-        assert!(!is_read_alike(&deep) && !is_read_alike(&wide) && !is_read_alike("a: 1\na: 2"));
+        assert!(!is_read_alike(&deep));
+        assert!(!is_read_alike(&wide));
+        assert!(!is_read_alike("a: 1\na: 2"));
     }
 }

@@ -86,9 +86,10 @@ impl Admission {
                 self.resources.insert(name.clone());
             }
         }
-        match self.resources.len() > RESOURCES_MAX {
-            true => Err(ReadError::unlocated(Phrase::TooManyResources.with(&[&RESOURCES_MAX]).text)),
-            false => Ok(()),
+        if self.resources.len() > RESOURCES_MAX {
+            Err(ReadError::unlocated(Phrase::TooManyResources.with(&[&RESOURCES_MAX]).text))
+        } else {
+            Ok(())
         }
     }
 

@@ -72,8 +72,11 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
         now: 0,
         notes: Vec::new(),
     };
-    let (parents, builder_indices, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-    let (builders, unbound) = (Vec::new(), Vec::new());
+    let parents = BTreeMap::new();
+    let builder_indices = BTreeMap::new();
+    let owners = BTreeMap::new();
+    let builders = Vec::new();
+    let unbound = Vec::new();
     let mut assembly = Assembly {
         snapshot,
         parents,
@@ -94,7 +97,8 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
 impl Assembly {
     /// All that pods refer to.
     fn add_config_object(&mut self, object: &Object) -> Result<(), ReadError> {
-        let (snapshot, node) = (&mut self.snapshot, object.node);
+        let snapshot = &mut self.snapshot;
+        let node = object.node;
         let heartbeat = condition(node, "Ready").and_then(|ready| timestamp_at(ready, &["lastHeartbeatTime"]));
         snapshot.now =
             snapshot.now.max(heartbeat.max(timestamp_at(node, &["metadata", "creationTimestamp"])).unwrap_or(0));
@@ -130,7 +134,8 @@ impl Assembly {
             return Ok(());
         }
         let Some(spec) = Spec::of(object)? else { return Ok(()) };
-        let (mut pod, on) = (self.existing(&spec, node)?, spec.pod.node_name.clone());
+        let mut pod = self.existing(&spec, node)?;
+        let on = spec.pod.node_name.clone();
         let is_unsubmitted = spec.is_unsubmitted();
         let model = ModelPod { spec, is_edited: number_at(node, &["metadata", "generation"]) > Some(1) };
         pod.workload = self.owner(object)?.filter(|owner| owner.kind != "Node").map(|key| self.builder_index(key));
@@ -170,7 +175,8 @@ impl Assembly {
         // Replicas on different nodes are admitted as one.
         resized.pod.node_name = None;
         resized.pod.amounts.resize(node)?;
-        let (pod, cluster) = (self.admit(resized, PodStage::Existing)?, self.snapshot.cluster());
+        let pod = self.admit(resized, PodStage::Existing)?;
+        let cluster = self.snapshot.cluster();
         let ordinal = spec.name.rsplit_once('-').and_then(|(_, number)| number.parse().ok());
         Ok(Pod {
             ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
@@ -189,8 +195,8 @@ impl Assembly {
         if !spec.claims.is_empty() || !spec.pod.runtime_class.is_empty() {
             return admission.admit(scheduler, &spec, stage);
         }
-        let (name, startup_seconds) =
-            (format!("{}/{}", spec.pod.template.namespace, take(&mut spec.name)), take(&mut spec.startup_seconds));
+        let name = format!("{}/{}", spec.pod.template.namespace, take(&mut spec.name));
+        let startup_seconds = take(&mut spec.startup_seconds);
         let pod = match &mut self.admitted[stage as usize] {
             Some((last, pod)) if *last == spec => pod,
             other => {
@@ -227,7 +233,9 @@ impl Assembly {
     }
 
     fn finish(self) -> Result<Snapshot, ReadError> {
-        let (mut snapshot, mut rejected, mut unsubmitted) = (self.snapshot, Vec::new(), Vec::new());
+        let mut snapshot = self.snapshot;
+        let mut rejected = Vec::new();
+        let mut unsubmitted = Vec::new();
         for (pod, state) in self.unbound {
             rejected.extend((state == PendingStage::Rejected).then_some(snapshot.pods.len()));
             unsubmitted.extend((state == PendingStage::Unsubmitted).then_some(snapshot.pods.len()));

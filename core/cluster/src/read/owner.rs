@@ -47,7 +47,8 @@ pub struct Owner {
 
 impl Owner {
     pub fn of(object: &Object) -> Result<Self, ReadError> {
-        let (node, name) = (object.node, object.name()?);
+        let node = object.node;
+        let name = object.name()?;
         let claim = |it: &Node| {
             Ok((format!("{}-{name}-", text_at(it, &["metadata", "name"]).unwrap_or_default()), Claim::template(it)?))
         };

@@ -49,7 +49,8 @@ impl Spec {
     }
 
     fn read(object: &Object, node: &Node, owner_kind: String) -> Result<Self, ReadError> {
-        let (name, mut pod) = (object.name()?, PodSpec::read(node, object.namespace()?, &mut Err)?);
+        let name = object.name()?;
+        let mut pod = PodSpec::read(node, object.namespace()?, &mut Err)?;
         if controller(&owner_kind) == Controller::Daemon && pod.node_name.is_some() {
             // Each names its own node, which would make a template of every pod.
             pod.template.node_affinity = NodeAffinity::default();

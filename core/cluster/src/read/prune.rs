@@ -63,8 +63,9 @@ fn plain_key(entry: &str) -> Option<(&str, &str)> {
 
 /// The documents of a text in JSON, without lines and columns. `None` for what is no JSON, or too much.
 pub fn json(text: &str) -> Option<Vec<Node<'_>>> {
-    let (mut parser, mut documents, left) =
-        (serde_json::Deserializer::from_str(text), Vec::new(), Cell::new(VALUES_MAX));
+    let mut parser = serde_json::Deserializer::from_str(text);
+    let mut documents = Vec::new();
+    let left = Cell::new(VALUES_MAX);
     while parser.end().is_err() {
         documents.push(Pruned { shape: OBJECT, left: &left }.deserialize(&mut parser).ok()?);
     }

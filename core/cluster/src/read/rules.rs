@@ -27,7 +27,8 @@ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
 }
 
 pub fn budget(object: &Object) -> Result<Budget, ReadError> {
-    let (namespace, name) = (object.namespace()?, object.name()?);
+    let namespace = object.namespace()?;
+    let name = object.name()?;
     let reported_status = number_at(object.node, &["status", "disruptionsAllowed"]).map(|allowed| {
         let message = condition(object.node, "DisruptionAllowed").and_then(|it| text_at(it, &["message"]));
         let message = message.filter(|it| !it.is_empty()).map(|it| format!(", {it}")).unwrap_or_default();

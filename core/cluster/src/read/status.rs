@@ -41,7 +41,8 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
 }
 
 pub fn count_budgets(snapshot: &mut Snapshot) {
-    let (Snapshot { pods, workloads, budgets, .. }, mut counted) = (snapshot, BTreeSet::new());
+    let Snapshot { pods, workloads, budgets, .. } = snapshot;
+    let mut counted = BTreeSet::new();
     for (pod, place) in pods.iter().flat_map(|pod| pod.budgets.iter().map(move |place| (pod, *place))) {
         let budget = &mut budgets[place];
         budget.healthy_pods += i64::from(pod.phase == Phase::Ready);
@@ -112,7 +113,8 @@ pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&st
     let next = &snapshot.workloads[workload].next_pod;
     let over_quota = quota::first_refusal(&snapshot.quotas, next);
     let explained = next.hold_reason.clone().filter(|hold_reason| hold_reason.phrase == Phrase::Gated).or(over_quota);
-    let (pod, message) = (next.clone(), failure.map(str::to_owned));
+    let pod = next.clone();
+    let message = failure.map(str::to_owned);
     let hold_reason = explained.or_else(|| {
         let hold_reason = not_created().with_detail(Detail::ClusterSays, &[&failure?]);
         snapshot.workloads[workload].next_pod.hold_reason = None;

@@ -62,7 +62,8 @@ impl Storage {
 
     /// Ties a pod to the nodes on which a claim has or gets a volume, or says why the claim holds the pod back.
     pub fn mount(&mut self, cluster: &Cluster, pod: &mut PodDraft, wanted: &MountedClaim) -> Option<Sentence> {
-        let (name, key) = (&wanted.name, format!("{}/{}", pod.template.namespace, wanted.name));
+        let name = &wanted.name;
+        let key = format!("{}/{}", pod.template.namespace, wanted.name);
         let unbound = || Phrase::ClaimUnbound.with(&[name]);
         let existing = self.claims.get(&key).filter(|_| !wanted.is_ephemeral || pod.stage == PodStage::Existing);
         let Some(claim) = existing.or(wanted.template.as_ref()).cloned() else {
@@ -114,7 +115,8 @@ impl Storage {
         wanted: &MountedClaim,
         claim: &Claim,
     ) -> Option<Sentence> {
-        let (name, class_name) = (&wanted.name, self.class_of(claim).to_owned());
+        let name = &wanted.name;
+        let class_name = self.class_of(claim).to_owned();
         let class = self.classes.iter().rfind(|class| class.name == class_name);
         if self.classes.is_empty() && (!class_name.is_empty() || claim.class.is_none() && !claim.exists) {
             pod.note_unchecked("StorageClass", &class_name);

@@ -44,14 +44,15 @@ impl WorkloadBuilder {
 
     /// The snapshot's next workload. Its pods to come go by its name.
     pub fn build(&self, snapshot: &mut Snapshot) -> Result<Workload, ReadError> {
-        let (Self { key, owner, .. }, mut coming) = (self, Vec::new());
+        let Self { key, owner, .. } = self;
+        let mut coming = Vec::new();
         let name = format!("{}/{}/{}", key.namespace, key.kind.to_lowercase(), key.name);
         let is_stateful = controller(&key.kind) == Controller::Stateful;
         for ordinal in (owner.first_ordinal..).filter(|ordinal| !self.ordinals.contains(ordinal)) {
             let spec = owner.next_spec(self.newest.as_ref().map(|(_, model)| model), is_stateful.then_some(ordinal));
             let pod = snapshot.admit_new(&spec.expect("a workload has a pod or a template"))?;
-            let (workload, startup_seconds) =
-                (Some(snapshot.workloads.len()), self.startup.unwrap_or(pod.startup_seconds));
+            let workload = Some(snapshot.workloads.len());
+            let startup_seconds = self.startup.unwrap_or(pod.startup_seconds);
             coming.push(Pod {
                 name: name.clone(),
                 workload,

@@ -13,7 +13,8 @@ use switchyard_base::order;
 impl<'a> Trial<'a> {
     /// A node like one that there is, with its daemons: the smallest that is large enough, or else a larger one.
     pub(super) fn add_node(&self) -> Option<Remedy> {
-        let (snapshot, mut seen) = (self.snapshot, BTreeSet::new());
+        let snapshot = self.snapshot;
+        let mut seen = BTreeSet::new();
         let is_new_kind = |verdict: &&Verdict| {
             let node = snapshot.node(verdict.node);
             let is_own = |key: &String| key == node::HOSTNAME;
@@ -63,7 +64,8 @@ impl<'a> Trial<'a> {
     }
 
     fn fits_on_twin(&self, model: NodeId, needed: &Quantities) -> Option<NodeId> {
-        let (mut scheduler, mut twin) = (self.snapshot.scheduler.clone(), node::twin(self.snapshot.node(model)));
+        let mut scheduler = self.snapshot.scheduler.clone();
+        let mut twin = node::twin(self.snapshot.node(model));
         twin.allocatable.extend(needed.clone());
         self.snapshot.admission.add_ports_and_volumes(&mut twin);
         let id = scheduler.add_node(twin).ok()?;

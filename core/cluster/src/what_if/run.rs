@@ -296,7 +296,8 @@ impl<'a> Run<'a> {
         let found = self
             .scheduler
             .preempt(pod.template, &self.budgets.iter().map(Budget::for_scheduler).collect::<Vec<_>>())?;
-        let (note, mut at) = (Phrase::PreemptedBy.with(&[&pod.name]), self.now);
+        let note = Phrase::PreemptedBy.with(&[&pod.name]);
+        let mut at = self.now;
         for victim in found.victims {
             let victim = self.pod_indices[victim.0 as usize];
             self.replace(victim, Some(note.clone()));
@@ -321,7 +322,8 @@ impl<'a> Run<'a> {
         self.pod_indices.resize(self.pod_indices.len().max(id.0 as usize + 1), 0);
         self.pod_indices[id.0 as usize] = place;
         self.queue.on_pod(self.scheduler.cluster(), pod.template);
-        let (name, ready) = (|id| self.snapshot.node(id).name.clone(), at + u64::from(pod.startup_seconds));
+        let name = |id| self.snapshot.node(id).name.clone();
+        let ready = at + u64::from(pod.startup_seconds);
         self.events.push(Reverse((ready, Event::Ready(place))));
         let (from, down) = from.map_or((None, 0), |(node, down)| (Some(name(node)), down));
         self.moves.push(Move {

@@ -30,7 +30,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     }
 
     pub(super) fn step_down(&mut self, out: &mut Outbox<Self>) {
-        (self.role, self.leader) = (Role::Follower, None);
+        self.role = Role::Follower;
+        self.leader = None;
         self.waiting.abandon(out);
         out.cancel_timer(Timer::Heartbeat);
         self.params.common.set_timeout(Timer::Failure, out);

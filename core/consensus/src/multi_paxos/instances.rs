@@ -239,12 +239,14 @@ mod tests {
     #[test]
     fn a_run_behaves_as_its_instances_do_one_by_one() {
         let mut rng = Rng::stream(1, "runs");
-        let (mut batched, mut single) = (Storage::<(), ()>::default(), Storage::default());
+        let mut batched = Storage::<(), ()>::default();
+        let mut single = Storage::default();
         for step in 1..500 {
             let first = Index((batched.last().0 + 3).saturating_sub(rng.below(10)));
             let last = first.plus(rng.below(6) as usize);
             let entry = |index| Entry { term: Term(step + index), payload: Payload::Noop };
-            let (ballot, range) = (Ballot(Term(step)), first.0..=last.0);
+            let ballot = Ballot(Term(step));
+            let range = first.0..=last.0;
             if step % 40 == 0 {
                 let compact = Write::Compact(Checkpoint { index: first, term: Term(1), state: () });
                 batched.write(compact.clone());

@@ -9,7 +9,9 @@ use switchyard_base::ids::ReplicaId;
 impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
     #[inline]
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
-        let (ballot, first, commit) = (self.state.promised, self.state.last().next(), self.commit);
+        let ballot = self.state.promised;
+        let first = self.state.last().next();
+        let commit = self.commit;
         let last = self.state.last().plus(entries.len());
         if self.last_sent.next() == first && last <= self.window_end() {
             out.send_all(self.group.others(), || Message::Accept { ballot, first, entries: entries.clone(), commit });
@@ -20,10 +22,13 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
     }
 
     fn campaign(&mut self, out: &mut Outbox<Self>) {
-        let (ballot, first) = (self.state.promised.max(self.outbid_by).outbid(self.group.id), self.commit.next());
+        let ballot = self.state.promised.max(self.outbid_by).outbid(self.group.id);
+        let first = self.commit.next();
         out.note(Why::Prepared { ballot, first });
         self.persist(Write::Promise(ballot), out);
-        (self.role, self.leader, self.promises) = (Role::Candidate, None, self.group.only_self());
+        self.role = Role::Candidate;
+        self.leader = None;
+        self.promises = self.group.only_self();
         self.reported_values.clear();
         self.params.common.set_timeout(Timer::Failure, out);
         out.send_all(self.group.others(), || Message::Prepare { ballot, first });
@@ -58,7 +63,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         }
         let ballot = self.state.promised;
         out.note(Why::Leads { ballot, promises: self.promises });
-        (self.role, self.leader, self.last_sent) = (Role::Leader, Some(self.group.id), self.commit);
+        self.role = Role::Leader;
+        self.leader = Some(self.group.id);
+        self.last_sent = self.commit;
         out.cancel_timer(Timer::Failure);
         self.on_heartbeat(out);
         self.recover(out);
@@ -76,7 +83,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
             }
         }
         let ballot = self.state.promised;
-        let (mut values, mut holes) = (0, 0);
+        let mut values = 0;
+        let mut holes = 0;
         for index in (self.commit.next().0..=self.state.last().0).map(Index) {
             let (count, entry) = match self.state.get(index) {
                 Some(instance) if instance.chosen => continue,
@@ -101,9 +109,10 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// The leader has accepted instances itself. Alone it is the majority.
     #[inline]
     fn propose_accepted(&mut self, out: &mut Outbox<Self>) {
-        match self.group.others().is_empty() {
-            true => self.on_accepted(self.group.id, self.state.promised, self.commit.next(), self.state.last(), out),
-            false => self.fill_window(out),
+        if self.group.others().is_empty() {
+            self.on_accepted(self.group.id, self.state.promised, self.commit.next(), self.state.last(), out)
+        } else {
+            self.fill_window(out)
         }
     }
 
@@ -118,7 +127,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
 
     /// Sends each acceptor the open instances that it has not accepted, consecutive ones in one message.
     fn send_open(&self, from: Index, end: Index, out: &mut Outbox<Self>) {
-        let (ballot, commit) = (self.state.promised, self.commit);
+        let ballot = self.state.promised;
+        let commit = self.commit;
         for to in self.group.others().iter() {
             let is_open = |it: Instance<C>| it.ballot == ballot && !it.chosen && !it.acceptors.contains(to);
             let mut first = from;
@@ -146,7 +156,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if self.role != Role::Leader || ballot != self.state.promised || last <= self.commit {
             return;
         }
-        let (mut index, mut chosen) = (first, None);
+        let mut index = first;
+        let mut chosen = None;
         while index <= last {
             if let Some(run) = self.state.run_mut(index, last) {
                 index = run.last;

@@ -124,13 +124,15 @@ impl<V: Clone> Decree<V> {
             Synod::Accepted { ballot } => return self.on_accepted(from, ballot, steps),
             Synod::Nack { promised, .. } => return self.observe_ballot(promised, steps),
             Synod::Chosen { value } => {
-                (self.chosen, self.attempt) = (Some(value), None);
+                self.chosen = Some(value);
+                self.attempt = None;
                 return;
             }
         };
-        match from == self.group.id {
-            true => self.on_message(from, answer, steps),
-            false => steps.push(Step::Send(ReplicaSet::EMPTY.with(from), answer)),
+        if from == self.group.id {
+            self.on_message(from, answer, steps)
+        } else {
+            steps.push(Step::Send(ReplicaSet::EMPTY.with(from), answer))
         }
     }
 
@@ -184,7 +186,8 @@ impl<V: Clone> Decree<V> {
         let adopted = attempt.highest.take().filter(|_| self.mistake != Some(Mistake::OwnValue));
         steps.extend(adopted.as_ref().map(|&(ballot, _)| Step::Note(Why::Adopted { ballot })));
         let value = adopted.map_or_else(|| attempt.own_value.clone(), |(_, value)| value);
-        (attempt.proposed, attempt.answers) = (Some(value.clone()), ReplicaSet::EMPTY);
+        attempt.proposed = Some(value.clone());
+        attempt.answers = ReplicaSet::EMPTY;
         self.broadcast(Synod::Accept { ballot, value }, steps);
     }
 

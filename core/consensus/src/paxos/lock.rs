@@ -131,14 +131,16 @@ impl<C: Value, S: Value> Paxos<C, S> {
         while let Some(value) = self.decrees.get_mut(&self.first_unchosen()).and_then(|decree| decree.chosen.take()) {
             self.chosen.append(value);
         }
-        let (lock, last) = (self.lock_ballot(), self.chosen.last());
+        let lock = self.lock_ballot();
+        let last = self.chosen.last();
         self.decrees.retain(|decree, _| *decree > last);
         self.chosen.execute(last, out);
         out.cancel_timer(Timer::Retry);
         match self.role {
             Role::Candidate if lock == before.outbid(self.group.id) => {
                 out.note(Why::HoldsLock { lock });
-                (self.role, self.last_assigned) = (Role::Leader, last);
+                self.role = Role::Leader;
+                self.last_assigned = last;
                 out.cancel_timer(Timer::Failure);
                 out.lead(lock.0);
             }

@@ -62,7 +62,10 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// Takes a view, if it is a later one.
     pub(super) fn enter(&mut self, view: View, out: &mut Outbox<Self>) {
         let Some(primary) = view.primary.filter(|_| view.number > self.durable.view.number) else { return };
-        (self.durable.view, self.serving, self.synced, self.acks) = (view, false, ReplicaSet::EMPTY, Acks::default());
+        self.durable.view = view;
+        self.serving = false;
+        self.synced = ReplicaSet::EMPTY;
+        self.acks = Acks::default();
         out.persist((self.durable, None));
         self.waiting.abandon(out);
         if self.is_primary() {

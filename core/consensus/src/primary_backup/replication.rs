@@ -8,7 +8,8 @@ use switchyard_base::ids::ReplicaId;
 impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let View { number: view, backups, .. } = self.durable.view;
-        let (first, commit) = (self.log.last().next(), self.log.commit());
+        let first = self.log.last().next();
+        let commit = self.log.commit();
         out.send_all(backups, || Message::Replicate { view, first, entries: entries.clone(), commit });
         self.announced_commit = commit;
         self.append(entries, out);
@@ -42,7 +43,9 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     /// Sends each backup what it is not known to have.
     pub(super) fn resend(&mut self, out: &mut Outbox<Self>) {
-        let (view, commit, last) = (self.durable.view, self.log.commit(), self.log.last());
+        let view = self.durable.view;
+        let commit = self.log.commit();
+        let last = self.log.last();
         if !self.is_view_acked() {
             self.send_state(view.backups.difference(self.synced), out);
             return self.count_synced(out);
@@ -90,7 +93,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     fn count_synced(&mut self, out: &mut Outbox<Self>) {
         if self.durable.view.backups.difference(self.synced).is_empty() {
-            (self.durable.synced_view, self.resend_up_to) = (self.durable.view.number, self.log.last());
+            self.durable.synced_view = self.durable.view.number;
+            self.resend_up_to = self.log.last();
             out.persist((self.durable, None));
             self.count_acks(out);
             self.begin_serving(out);

@@ -87,7 +87,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     pub(super) fn on_tick(&mut self, out: &mut Outbox<Self>) {
         out.set_timer(Timer::Tick, self.params.interval(), self.params.interval());
-        let (view, alive) = (self.durable.view, self.service.alive);
+        let view = self.durable.view;
+        let alive = self.service.alive;
         let living = view.backups.intersection(alive);
         // A spare has no state, and never becomes primary.
         let primary = if self.service.leased { view.primary } else { living.iter().next() };
@@ -104,9 +105,10 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     fn change_view(&mut self, primary: ReplicaId, backups: ReplicaSet, out: &mut Outbox<Self>) {
         let view = self.durable.view.number.next();
-        out.note(match self.durable.view.primary == Some(primary) {
-            true => Why::NamedBackups { view, backups },
-            false => Why::NamedPrimary { view, primary },
+        out.note(if self.durable.view.primary == Some(primary) {
+            Why::NamedBackups { view, backups }
+        } else {
+            Why::NamedPrimary { view, primary }
         });
         self.service.joining = self.service.joining.union(backups.difference(self.durable.view.members()));
         self.durable.view = View { number: view, primary: Some(primary), backups };

@@ -31,7 +31,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.follow(from, out);
         let outcome = match self.store(from, previous, entries, out) {
             Ok(match_index) => {
-                let (rules, last) = (&self.params.rules, self.storage.log.last_index());
+                let rules = &self.params.rules;
+                let last = self.storage.log.last_index();
                 let known = if rules.only_matched_commit { match_index } else { last };
                 let match_index = if rules.only_matched_acknowledged { match_index } else { last };
                 self.learn_commit(leader_commit, known, out);
@@ -105,12 +106,13 @@ impl<C: Value, S: Value> Raft<C, S> {
         let match_index = previous.index.plus(entries.len());
         let first = previous.index.next();
         // An append may be late and shorter than the log: only a conflict cuts (figure 2, AppendEntries rule 3).
-        let fresh = match previous.index == log.last_index() {
-            true => 0,
-            false => (first.0..)
+        let fresh = if previous.index == log.last_index() {
+            0
+        } else {
+            (first.0..)
                 .zip(entries.iter())
                 .position(|(index, entry)| !log.matches(Index(index), entry.term))
-                .unwrap_or(entries.len()),
+                .unwrap_or(entries.len())
         };
         let mut cut_after = None;
         if fresh < entries.len() {

@@ -9,9 +9,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn count_matches(&mut self, out: &mut RaftOutbox<C, S>) {
         let last = self.storage.log.last_index();
         let peers = &self.leadership.peers;
-        let matched = |id| match id == self.id {
-            true => last,
-            false => peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| peer.match_index),
+        let matched = |id| {
+            if id == self.id {
+                last
+            } else {
+                peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| peer.match_index)
+            }
         };
         if let Some(index) = quorum::reached(&self.quorum_membership(), matched) {
             self.commit_reached(index, out);
@@ -28,11 +31,13 @@ impl<C: Value, S: Value> Raft<C, S> {
             let voters = self.leadership.peers.iter().filter(|peer| counted.contains(peer.id));
             voters.filter(|peer| peer.match_index >= index).count() + usize::from(members.voters.contains(self.id))
         };
-        match () {
-            () if members.is_joint() => self.count_matches(out),
-            () if with(index) == needed => self.commit_reached(index, out),
-            () if with(self.commit_index.next()) < needed => {}
-            () => self.count_matches(out),
+        if members.is_joint() {
+            self.count_matches(out)
+        } else if with(index) == needed {
+            self.commit_reached(index, out)
+        } else if with(self.commit_index.next()) < needed {
+        } else {
+            self.count_matches(out)
         }
     }
 
@@ -82,9 +87,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         while self.last_applied < last {
             let first = self.last_applied.next();
-            let entries = match first == last {
-                true => self.storage.log.get(last).map_or_else(Entries::empty, |entry| Entries::one(entry.clone())),
-                false => self.storage.log.shared_entries(first, last),
+            let entries = if first == last {
+                self.storage.log.get(last).map_or_else(Entries::empty, |entry| Entries::one(entry.clone()))
+            } else {
+                self.storage.log.shared_entries(first, last)
             };
             if entries.is_empty() {
                 break;

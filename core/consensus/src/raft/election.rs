@@ -59,7 +59,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         self.role = Role::Follower;
         self.leader = leader;
-        (self.votes_granted, self.votes_refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
+        self.votes_granted = ReplicaSet::EMPTY;
+        self.votes_refused = ReplicaSet::EMPTY;
     }
 
     /// Enters the higher term of a candidate whose log ends at `last`.
@@ -99,9 +100,10 @@ impl<C: Value, S: Value> Raft<C, S> {
             return;
         }
         self.leader_heard = false;
-        match self.params.pre_vote {
-            true => self.become_pre_candidate(out),
-            false => self.become_candidate(Campaign::Election, out),
+        if self.params.pre_vote {
+            self.become_pre_candidate(out)
+        } else {
+            self.become_candidate(Campaign::Election, out)
         }
     }
 
@@ -125,7 +127,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn ask_for_votes(&mut self, term: Term, campaign: Campaign, out: &mut RaftOutbox<C, S>) {
-        (self.votes_granted, self.votes_refused) = (ReplicaSet::EMPTY.with(self.id), ReplicaSet::EMPTY);
+        self.votes_granted = ReplicaSet::EMPTY.with(self.id);
+        self.votes_refused = ReplicaSet::EMPTY;
         self.set_election_timer(out);
         let LastEntry { term: last_log_term, index: last_log_index } = self.last_entry();
         for voter in self.membership.voters.union(self.membership.outgoing).without(self.id).iter() {
@@ -154,10 +157,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         if term > own_term && !pre_vote && !sticky {
             self.adopt_candidate_term(term, last, out);
         }
-        let (granted, rule) = match sticky {
-            true => (false, VoteRule::LeaderAlive),
-            false => self.decide_vote(from, term, last, campaign),
-        };
+        let (granted, rule) =
+            if sticky { (false, VoteRule::LeaderAlive) } else { self.decide_vote(from, term, last, campaign) };
         out.note(Why::Voted {
             candidate: from,
             term,
@@ -188,7 +189,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     fn decide_vote(&self, from: ReplicaId, term: Term, last: LastEntry, campaign: Campaign) -> (bool, VoteRule) {
         let rules = self.params.rules;
         let pre_vote = campaign == Campaign::PreVote;
-        let (current, voted_for) = (self.storage.current_term, self.storage.voted_for);
+        let current = self.storage.current_term;
+        let voted_for = self.storage.voted_for;
         if term < current || pre_vote && term == current {
             (false, VoteRule::StaleTerm)
         } else if !pre_vote && rules.one_vote_per_term && voted_for.is_some_and(|voted_for| voted_for != from) {
@@ -253,8 +255,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     #[inline(never)]
     fn count_duplicate_vote(&mut self) {
         if let Some(voter) = self.membership.voters.difference(self.votes_granted).iter().next() {
-            (self.votes_granted, self.votes_refused) =
-                (self.votes_granted.with(voter), self.votes_refused.without(voter));
+            self.votes_granted = self.votes_granted.with(voter);
+            self.votes_refused = self.votes_refused.without(voter);
         }
     }
 
@@ -281,7 +283,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         });
         self.role = Role::Leader;
         self.leader = Some(self.id);
-        (self.votes_granted, self.votes_refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
+        self.votes_granted = ReplicaSet::EMPTY;
+        self.votes_refused = ReplicaSet::EMPTY;
         self.incoming_snapshot = None;
         self.leadership.peers.clear();
         self.leadership.confirmed_round = self.leadership.heartbeat_round;
@@ -310,11 +313,10 @@ impl<C: Value, S: Value> Raft<C, S> {
             let heard = voters.intersection(heard).len() as u8;
             out.note(Why::QuorumChecked { heard, voters: voters.len() as u8, holds });
         }
-        match holds || !self.params.check_quorum {
-            true => {
-                out.set_timer(Timer::CheckQuorum, self.params.election_timeout_max, self.params.election_timeout_max);
-            }
-            false => self.become_follower(self.storage.current_term, None, FollowReason::QuorumSilent, out),
+        if holds || !self.params.check_quorum {
+            out.set_timer(Timer::CheckQuorum, self.params.election_timeout_max, self.params.election_timeout_max);
+        } else {
+            self.become_follower(self.storage.current_term, None, FollowReason::QuorumSilent, out)
         }
     }
 }

@@ -23,7 +23,8 @@ impl<C: Value, S: Value> Raft<C, S> {
                 out.respond(Response::Refused { id, reason });
             }
             Ok(membership) => {
-                let (term, index) = (self.storage.current_term, self.storage.log.last_index().next());
+                let term = self.storage.current_term;
+                let index = self.storage.log.last_index().next();
                 out.respond(Response::Proposed { id, term, index });
                 self.append_membership(membership, out);
             }
@@ -55,13 +56,18 @@ impl<C: Value, S: Value> Raft<C, S> {
                 if learners.contains(id) && !self.has_caught_up(id) {
                     return Err(Refusal::NotCaughtUp);
                 }
-                (next.voters, next.learners) = (voters.with(id), learners.without(id));
+                next.voters = voters.with(id);
+                next.learners = learners.without(id);
             }
-            Change::Remove(id) => (next.voters, next.learners) = (voters.without(id), learners.without(id)),
+            Change::Remove(id) => {
+                next.voters = voters.without(id);
+                next.learners = learners.without(id);
+            }
             Change::Joint { voters: to, learners } => {
                 next.learners = learners.difference(to);
                 if to != voters {
-                    (next.voters, next.outgoing) = (to, voters);
+                    next.voters = to;
+                    next.outgoing = voters;
                 }
             }
         }
@@ -89,10 +95,12 @@ impl<C: Value, S: Value> Raft<C, S> {
             return;
         }
         let reverted = index < self.membership_index;
-        (self.membership_index, self.membership) = (index, membership);
-        out.note(match reverted {
-            true => Why::MembershipReverted { index, membership },
-            false => Why::MembershipTaken { index, membership },
+        self.membership_index = index;
+        self.membership = membership;
+        out.note(if reverted {
+            Why::MembershipReverted { index, membership }
+        } else {
+            Why::MembershipTaken { index, membership }
         });
         match self.role {
             // A newcomer is offered the entry that made it one.
@@ -115,7 +123,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// also when the joint one was committed by a leader before it; a leader that is no voter in the end has done its
     /// work.
     pub(super) fn advance_membership(&mut self, committed_before: Index, out: &mut RaftOutbox<C, S>) {
-        let (index, membership) = (self.membership_index, self.membership);
+        let index = self.membership_index;
+        let membership = self.membership;
         let settled = index <= committed_before && !membership.is_joint();
         if settled || index > self.commit_index {
             return;

@@ -41,7 +41,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         let mut raft = Self::start(boot, out);
         let Storage { log, .. } = &raft.storage;
         let commit_index = setting.commit_index.clamp(raft.commit_index, log.last_index().max(raft.commit_index));
-        (raft.commit_index, raft.last_applied) = (commit_index, commit_index);
+        raft.commit_index = commit_index;
+        raft.last_applied = commit_index;
         match setting.role {
             SettingRole::Follower { leader } => {
                 raft.leader = leader;

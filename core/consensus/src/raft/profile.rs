@@ -52,7 +52,8 @@ mistakes! {
 
 impl Rules {
     pub(super) fn of(values: KeyedValues<'_>) -> Self {
-        let (mistake, place) = (Mistake::of(values), values.get(MISTAKE, Values::choice));
+        let mistake = Mistake::of(values);
+        let place = values.get(MISTAKE, Values::choice);
         let is_kept = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[place] == key);
         Self {
             vote_persisted: mistake != Some(Mistake::VoteForgotten),

@@ -135,10 +135,14 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// A peer answered a round: a quorum may have.
     pub(super) fn confirm_round(&mut self, out: &mut RaftOutbox<C, S>) {
-        let (own, peers) = (self.leadership.heartbeat_round, &self.leadership.peers);
-        let answered = |id| match id == self.id {
-            true => Index(own),
-            false => peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| Index(peer.answered_round)),
+        let own = self.leadership.heartbeat_round;
+        let peers = &self.leadership.peers;
+        let answered = |id| {
+            if id == self.id {
+                Index(own)
+            } else {
+                peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| Index(peer.answered_round))
+            }
         };
         let Some(Index(round)) = quorum::reached(&self.quorum_membership(), answered) else { return };
         if round <= self.leadership.confirmed_round {

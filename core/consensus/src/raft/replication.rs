@@ -76,7 +76,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     pub(super) fn on_propose_all(&mut self, proposals: Vec<Proposal<C>>, out: &mut RaftOutbox<C, S>) {
-        let (term, next) = (self.storage.current_term, self.storage.log.last_index().next());
+        let term = self.storage.current_term;
+        let next = self.storage.log.last_index().next();
         let mut refused = false;
         for (place, Proposal { id, .. }) in proposals.iter().enumerate() {
             let refusal = self.refuse_proposal(*id, out);
@@ -134,7 +135,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn send_fresh(&mut self, previous: LastEntry, entries: &Entries<C>, out: &mut RaftOutbox<C, S>) -> bool {
         let params = &self.params;
-        let (count, first) = (entries.len() as u64, previous.index.next());
+        let count = entries.len() as u64;
+        let first = previous.index.next();
         let lacks = |peer: &Peer| {
             let in_flight = previous.index.since(peer.match_index);
             peer.progress == Progress::Replicate
@@ -206,7 +208,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Makes itself heard by a peer, in the form that gets the peer on if an earlier message was lost.
     pub(super) fn send_heartbeat(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
         let peer = &mut self.leadership.peers[place];
-        let (base, rules) = (self.storage.log.base_index(), &self.params.rules);
+        let base = self.storage.log.base_index();
+        let rules = &self.params.rules;
         match &mut peer.progress {
             // A probe replaces whatever follows the match. These two mistakes do their harm where a heartbeat stops at it.
             Progress::Probe { .. }

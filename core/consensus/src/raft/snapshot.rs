@@ -172,7 +172,8 @@ impl<C: Value, S: Value> Raft<C, S> {
             last_included_term,
             kept: self.storage.log.last_index().since(index),
         });
-        (self.commit_index, self.last_applied) = (index, index);
+        self.commit_index = index;
+        self.last_applied = index;
         out.restore(index, state);
         self.refresh_membership(out);
         self.answer_waiting_reads(out);

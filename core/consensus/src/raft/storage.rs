@@ -76,16 +76,19 @@ impl<C: Clone, S: Clone> Storage<C, S> {
     pub fn write(&mut self, write: Write<C, S>) {
         match write {
             Write::Vote { current_term, voted_for } => {
-                (self.current_term, self.voted_for) = (current_term, voted_for);
+                self.current_term = current_term;
+                self.voted_for = voted_for;
             }
             Write::Append { previous, entries } => {
                 self.log.append(previous, entries);
             }
             Write::Snapshot { snapshot, base } => {
-                let (index, term) = (snapshot.last_included_index, snapshot.last_included_term);
-                match self.log.matches(index, term) {
-                    true => self.log.compact(base),
-                    false => self.log = Log::after(index, term),
+                let index = snapshot.last_included_index;
+                let term = snapshot.last_included_term;
+                if self.log.matches(index, term) {
+                    self.log.compact(base)
+                } else {
+                    self.log = Log::after(index, term);
                 }
                 self.snapshot = Some(snapshot);
             }

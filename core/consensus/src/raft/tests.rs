@@ -45,7 +45,8 @@ fn a_log_is_what_it_says_however_it_came() {
         });
         assert_eq!(log.entries(Index(2), 3).iter().map(|e| e.term.0).collect::<Vec<_>>(), [1, 2, 2]);
         assert_eq!(log.entries(Index(4), 9).len(), 2);
-        assert!(log.entries(Index(6), 9).is_empty() && log.entries(Index(0), 9).is_empty());
+        assert!(log.entries(Index(6), 9).is_empty());
+        assert!(log.entries(Index(0), 9).is_empty());
     }
 }
 
@@ -56,7 +57,8 @@ fn a_log_forgets_its_beginning_and_its_end() {
         whole.append(Index(0), entries(&[1, 1, 2]));
         whole.append(Index(3), entries(&[2, 3, 3]));
         whole.compact(Index(cut));
-        assert_eq!((whole.base_index(), whole.last_index()), (Index(cut), Index(6)));
+        assert_eq!(whole.base_index(), Index(cut));
+        assert_eq!(whole.last_index(), Index(6));
         assert_eq!(terms(&whole), [1, 1, 2, 2, 3, 3][cut as usize..]);
         assert_eq!(whole.last_term(), Term(3));
         assert_eq!(whole.term_at(Index(cut)), Some(Term([0, 1, 1, 2, 2, 3, 3][cut as usize])));
@@ -66,7 +68,8 @@ fn a_log_forgets_its_beginning_and_its_end() {
             assert_eq!(terms(&part), [1, 1, 2, 2, 3, 3][cut as usize..end as usize]);
             assert_eq!(part.last_term(), Term([0, 1, 1, 2, 2, 3, 3][end as usize]));
             part.append(Index(end), entries(&[9]));
-            assert_eq!((part.last_term(), part.get(Index(end + 1)).map(|e| e.term)), (Term(9), Some(Term(9))));
+            assert_eq!(part.last_term(), Term(9));
+            assert_eq!(part.get(Index(end + 1)).map(|e| e.term), Some(Term(9)));
         }
     }
 }
@@ -89,7 +92,9 @@ fn single_entries_gathered_in_runs_are_found_cut_and_handed_out_like_others() {
     let mut left = wanted[200..300].to_vec();
     left.extend([9, 9, 9, 10]);
     assert_eq!(terms(&log), left);
-    assert_eq!((log.base_index(), log.last_index(), log.last_term()), (Index(200), Index(304), Term(10)));
+    assert_eq!(log.base_index(), Index(200));
+    assert_eq!(log.last_index(), Index(304));
+    assert_eq!(log.last_term(), Term(10));
     assert_eq!((201..=304).filter_map(|index| log.get(Index(index))).count(), 104);
 }
 
@@ -189,7 +194,8 @@ fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
         server(0, &[9, 9], leads, Params::default()),
         server(1, &[9, 9], SettingRole::Follower { leader: None }, Params::default()),
     ];
-    let (mut told, mut others) = (Vec::new(), 0);
+    let mut told = Vec::new();
+    let mut others = 0;
     for number in 0..3 {
         let proposal = Proposal { id: RequestId(number), stamp: Stamp::default(), command: 7 };
         servers[0].on_request(Request::Propose(proposal), &mut out);
@@ -216,7 +222,8 @@ fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
 #[test]
 fn an_outbox_of_messages_leaves_out_the_rest_and_changes_nothing() {
     let (leader, follower, told, others) = replicated(Outbox::default());
-    assert_eq!((leader.commit_index(), told.len()), (Index(5), 9));
+    assert_eq!(leader.commit_index(), Index(5));
+    assert_eq!(told.len(), 9);
     assert!(others > 9, "writes, timers, notes and applied entries: {others}");
     assert_eq!(replicated(Outbox::of_messages()), (leader, follower, told, 0));
 }

@@ -7,7 +7,8 @@ use crate::{Flow, Index, LOG_SHOWN, PeerView, ReplicaView, Role, Term, Value, Vo
 impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn as_view(&self) -> ReplicaView {
         let log = &self.storage.log;
-        let (first_index, last_index) = (log.base_index().next(), log.last_index());
+        let first_index = log.base_index().next();
+        let last_index = log.last_index();
         let shown = last_index.0.saturating_sub(LOG_SHOWN as u64).max(log.base_index().0);
         let log_terms: Vec<Term> = (shown + 1..=last_index.0).filter_map(|index| log.term_at(Index(index))).collect();
         let campaigns = matches!(self.role, Role::PreCandidate | Role::Candidate);

@@ -7,7 +7,9 @@ use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for Vr<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
-        let (view, first, commit) = (self.numbers.view, self.log.last().next(), self.log.commit());
+        let view = self.numbers.view;
+        let first = self.log.last().next();
+        let commit = self.log.commit();
         out.send_all(self.group.others(), || Message::Prepare { view, first, entries: entries.clone(), commit });
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         self.append(entries, out);
@@ -117,11 +119,16 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     /// A backup that lacks an open operation gets the last one again, and asks for any before it.
     pub(super) fn on_heartbeat(&self, out: &mut Outbox<Self>) {
-        let (view, last, commit) = (self.numbers.view, self.log.last(), self.log.commit());
+        let view = self.numbers.view;
+        let last = self.log.last();
+        let commit = self.log.commit();
         for backup in self.group.others().iter() {
-            out.send_with(backup, || match self.acks.of(backup).max(commit) < last {
-                true => Message::Prepare { view, first: last, entries: self.log.log().entries(last, 1), commit },
-                false => Message::Commit { view, commit },
+            out.send_with(backup, || {
+                if self.acks.of(backup).max(commit) < last {
+                    Message::Prepare { view, first: last, entries: self.log.log().entries(last, 1), commit }
+                } else {
+                    Message::Commit { view, commit }
+                }
             });
         }
         self.params.common.set_heartbeat(Timer::Heartbeat, out);

@@ -53,8 +53,10 @@ impl<C: Value, S: Value> Vr<C, S> {
         if self.mode != Mode::Recovering || nonce != self.numbers.starts {
             return;
         }
-        let (quorum, latest) = (self.responses.answered.with(from), self.responses.highest_view.max(view));
-        (self.responses.answered, self.responses.highest_view) = (quorum, latest);
+        let quorum = self.responses.answered.with(from);
+        let latest = self.responses.highest_view.max(view);
+        self.responses.answered = quorum;
+        self.responses.highest_view = latest;
         if let Some(state) = state {
             self.responses.offer(view, state);
         }

@@ -32,7 +32,8 @@ impl<C, S> Responses<C, S> {
             Some((best_view, best)) => {
                 best.commit = best.commit.max(state.commit);
                 if (view, state.log.last()) > (*best_view, best.log.last()) {
-                    (*best_view, best.log) = (view, state.log);
+                    *best_view = view;
+                    best.log = state.log;
                 }
             }
         }
@@ -45,7 +46,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.mode = Mode::ViewChange;
         self.waiting.abandon(out);
         if view > self.numbers.view {
-            (self.numbers.view, self.responses) = (view, Responses::default());
+            self.numbers.view = view;
+            self.responses = Responses::default();
             if self.params.mistake != Some(Mistake::DisklessView) {
                 out.persist((self.numbers, None));
             }
@@ -54,9 +56,10 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     pub(super) fn change_view(&mut self, view: u64, out: &mut Outbox<Self>) {
         self.advance_view(view, out);
-        out.note(match self.is_primary() {
-            true => Why::TakesTurn { view },
-            false => Why::ChangesView { view, primary: self.primary() },
+        out.note(if self.is_primary() {
+            Why::TakesTurn { view }
+        } else {
+            Why::ChangesView { view, primary: self.primary() }
         });
         self.params.common.set_timeout(Timer::Failure, out);
         self.ask_for_view(out);
@@ -91,7 +94,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         if !self.has_change_quorum() {
             return;
         }
-        let (view, last_normal_view) = (self.numbers.view, self.numbers.last_normal_view);
+        let view = self.numbers.view;
+        let last_normal_view = self.numbers.last_normal_view;
         let state = self.state_after(Index::ZERO);
         if self.is_primary() {
             return self.on_do_view_change(self.group.id, view, last_normal_view, state, out);
@@ -133,8 +137,10 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     fn install_view(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
         self.advance_view(view, out);
-        (self.mode, self.numbers.last_normal_view) = (Mode::Normal, view);
-        (self.acks, self.responses) = (Acks::default(), Responses::default());
+        self.mode = Mode::Normal;
+        self.numbers.last_normal_view = view;
+        self.acks = Acks::default();
+        self.responses = Responses::default();
         self.adopt_state(state, out);
     }
 

@@ -89,7 +89,9 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     pub(super) fn ping(&self, out: &mut Outbox<Self>) {
-        let (epoch, last, commit) = (self.current_epoch, self.history.last(), self.history.commit());
+        let epoch = self.current_epoch;
+        let last = self.history.last();
+        let commit = self.history.commit();
         out.send_all(self.followers.synchronized, || Message::Ping { epoch, last, commit });
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
     }

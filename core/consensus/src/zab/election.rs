@@ -36,7 +36,9 @@ impl<C: Value, S: Value> Zab<C, S> {
     /// Leaves its present part for discovery under `leader`, or for the election.
     pub(super) fn switch_leader(&mut self, leader: Option<ReplicaId>, out: &mut Outbox<Self>) {
         self.phase = if leader.is_some() { Phase::Discovery } else { Phase::Election };
-        (self.leader, self.followers, self.best_history) = (leader, Followers::default(), None);
+        self.leader = leader;
+        self.followers = Followers::default();
+        self.best_history = None;
         self.was_interrupted = false;
         self.waiting.abandon(out);
         for timer in [Timer::Settle, Timer::Heartbeat, Timer::Quorum] {

@@ -86,7 +86,8 @@ impl<C: Value, S: Value> Zab<C, S> {
     /// This replica's history with the entries of `leaders` that have later zxids: a DIFF without its TRUNC (ZOOKEEPER-1154).
     fn extended_history(&self, leaders: History<C, S>) -> History<C, S> {
         let mut own = self.full_history().log;
-        let (epoch, last) = (self.history.log().last_term(), own.last());
+        let epoch = self.history.log().last_term();
+        let last = own.last();
         if leaders.log.previous > last {
             return leaders;
         }
@@ -98,7 +99,8 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     /// Takes `history` as that of the promised epoch.
     fn adopt_history(&mut self, history: History<C, S>, out: &mut Outbox<Self>) -> Write<C, S> {
-        (self.current_epoch, self.last_zxid) = (self.accepted_epoch, history.last);
+        self.current_epoch = self.accepted_epoch;
+        self.last_zxid = history.last;
         Write::History(self.current_epoch, self.last_zxid, self.history.replace(history.log, out))
     }
 }
@@ -116,12 +118,15 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.highest_epoch = self.highest_epoch.max(accepted);
         self.followers.joined = self.followers.joined.with(from);
         let epoch = self.accepted_epoch;
-        match () {
-            () if !self.is_leading() => {}
-            () if !self.followers.has_epoch => self.count_joined(out),
-            () if accepted < epoch => out.send(from, Message::NewEpoch { epoch }),
-            () if accepted == epoch => self.connect(from, out),
-            () => self.give_up(epoch, accepted, out),
+        if !self.is_leading() {
+        } else if !self.followers.has_epoch {
+            self.count_joined(out)
+        } else if accepted < epoch {
+            out.send(from, Message::NewEpoch { epoch })
+        } else if accepted == epoch {
+            self.connect(from, out)
+        } else {
+            self.give_up(epoch, accepted, out)
         }
     }
 
@@ -174,7 +179,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.persist(write, out);
         self.phase = Phase::Synchronization;
         self.params.common.set_timeout(Timer::Failure, out);
-        let (epoch, history) = (self.accepted_epoch, self.full_history());
+        let epoch = self.accepted_epoch;
+        let history = self.full_history();
         out.send_all(self.followers.connected, || Message::NewLeader { epoch, history: history.clone() });
         self.count_synchronized(out);
     }
@@ -197,7 +203,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         if !self.is_quorum(self.followers.synchronized) {
             return;
         }
-        let (epoch, commit) = (self.accepted_epoch, self.history.last());
+        let epoch = self.accepted_epoch;
+        let commit = self.history.last();
         out.note(Why::Leads { epoch, quorum: self.followers.synchronized.with(self.group.id) });
         self.phase = Phase::Broadcast;
         self.history.execute(commit, out);

@@ -47,8 +47,9 @@ impl<C: Value, S: Value> Storage<C, S> {
         match write {
             Write::Promise(epoch) => self.accepted_epoch = epoch,
             Write::History(epoch, zxid, edit) => {
-                (self.accepted_epoch, self.current_epoch, self.last_zxid) =
-                    (self.accepted_epoch.max(epoch), epoch, zxid);
+                self.accepted_epoch = self.accepted_epoch.max(epoch);
+                self.current_epoch = epoch;
+                self.last_zxid = zxid;
                 self.history.edit(edit);
             }
         }

@@ -30,11 +30,13 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
             translate!(language, "{read} returns a value that had not been written", "{read}返回了尚未写入的值")
         }
         Finding::Missed { read, missed } => {
-            let (read, missed) = (words.name(read), words.name(missed));
+            let read = words.name(read);
+            let missed = words.name(missed);
             translate!(language, "{read} misses {missed}", "{read}漏掉了 {missed}")
         }
         Finding::Reordered { earlier, later } => {
-            let (earlier, later) = (words.name(earlier), words.name(later));
+            let earlier = words.name(earlier);
+            let later = words.name(later);
             translate!(language, "the store puts {later} before {earlier}", "存储把 {later}排在了 {earlier}之前")
         }
         Finding::Circle { ref operations } => {
@@ -46,11 +48,13 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::Stale { read, versions, .. } => {
-            let (read, behind) = (words.name(read), count(versions, "version"));
+            let read = words.name(read);
+            let behind = count(versions, "version");
             translate!(language, "{read} is {behind} behind", "{read}落后了 {versions} 个版本")
         }
         Finding::TokenNotHigher { earlier, later } => {
-            let (earlier, later) = (words.client(earlier), words.client(later));
+            let earlier = words.client(earlier);
+            let later = words.client(later);
             translate!(
                 language,
                 "{later} gets no higher token than {earlier} had",
@@ -58,7 +62,8 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::NotFenced { write, token, newer, highest } => {
-            let (late, newer) = (words.client(write), words.client(newer));
+            let late = words.client(write);
+            let newer = words.client(newer);
             translate!(
                 language,
                 "{late} writes with token {token} after {newer} has written with token {highest}",
@@ -81,7 +86,8 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "Where is the value from?", "这个值从何而来？"), answer)
         }
         Finding::Missed { read, missed } => {
-            let (read, missed) = (words.name(read), words.name(missed));
+            let read = words.name(read);
+            let missed = words.name(missed);
             let answer = translate!(
                 language,
                 "No: {read} must see {missed}, but returns an older value.",
@@ -90,7 +96,9 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "May the read lag?", "这次读可以滞后吗？"), answer)
         }
         Finding::Reordered { earlier, later } => {
-            let (client, earlier, later) = (words.client(later), words.name(earlier), words.name(later));
+            let client = words.client(later);
+            let earlier = words.name(earlier);
+            let later = words.name(later);
             let answer = translate!(
                 language,
                 "No: {client} knew of {earlier} when it called {later}.",
@@ -110,7 +118,8 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "Which comes first?", "有最先发生的操作吗？"), answer)
         }
         Finding::Stale { missed, behind, .. } => {
-            let (missed, behind) = (words.name(missed), words.clock.duration(behind));
+            let missed = words.name(missed);
+            let behind = words.clock.duration(behind);
             let answer = translate!(
                 language,
                 "The read began {behind} after the answer to {missed}.",
@@ -119,7 +128,8 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "How long behind?", "落后了多久？"), answer)
         }
         Finding::TokenNotHigher { earlier, later } => {
-            let (earlier, later) = (words.name(earlier), words.name(later));
+            let earlier = words.name(earlier);
+            let later = words.name(later);
             let answer = translate!(
                 language,
                 "Tokens do not show the resource that {later} is newer than {earlier}.",
@@ -128,7 +138,8 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
             (translate!(language, "Why must tokens rise?", "令牌为何必须递增？"), answer)
         }
         Finding::NotFenced { write, newer, highest, .. } => {
-            let (write, newer) = (words.name(write), words.name(newer));
+            let write = words.name(write);
+            let newer = words.name(newer);
             let answer = translate!(
                 language,
                 "The resource had seen token {highest} with {newer}, so it had to refuse {write}.",
@@ -149,17 +160,20 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
 
 /// A transaction goes by the name of its client, unless that has another one in the cycle.
 fn edge(words: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
-    let (language, key) = (words.language, key_name(&edge.key));
+    let language = words.language;
+    let key = key_name(&edge.key);
     let name = |index: usize| {
         let is_sibling =
             |other: usize| other != index && words.operation(other).client == words.operation(index).client;
         let client = words.client(index);
-        match cycle.iter().any(|edge| is_sibling(edge.from) || is_sibling(edge.to)) {
-            true => words.name(index),
-            false => translate!(language, "{client}'s transaction", "{client} 的事务"),
+        if cycle.iter().any(|edge| is_sibling(edge.from) || is_sibling(edge.to)) {
+            words.name(index)
+        } else {
+            translate!(language, "{client}'s transaction", "{client} 的事务")
         }
     };
-    let (from, to) = (name(edge.from), name(edge.to));
+    let from = name(edge.from);
+    let to = name(edge.to);
     let (first, second) = match (words.client(edge.from), words.client(edge.to)) {
         (first, second) if first == second => (from.clone(), to.clone()),
         clients => clients,
@@ -228,7 +242,9 @@ fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String 
 }
 
 fn real_time(words: &Labels, (earlier, later): (usize, usize)) -> (String, String) {
-    let (language, earlier, later) = (words.language, words.name(earlier), words.name(later));
+    let language = words.language;
+    let earlier = words.name(earlier);
+    let later = words.name(later);
     let answer = translate!(
         language,
         "Real time: it is answered before the other is called.",

@@ -17,8 +17,11 @@ pub(crate) fn likeliest_source(misfit: &Mismatch) -> Option<&Alternative> {
 
 /// A clause about the likeliest source of the misfit's value.
 pub(super) fn headline(words: &Labels, misfit: &Mismatch) -> String {
-    let (language, index) = (words.language, misfit.operation);
-    let (client, value, name) = (words.client(index), words.object(index), words.name(index));
+    let language = words.language;
+    let index = misfit.operation;
+    let client = words.client(index);
+    let value = words.object(index);
+    let name = words.name(index);
     let nowhere = translate!(language, "{name} fits nowhere", "{name}无处可排");
     if words.operation(index).action != Action::Read || misfit.needs.is_none() {
         return nowhere;
@@ -52,8 +55,12 @@ pub(super) fn headline(words: &Labels, misfit: &Mismatch) -> String {
 
 /// Such as `B reads 2 after it has read 3`.
 fn reads_after(words: &Labels, read: usize, other: usize) -> String {
-    let (language, client, value) = (words.language, words.client(read), words.object(read));
-    let (who, newer, name) = (words.client(other), words.object(other), words.name(other));
+    let language = words.language;
+    let client = words.client(read);
+    let value = words.object(read);
+    let who = words.client(other);
+    let newer = words.object(other);
+    let name = words.name(other);
     let same = words.operation(read).client == words.operation(other).client;
     match (&words.operation(other).action, same) {
         (Action::Read, true) => {
@@ -85,7 +92,8 @@ fn reads_after(words: &Labels, read: usize, other: usize) -> String {
 }
 
 pub(super) fn summary(words: &Labels, consistency: Consistency, verdict: &Verdict) -> String {
-    let (language, length) = (words.language, verdict.order.len());
+    let language = words.language;
+    let length = verdict.order.len();
     match (length, consistency) {
         _ if verdict.caveat.is_some() => {
             translate!(language, "No order explains this answer.", "没有任何顺序能解释这个应答。")
@@ -113,10 +121,12 @@ pub(super) fn summary(words: &Labels, consistency: Consistency, verdict: &Verdic
 }
 
 pub(super) fn reasons(words: &Labels, consistency: Consistency, misfit: &Mismatch) -> Vec<(String, String)> {
-    let (language, key) = (words.language, &words.operation(misfit.operation).key);
+    let language = words.language;
+    let key = &words.operation(misfit.operation).key;
     let Some(needs) = &misfit.needs else {
         let states: Vec<_> = misfit.states.iter().take(4).map(|state| words.state(key, state)).collect();
-        let (states, name) = (states.join(&translate!(language, ", or ", "，或 ")), words.name(misfit.operation));
+        let states = states.join(&translate!(language, ", or ", "，或 "));
+        let name = words.name(misfit.operation);
         let answer = translate!(
             language,
             "Orders that come this far end with {states}. None of them explains {name}.",
@@ -171,7 +181,8 @@ fn counterargument(words: &Labels, consistency: Consistency, misfit: usize, alte
             "不可能：这样的顺序总有别的应答无法解释。"
         ),
         Obstacle::Between(other) => {
-            let (name, client) = (words.name(other), words.client(misfit));
+            let name = words.name(other);
+            let client = words.client(misfit);
             let gap = words.operation(other).answered.map(|at| words.operation(misfit).called.saturating_sub(at));
             let is_timed = consistency == Consistency::Linearizable && words.clock.scale != Scale::Plain;
             match gap.filter(|gap| is_timed && *gap > 0).map(|gap| words.clock.duration(gap)) {

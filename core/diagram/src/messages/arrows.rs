@@ -37,7 +37,8 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         let known = kinds.iter().position(|known| *known == kind);
         let colour = if kind.is_empty() { Colour::Soft } else { Colour::value(known.unwrap_or(kinds.len())) };
         kinds.extend((known.is_none() && !kind.is_empty()).then_some(kind));
-        let (start, goal) = (columns.x(scene.column(message.from)), columns.x(scene.column(message.to)));
+        let start = columns.x(scene.column(message.from));
+        let goal = columns.x(scene.column(message.to));
         // The stubs of a broadcast coincide, one to each side.
         let stub = ((goal - start).signum() * (columns.width * 0.3).min(30.0), STUB_DROP);
         let height = |event| layout.heights.get(&event).copied();
@@ -60,7 +61,8 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
 
 impl Arrow {
     pub fn draw(&self, pen: &mut Canvas) {
-        let (Self { from, to, colour, .. }, look) = (*self, Style::line(self.colour, 1.3));
+        let Self { from, to, colour, .. } = *self;
+        let look = Style::line(self.colour, 1.3);
         match self.end {
             End::Arrives => {
                 pen.polyline(&[from, to], look);
@@ -91,7 +93,9 @@ impl Arrow {
     /// Just above the line, as near to the sender as there is room.
     pub fn label(&self, pen: &mut Canvas, columns: Columns, label: &str) -> bool {
         let label = FONT.cut(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
-        let (dx, dy, half) = (self.to.0 - self.from.0, self.to.1 - self.from.1, FONT.width(&label) / 2.0 + 2.0);
+        let dx = self.to.0 - self.from.0;
+        let dy = self.to.1 - self.from.1;
+        let half = FONT.width(&label) / 2.0 + 2.0;
         let inside = |x: f64| x.max(columns.left + half);
         let beside = |side: f64| (inside(self.from.0 + side * (half + 3.0)), self.from.1 - 6.5);
         let over = |part: f64| {
@@ -105,7 +109,8 @@ impl Arrow {
 }
 
 pub(super) fn sentence(message: &Message, [from, to]: [String; 2], clock: TimeFormat) -> String {
-    let (language, sent) = (clock.language, clock.moment(message.sent));
+    let language = clock.language;
+    let sent = clock.moment(message.sent);
     let what = match shortened(&message.label, 200) {
         label if label.is_empty() => translate!(language, "a message", "一条消息"),
         label => translate!(language, "{label}", " {label}"),

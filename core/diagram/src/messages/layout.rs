@@ -64,7 +64,8 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: TimeForm
         }
         let (y, end) = match event {
             Event::Send(index) => {
-                let (message, column) = (scene.messages[index], scene.column(scene.messages[index].from));
+                let message = scene.messages[index];
+                let column = scene.column(scene.messages[index].from);
                 let is_same = |&last: &usize| {
                     let last = scene.messages[last];
                     (last.sent, &last.label) == (message.sent, &message.label) && last.to != message.to
@@ -81,7 +82,8 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: TimeForm
             Event::Arrive(index) => {
                 let column = scene.column(scene.messages[index].to);
                 let y = free[column].max(layout.heights.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
-                (free[column], last_sent[column]) = (y + 7.0, None);
+                free[column] = y + 7.0;
+                last_sent[column] = None;
                 (y, y)
             }
             Event::End(index) => {
@@ -149,7 +151,8 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         None => (at, Phase::Words, 0, event),
     };
     for (index, span) in scene.spans.iter().enumerate() {
-        let (begins, ends) = (span.from.max(from), span.to.max(span.from));
+        let begins = span.from.max(from);
+        let ends = span.to.max(span.from);
         events.push(after_arrivals(begins, span.lane, Event::Begin(index)));
         let phase = if ends > begins { Phase::Ends } else { Phase::Last };
         events.extend((ends <= to).then_some((ends, phase, index, Event::End(index))));

@@ -20,8 +20,9 @@ pub(super) struct Note {
 /// A note stands on its lane, or in one line beside it where the lanes are too close for that. It takes its height from
 /// every column that it reaches into.
 pub(super) fn place(columns: Columns, column: usize, (text, tone): (&str, Severity), free: &mut [f64]) -> Note {
-    let (font, text, lane) =
-        (Font { size: 11.0, bold: tone != Severity::Plain }, shortened(text, 200), columns.x(column));
+    let font = Font { size: 11.0, bold: tone != Severity::Plain };
+    let text = shortened(text, 200);
+    let lane = columns.x(column);
     let width_of = |lines: &[String]| lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
     let mut lines = font.wrap_evenly(
         &text,
@@ -30,7 +31,8 @@ pub(super) fn place(columns: Columns, column: usize, (text, tone): (&str, Severi
     );
     let is_cut = columns.width < 100.0 && lines.last().is_some_and(|line| line.ends_with('…'));
     let pin = (is_cut || width_of(&lines) > 2.0 * columns.width - 2.0).then_some(lane);
-    let (left, right) = (lane - columns.left - 8.0, columns.right() - lane - 8.0);
+    let left = lane - columns.left - 8.0;
+    let right = columns.right() - lane - 8.0;
     if pin.is_some() {
         lines = vec![font.cut(&text, left.max(right).min(320.0) - 10.0)];
     }

@@ -76,7 +76,8 @@ impl<'r> Scene<'r> {
         marks.truncate(BUDGET.max);
         spans.truncate(BUDGET.max);
         let others_left_out = all - messages.len() - marks.len() - spans.len();
-        let (lanes, broken) = (lanes.into_iter().collect(), broken.filter(|at| inside(*at)));
+        let lanes = lanes.into_iter().collect();
+        let broken = broken.filter(|at| inside(*at));
         let cause = |mark: &&Mark| {
             let (_, cause) = recording.marks.iter().zip(&recording.causes).find(|(it, _)| ptr::eq(*it, *mark))?;
             let cause = recording.messages.get((*cause)?)?;

@@ -34,7 +34,8 @@ pub(super) fn draw_line(pen: &mut Canvas, curve: Curve) {
 }
 
 pub(super) fn draw_label(pen: &mut Canvas, curve: Curve, label: &str) {
-    let (font, places) = (Font::bold(11.5), [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|part| point_at(curve, part)));
+    let font = Font::bold(11.5);
+    let places = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|part| point_at(curve, part));
     pen.tag(&places, font, Colour::Bad, &font.cut(label, 90.0));
 }
 
@@ -46,24 +47,29 @@ fn point_at([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
 
 /// Arrows that lead down keep to the left of their bars and those that lead up to the right, so a pair does not merge.
 fn curve(scene: &Scene, from: &Bar, to: &Bar) -> Curve {
-    let (one, other) = (from.area, to.area);
+    let one = from.area;
+    let other = to.area;
     if from.row == to.row {
         let (y, bend) = if one.x < other.x { (one.y - 2.0, -20.0) } else { (one.bottom() + 2.0, 20.0) };
-        let (start, end) = (one.middle().0, other.middle().0);
+        let start = one.middle().0;
+        let end = other.middle().0;
         return [(start, y), (start, y + bend), (end, y + bend), (end, y)];
     }
     let is_in_the_way =
         |bar: &Bar| [from.row, to.row].contains(&bar.row) && one.right() < bar.area.right() && bar.area.x < other.x;
     if one.right() + 24.0 < other.x && !scene.bars.iter().any(is_in_the_way) {
-        let (start, end) = ((one.right() + 1.0, one.middle().1), (other.x - 2.0, other.middle().1));
+        let start = (one.right() + 1.0, one.middle().1);
+        let end = (other.x - 2.0, other.middle().1);
         let middle = f64::midpoint(start.0, end.0);
         return [start, (middle, start.1), (middle, end.1), end];
     }
-    let (part, start, end) = match from.row < to.row {
-        true => (0.3, one.bottom() + 1.0, other.y - 2.0),
-        false => (0.7, one.y - 1.0, other.bottom() + 2.0),
+    let (part, start, end) = if from.row < to.row {
+        (0.3, one.bottom() + 1.0, other.y - 2.0)
+    } else {
+        (0.7, one.y - 1.0, other.bottom() + 2.0)
     };
-    let (start, end) = ((one.x + one.width * part, start), (other.x + other.width * part, end));
+    let start = (one.x + one.width * part, start);
+    let end = (other.x + other.width * part, end);
     let middle = f64::midpoint(start.1, end.1);
     [start, (start.0, middle), (end.0, middle), end]
 }

@@ -61,7 +61,9 @@ pub(super) fn label(case: &JudgedHistory, operation: usize) -> String {
 
 /// The lines of the longest label that fits on the bar, and whether that is the whole one.
 pub(super) fn lines(case: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
-    let (words, operation, room) = (case.words, bar.operation, label_area(scene, bar).width - 5.0);
+    let words = case.words;
+    let operation = bar.operation;
+    let room = label_area(scene, bar).width - 5.0;
     let whole = label(case, operation);
     let parts: Vec<_> = whole.split(", ").map(str::to_owned).collect();
     let mut forms = vec![vec![whole.clone()]];
@@ -74,7 +76,8 @@ pub(super) fn lines(case: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<Stri
         forms.push([verb, object].into_iter().map(str::to_owned).chain(parts[1..].iter().cloned()).collect());
     }
     let complete = forms.len();
-    let (object, value) = (words.object(operation), words.value(operation));
+    let object = words.object(operation);
+    let value = words.value(operation);
     forms.extend([words.label(operation), object.clone(), object.replace(" = ", "=")].map(|line| vec![line]));
     forms.extend((!words.keyed).then(|| vec![value]));
     let fits = |form: &Vec<String>| form.iter().all(|line| !line.is_empty() && FONT.width(line) <= room);
@@ -96,7 +99,8 @@ fn label_area(scene: &Scene, bar: &Bar) -> Area {
 }
 
 pub(super) fn draw(pen: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour): (Kind, Colour), lines: &[String]) {
-    let (area, paper) = (bar.area, Style::fill(Colour::Panel));
+    let area = bar.area;
+    let paper = Style::fill(Colour::Panel);
     let edge = if area.width < 12.0 { 1.2 } else { 1.8 };
     let (look, letters) = match kind {
         Kind::Changes => (Style::fill(colour).edge(colour, edge), Colour::OnClass),
@@ -120,10 +124,13 @@ pub(super) fn draw(pen: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour): (
 }
 
 pub(super) fn sentence(case: &JudgedHistory, bar: &Bar) -> String {
-    let (words, language) = (case.words, case.words.language);
+    let words = case.words;
+    let language = case.words.language;
     let operation = words.operation(bar.operation);
-    let (client, label) = (words.client(bar.operation), label(case, bar.operation));
-    let (from, to) = (words.clock.moment(operation.called), words.clock.moment(end(operation)));
+    let client = words.client(bar.operation);
+    let label = label(case, bar.operation);
+    let from = words.clock.moment(operation.called);
+    let to = words.clock.moment(end(operation));
     let what = match operation.outcome {
         Outcome::Ok(_) => {
             translate!(language, "{client}: {label}, from {from} to {to}.", "{client}：{label}，{from} 至 {to}。")

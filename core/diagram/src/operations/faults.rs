@@ -29,9 +29,12 @@ pub(super) fn faults<'r>(recording: &'r Recording, case: &JudgedHistory, scene: 
 
 impl Fault<'_> {
     pub fn stop(&self, case: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
-        let (words, span) = (case.words, self.span);
-        let (client, text) = (words.row(scene.rows[self.row]), shortened(span.text.of(words.language), 300));
-        let (from, to) = (words.clock.moment(span.from), words.clock.moment(span.to));
+        let words = case.words;
+        let span = self.span;
+        let client = words.row(scene.rows[self.row]);
+        let text = shortened(span.text.of(words.language), 300);
+        let from = words.clock.moment(span.from);
+        let to = words.clock.moment(span.to);
         let sentence =
             translate!(words.language, "{client}: {text}, from {from} to {to}.", "{client}：{text}，{from} 至 {to}。");
         Stop { id, row: self.row, at: span.from, sentence }
@@ -43,7 +46,8 @@ impl Fault<'_> {
     }
 
     pub fn draw_label(&self, pen: &mut Canvas, case: &JudgedHistory, scene: &Scene, y: f64) {
-        let (from, to) = (scene.axis.x(self.span.from), scene.axis.x(self.span.to));
+        let from = scene.axis.x(self.span.from);
+        let to = scene.axis.x(self.span.to);
         let label = FONT.cut(&shortened(self.span.text.of(case.words.language), 60), (to - from).max(50.0));
         pen.tag(&[0.5, 0.3, 0.7].map(|part| (from + (to - from) * part, y)), FONT, Colour::of(Severity::Fault), &label);
     }

@@ -131,7 +131,8 @@ fn value(operation: &Operation) -> Option<&Value> {
 
 /// A write carries the last token of its client.
 fn tokens(history: &History) -> BTreeMap<usize, (i64, usize)> {
-    let (mut held, mut tokens) = (BTreeMap::new(), BTreeMap::new());
+    let mut held = BTreeMap::new();
+    let mut tokens = BTreeMap::new();
     for (index, operation) in history.operations.iter().enumerate() {
         match (&operation.action, operation.answer()) {
             (Action::Acquire, Some(&Value::Int(token))) => drop(held.insert(operation.client, (token, index))),

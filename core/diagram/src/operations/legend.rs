@@ -22,15 +22,18 @@ pub(super) fn shapes(case: &JudgedHistory, scene: &Scene, plan: &RowLayout) -> V
         Kind::Failed => translate!(language, "Struck out: failed.", "斜线：失败。"),
         Kind::Culprit => translate!(language, "Thick red edge: violates the model.", "红色粗框：违反一致性模型。"),
     };
-    let points = match plan.has_numbers {
-        true => translate!(language, "Number: place in the order.", "数字：在顺序中的位置。"),
-        false => translate!(language, "Dot: takes effect.", "圆点：生效的时刻。"),
+    let points = if plan.has_numbers {
+        translate!(language, "Number: place in the order.", "数字：在顺序中的位置。")
+    } else {
+        translate!(language, "Dot: takes effect.", "圆点：生效的时刻。")
     };
     kinds.into_iter().map(explain).chain((!plan.points.is_empty()).then_some(points)).collect()
 }
 
 pub(super) fn omissions(case: &JudgedHistory, scene: &Scene) -> Vec<String> {
-    let (language, keys, left_out) = (case.words.language, case.index.keys.len(), scene.left_out);
+    let language = case.words.language;
+    let keys = case.index.keys.len();
+    let left_out = scene.left_out;
     let key = scene.key.filter(|_| keys > 1).map(key_name);
     let sentences = [
         (!scene.axis.is_to_scale())

@@ -59,7 +59,8 @@ pub(super) fn points(case: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     if placed.iter().all(|((_, at), _)| at.is_some()) {
         (1..ranges.len()).for_each(|it| ranges[it].0 = ranges[it].0.max(ranges[it - 1].0));
         (1..ranges.len()).rev().for_each(|it| ranges[it - 1].1 = ranges[it - 1].1.min(ranges[it].1));
-        let (bounds, gap) = (ranges.clone(), 20.0);
+        let bounds = ranges.clone();
+        let gap = 20.0;
         (1..ranges.len()).for_each(|it| ranges[it].0 = (ranges[it - 1].0 + gap).min(bounds[it].1).max(bounds[it].0));
         (1..ranges.len()).rev().for_each(|it| {
             ranges[it - 1].1 = (ranges[it].1 - gap).max(bounds[it - 1].0).min(bounds[it - 1].1);
@@ -67,8 +68,9 @@ pub(super) fn points(case: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     }
     let mut free_from = vec![f64::MIN; scene.rows.len()];
     let point = |(((number, _), bar), (low, high)): (((usize, _), usize), (f64, f64))| {
-        let (x, half, free_from) =
-            (f64::midpoint(low, high), number_width(number) / 2.0, &mut free_from[scene.bars[bar].row]);
+        let x = f64::midpoint(low, high);
+        let half = number_width(number) / 2.0;
+        let free_from = &mut free_from[scene.bars[bar].row];
         let has_room = x - half >= *free_from && x + half <= scene.axis.right + 4.0;
         *free_from = if has_room { x + half + 1.0 } else { *free_from };
         Point { bar, number, x, has_room }
@@ -91,7 +93,8 @@ pub(super) fn band(case: &JudgedHistory, scene: &Scene, points: &[Point], colour
         colour,
         labels: [case.words.state(key, state), case.words.state(&Value::Nil, state)],
     };
-    let (mut state, mut colour) = (history.start(key), Colour::Class7);
+    let mut state = history.start(key);
+    let mut colour = Colour::Class7;
     let before = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..before] {
         history.model.apply(&mut state, &history.operations[operation]);
@@ -121,7 +124,8 @@ pub(super) fn band(case: &JudgedHistory, scene: &Scene, points: &[Point], colour
 }
 
 pub(super) fn draw_band(pen: &mut Canvas, band: &[Interval], name: &str, area: Area) {
-    let (font, middle) = (Font::bold(12.0), area.middle().1);
+    let font = Font::bold(12.0);
+    let middle = area.middle().1;
     pen.text((0.0, middle), ROW_FONT, Colour::Text, &ROW_FONT.cut(name, area.x - 8.0));
     let ends = band.iter().skip(1).map(|next| next.from).chain([area.right()]);
     for (stretch, to) in band.iter().zip(ends) {

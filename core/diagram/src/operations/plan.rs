@@ -37,8 +37,8 @@ impl RowLayout {
         let has_labels = (numbers_fit && labels_fit) || labels.len() <= FEW_BARS;
         let mut callouts = Vec::new();
         for (place, (bar, lines)) in scene.bars.iter().zip(&mut labels).enumerate() {
-            let (is_named, is_culprit) =
-                (case.index.names(bar.operation), case.index.culprits.contains(&bar.operation));
+            let is_named = case.index.names(bar.operation);
+            let is_culprit = case.index.culprits.contains(&bar.operation);
             // Filled or outlined says "write" or "read"; any other verb has to be spelled out.
             let is_plain = matches!(case.words.operation(bar.operation).action, Action::Read | Action::Write(_));
             let is_unclear = is_whole.len() <= FEW_BARS && (lines.is_empty() || !is_plain);
@@ -58,7 +58,8 @@ impl RowLayout {
     }
 
     fn stack_rows(&mut self, case: &JudgedHistory, scene: &mut Scene) {
-        let (is_flat, has_arrows) = (scene.rows.len() > FEW_ROWS, !case.index.links.is_empty());
+        let is_flat = scene.rows.len() > FEW_ROWS;
+        let has_arrows = !case.index.links.is_empty();
         let height = match self.labels.iter().map(Vec::len).max().unwrap_or(0) {
             lines if is_flat => lines.max(1) as f64 * LINE_HEIGHT + 1.0,
             0 => 22.0,
@@ -80,7 +81,8 @@ impl RowLayout {
         }
         self.bottom = y;
         for bar in &mut scene.bars {
-            (bar.area.y, bar.area.height) = (self.rows[bar.row] - height / 2.0, height);
+            bar.area.y = self.rows[bar.row] - height / 2.0;
+            bar.area.height = height;
         }
     }
 }

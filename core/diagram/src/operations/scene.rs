@@ -40,7 +40,8 @@ pub(super) struct Bar {
 
 impl<'h> Scene<'h> {
     pub fn new(case: &JudgedHistory<'h>, options: &Options, width: f64) -> Self {
-        let (operations, index) = (&case.words.history.operations, case.index);
+        let operations = &case.words.history.operations;
+        let index = case.index;
         let key = case.key(options);
         let is_shown = |&operation: &usize| key.is_none_or(|key| operations[operation].key == *key);
         let all: Vec<_> = (0..operations.len()).filter(is_shown).collect();
@@ -79,7 +80,8 @@ impl<'h> Scene<'h> {
         };
         let misfit = case.verdict.misfit.as_ref().map(|misfit| misfit.operation).filter(is_shown);
         let line = misfit.filter(|_| case.consistency == Consistency::Linearizable).map(|it| end(&operations[it]));
-        let (bars, left_out) = (kept.iter().map(bar).collect(), inside.len() - kept.len());
+        let bars = kept.iter().map(bar).collect();
+        let left_out = inside.len() - kept.len();
         let mut scene = Self { key, window, whole, rows, bars, left_out, axis, line };
         scene.extend_open_bars(operations);
         scene
@@ -106,7 +108,8 @@ pub(super) fn end(operation: &Operation) -> i64 {
 /// The clients and operations that are drawn. Those that the story names have the first claim.
 fn select_visible(case: &JudgedHistory, inside: &[usize]) -> (Vec<usize>, Vec<usize>) {
     let (named, others): (Vec<_>, Vec<_>) = inside.iter().partition(|&&operation| case.index.names(operation));
-    let (mut rows, mut kept) = (BTreeSet::new(), Vec::new());
+    let mut rows = BTreeSet::new();
+    let mut kept = Vec::new();
     for operation in named.into_iter().chain(others) {
         let client = case.words.operation(operation).client;
         if kept.len() < BARS_MAX + ROWS_MAX && (rows.len() < ROWS_MAX || rows.contains(&client)) {
@@ -128,7 +131,8 @@ fn axis(case: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64, 
         widths.get(widths.len() / 4).copied().unwrap_or(f64::MAX)
     };
     let intervals: Vec<_> = shown.iter().map(|&index| [operations[index].called, end(&operations[index])]).collect();
-    let (to_scale, even) = (Axis::to_scale(window, edges), Axis::even(&intervals, window, edges));
+    let to_scale = Axis::to_scale(window, edges);
+    let even = Axis::even(&intervals, window, edges);
     let enough = if case.words.keyed || case.words.history.model == Model::Transactions { 90.0 } else { 54.0 };
     if narrow(&to_scale) < enough && narrow(&even) > 1.4 * narrow(&to_scale) { even } else { to_scale }
 }

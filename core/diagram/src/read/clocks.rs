@@ -57,7 +57,8 @@ impl Log {
         let mut clock: Vec<_> = clock.into_iter().map(|(name, count)| (number(name), count)).collect();
         clock.sort_unstable();
         if let Some(first) = self.by_count.insert((host, own), self.events.len()) {
-            let (name, line) = (sanitised(name), self.events[first].place.line);
+            let name = sanitised(name);
+            let line = self.events[first].place.line;
             return Err(error(
                 place,
                 format!("{name} has counted {own} in line {line} already: expected each count once"),
@@ -94,7 +95,8 @@ impl Log {
                     format!("this event follows that of line {line}: expected a later clock than there"),
                 ));
             }
-            let (at, lane) = (causes().map(|&cause| times[cause]).max().unwrap_or(0) + 1, lanes[&event.host]);
+            let at = causes().map(|&cause| times[cause]).max().unwrap_or(0) + 1;
+            let lane = lanes[&event.host];
             times[index] = at;
             recording.marks.push(Mark { lane, at, text: Text::untranslated(&*event.text), tone: Severity::Plain });
             recording.messages.extend(senders.iter().map(|&sender| {

@@ -39,7 +39,9 @@ impl Expression {
 
 /// ShiViz's expressions are JavaScript's, in which a brace that counts nothing stands for itself.
 fn escaped(source: &str) -> String {
-    let (mut pattern, mut is_escaped, mut is_counting) = (String::new(), false, false);
+    let mut pattern = String::new();
+    let mut is_escaped = false;
+    let mut is_counting = false;
     for (offset, letter) in source.char_indices() {
         if !is_escaped && matches!(letter, '{' | '}') {
             let opens = letter == '{' && source[offset + 1..].starts_with(|next: char| next.is_ascii_digit());

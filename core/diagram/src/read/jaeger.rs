@@ -13,7 +13,8 @@ pub(super) fn is_trace(text: &str) -> bool {
 }
 
 pub(super) fn read(text: &str) -> Result<Recording, Error> {
-    let (mut services, mut records) = (Vec::new(), Vec::new());
+    let mut services = Vec::new();
+    let mut records = Vec::new();
     for document in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
         let document = document.map_err(|cause| json_error(text, START, &cause))?;
         let traces = document.get("data").unwrap_or(&document);

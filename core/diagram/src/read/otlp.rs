@@ -91,7 +91,8 @@ pub(super) fn is_trace(text: &str) -> bool {
 }
 
 pub(super) fn read(text: &str) -> Result<Recording, Error> {
-    let (mut services, mut records) = (Vec::new(), Vec::new());
+    let mut services = Vec::new();
+    let mut records = Vec::new();
     for export in serde_json::Deserializer::from_str(text).into_iter::<Export>() {
         let Export { resources, result } = export.map_err(|cause| json_error(text, START, &cause))?;
         for resource in resources.into_iter().chain(result.into_iter().flat_map(|result| result.resources)) {
@@ -108,7 +109,8 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
     let end = |record: &Record| record.end.map(|end| end.0).or(last).unwrap_or_default().max(record.start.0);
     records.sort_by_key(|(_, record)| (record.start.0, Reverse(end(record))));
     let zero = records.first().ok_or_else(|| error(START, "there is no span here: expected a trace"))?.1.start.0;
-    let (mut recording, mut lanes) = (Recording { scale: Scale::Nanoseconds, ..Recording::default() }, BTreeMap::new());
+    let mut recording = Recording { scale: Scale::Nanoseconds, ..Recording::default() };
+    let mut lanes = BTreeMap::new();
     for (service, record) in &records {
         let lane = *lanes.entry(&services[*service]).or_insert_with(|| {
             recording.lanes.push(services[*service].clone());
@@ -137,8 +139,10 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
     let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
     recording.messages = messages(&records, &recording.spans);
     recording.marks.sort_by_key(|mark| mark.at);
-    let (spans, traces) = (records.len(), records.iter().map(|record| &record.trace).collect::<BTreeSet<_>>().len());
-    let (all, of) = (count(spans, "span"), count(traces, "trace"));
+    let spans = records.len();
+    let traces = records.iter().map(|record| &record.trace).collect::<BTreeSet<_>>().len();
+    let all = count(spans, "span");
+    let of = count(traces, "trace");
     recording.facts.push(Text {
         en: format!("{all} in {of}. Times count from the first span, and messages are inferred from parent spans."),
         zh: format!("{traces} 条追踪，共 {spans} 个跨度。时间从第一个跨度算起，消息由父子关系推出。"),

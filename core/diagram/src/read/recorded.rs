@@ -27,7 +27,8 @@ impl Recording {
             items.iter().map(|item| format!("\n{}", row(item))).collect::<Vec<_>>().join(",")
         }
         let tone = |tone: Severity| SEVERITIES[tone as usize].0;
-        let (lanes, facts) = (json!(self.lanes), lines(&self.facts, |it| json!([it.en, it.zh])));
+        let lanes = json!(self.lanes);
+        let facts = lines(&self.facts, |it| json!([it.en, it.zh]));
         let broken = json!(self.broken.as_ref().map(|it| json!([it.at, it.text.en, it.text.zh])));
         let marks = lines(&self.marks, |it| json!([it.lane, it.at, tone(it.tone), it.text.en, it.text.zh]));
         let spans = lines(&self.spans, |it| json!([it.lane, it.from, tone(it.tone), it.text.en, it.text.zh, it.to]));
@@ -74,7 +75,8 @@ fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
             recording.spans.push(Span { lane, from: at, to: time(&row[5])?.max(at), text, tone });
         }
         _ => {
-            let (sent, label) = (time(&row[2])?, sanitised(row[4].as_str()?));
+            let sent = time(&row[2])?;
+            let label = sanitised(row[4].as_str()?);
             let arrived = time(&row[3]).map(|arrived| arrived.max(sent));
             recording.messages.push(Message { from: lane(0)?, to: lane(1)?, sent, arrived, label });
         }

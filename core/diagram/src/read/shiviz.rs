@@ -61,8 +61,10 @@ pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error
     if parsed.events.is_empty() {
         return Err(error(START, "no event matches: expected an expression that fits the lines below it"));
     }
-    let (unused, mut executions) = (unused_lines(&lines, &parsed), executions(&lines, parsed));
-    let (count, number) = (executions.len(), selection.execution.saturating_add(1));
+    let unused = unused_lines(&lines, &parsed);
+    let mut executions = executions(&lines, parsed);
+    let count = executions.len();
+    let number = selection.execution.saturating_add(1);
     if number > count {
         return Err(error(START, format!("there is no execution {number}: expected 1 to {count}")));
     }
@@ -100,7 +102,8 @@ fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> 
     }
     let section_of = |event: &Event| delimiters.partition_point(|&line| line + 1 < event.place.line);
     let count = |event: &Event| (event.host.clone(), event.clock.get(&event.host).copied());
-    let (mut executions, mut counted) = (Vec::<Vec<Event>>::new(), BTreeSet::new());
+    let mut executions = Vec::<Vec<Event>>::new();
+    let mut counted = BTreeSet::new();
     let mut events = events.into_iter().peekable();
     while let Some(number) = events.peek().map(section_of) {
         let section: Vec<_> = std::iter::from_fn(|| events.next_if(|event| section_of(event) == number)).collect();
@@ -118,7 +121,9 @@ fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> 
 }
 
 fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
-    let (mut events, mut hosts, mut text_is_below) = (Vec::new(), BTreeSet::<String>::new(), None);
+    let mut events = Vec::new();
+    let mut hosts = BTreeSet::<String>::new();
+    let mut text_is_below = None;
     let first = lines.iter().position(|line| !line.trim().is_empty() && !is_banner(line));
     for (number, line) in lines.iter().enumerate() {
         let Some((host, json)) = split_host(line) else { continue };
@@ -136,8 +141,8 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
             true => (number + 1).min(lines.len() - 1),
             false => number.saturating_sub(1),
         };
-        let (text, lines) =
-            (if beside == number { rest } else { lines[beside] }, beside.min(number)..beside.max(number) + 1);
+        let text = if beside == number { rest } else { lines[beside] };
+        let lines = beside.min(number)..beside.max(number) + 1;
         events.push(Event { host: host.to_owned(), clock, text: event_text(text), place, lines });
     }
     Ok(events)
@@ -145,7 +150,8 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
 
 fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
     let height = (pattern.matches("\\n").count() + 1).min(EVENT_LINES_MAX);
-    let (expression, mut work) = (Expression::new(pattern, START)?, WORK_MAX);
+    let expression = Expression::new(pattern, START)?;
+    let mut work = WORK_MAX;
     let is_missing = |group: &&str| !expression.regex.capture_names().any(|name| name == Some(group));
     if let Some(group) = ["host", "clock", "event"].into_iter().find(is_missing) {
         return Err(error(START, format!("the expression lacks a group: expected (?<{group}>…)")));
@@ -155,7 +161,8 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
     let mut delimiter = None;
     if let Some(second) = lines.get(1).filter(|_| parsed.head == 1) {
         // A file that was put together by hand may lack the second line.
-        let (is_blank, part) = (second.trim().is_empty(), lines_from(1));
+        let is_blank = second.trim().is_empty();
+        let part = lines_from(1);
         if is_blank || !expression.paid(&part, &mut work)?.is_match(&part) {
             delimiter = (!is_blank).then(|| Expression::new(second, Place { line: 2, column: 1 })).transpose()?;
             parsed.head = 2;

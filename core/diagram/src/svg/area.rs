@@ -36,7 +36,8 @@ impl Area {
 
     /// Without a margin at the sides, and one above and below.
     pub fn inset(self, across: f64, down: f64) -> Self {
-        let (width, height) = (self.width - 2.0 * across, self.height - 2.0 * down);
+        let width = self.width - 2.0 * across;
+        let height = self.height - 2.0 * down;
         Self::new(self.x + across, self.y + down, width.max(0.0), height.max(0.0))
     }
 
@@ -55,10 +56,13 @@ impl Area {
 
     /// One of the equal cells of a grid, counted row by row.
     pub fn cell(self, place: usize, [columns, rows]: [usize; 2], gap: f64) -> Self {
-        let (columns, rows) = (columns.max(1), rows.max(1));
+        let columns = columns.max(1);
+        let rows = rows.max(1);
         let each = |whole: f64, count: usize| ((whole + gap) / count as f64 - gap).max(0.0);
-        let (width, height) = (each(self.width, columns), each(self.height, rows));
-        let (column, row) = ((place % columns) as f64, (place / columns) as f64);
+        let width = each(self.width, columns);
+        let height = each(self.height, rows);
+        let column = (place % columns) as f64;
+        let row = (place / columns) as f64;
         Self::new(self.x + column * (width + gap), self.y + row * (height + gap), width, height)
     }
 }

@@ -147,8 +147,9 @@ impl SvgBuilder {
     ) -> String {
         self.rect([0.0, 0.0, width, height], 0.0, Style::fill(ground));
         self.elements.rotate_right(1);
-        let (w, h, colour_scheme) =
-            (number(width), number(height), self.colour_scheme.unwrap_or_default().class_name());
+        let w = number(width);
+        let h = number(height);
+        let colour_scheme = self.colour_scheme.unwrap_or_default().class_name();
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"switchyard-{colour_scheme}\" width=\"{w}\" height=\"{h}\" \
              viewBox=\"0 0 {w} {h}\" role=\"img\" xml:lang=\"{lang}\" font-family=\"{FONT_FAMILY}\">\n\
@@ -224,7 +225,8 @@ mod tests {
         let data = pen.elements[0].attribute("d").unwrap_or_default();
         let numbers: Vec<f64> = data.split(['M', 'L', ' ']).filter_map(|part| part.parse().ok()).collect();
         let points: Vec<_> = numbers.chunks_exact(2).collect();
-        assert!(points.len() > 10 && points.iter().all(|at| (10.0..=40.0).contains(&at[0])), "{points:?}");
+        assert!(points.len() > 10, "{points:?}");
+        assert!(points.iter().all(|at| (10.0..=40.0).contains(&at[0])), "{points:?}");
         assert!(points.iter().all(|at| (20.0..=28.0).contains(&at[1])), "{points:?}");
     }
 }

@@ -53,7 +53,9 @@ impl ColourScheme {
         let _ = writeln!(out, "{root} text{{font-variant-numeric:tabular-nums}}");
         for (kind, property, colours) in [("f", "fill", fills), ("s", "stroke", strokes)] {
             for colour in colours {
-                let (key, token, hex) = (colour.key(), colour.token(), colour.hex(self));
+                let key = colour.key();
+                let token = colour.token();
+                let hex = colour.hex(self);
                 let _ = writeln!(out, "{root} .{kind}-{key}{{{property}:var(--{token},{hex})}}");
             }
         }
@@ -186,7 +188,8 @@ mod tests {
     fn paper_gets_no_colour() {
         for colour in Colour::ALL {
             let hex = colour.hex(ColourScheme::Print);
-            assert!(hex[1..3] == hex[3..5] && hex[3..5] == hex[5..7], "{colour:?} {hex}");
+            assert!(hex[1..3] == hex[3..5], "{colour:?} {hex}");
+            assert!(hex[3..5] == hex[5..7], "{colour:?} {hex}");
         }
     }
 }

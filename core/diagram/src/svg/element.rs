@@ -49,7 +49,8 @@ impl Element {
 /// A number as SVG reads it, to a hundredth.
 pub fn number(value: f64) -> String {
     let hundredths = (value * 100.0).round() as i64;
-    let (sign, hundredths) = (if hundredths < 0 { "-" } else { "" }, hundredths.unsigned_abs());
+    let sign = if hundredths < 0 { "-" } else { "" };
+    let hundredths = hundredths.unsigned_abs();
     match (hundredths / 100, hundredths % 100) {
         (whole, 0) => format!("{sign}{whole}"),
         (whole, part) if part % 10 == 0 => format!("{sign}{whole}.{}", part / 10),

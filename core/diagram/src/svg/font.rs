@@ -40,7 +40,8 @@ impl Font {
 
     /// Lines no wider than `room`. The last of `most` lines ends in an ellipsis if there is more.
     pub fn wrap(self, text: &str, room: f64, most: usize) -> Vec<String> {
-        let (mut lines, mut rest) = (Vec::new(), text.trim());
+        let mut lines = Vec::new();
+        let mut rest = text.trim();
         while !rest.is_empty() && lines.len() + 1 < most {
             let (line, after) = rest.split_at(self.line_end(rest, room));
             lines.push(line.trim_end().to_owned());
@@ -61,7 +62,9 @@ impl Font {
 
     /// A line ends at a space or beside a Chinese character, and within a word only where it has neither.
     fn line_end(self, text: &str, room: f64) -> usize {
-        let (mut used, mut last_break, mut before) = (0.0, None, ' ');
+        let mut used = 0.0;
+        let mut last_break = None;
+        let mut before = ' ';
         for (place, letter) in text.char_indices() {
             let clings = "，。：；？！、）”".contains(letter) || "（“".contains(before);
             let is_unit =

@@ -43,13 +43,16 @@ fn a_schedule_is_shown_whole_with_its_words_on_a_phone() {
     let document = parse(&drawing);
     let labels = words(document.root());
     assert_eq!(["RequestVote", "Vote"].map(|kind| labels.iter().filter(|label| *label == kind).count()), [5, 5]);
-    assert!(part(&document, "line").is_some() && labels.contains(&"leads as well".to_owned()));
+    assert!(part(&document, "line").is_some());
+    assert!(labels.contains(&"leads as well".to_owned()));
 }
 
 #[test]
 fn a_long_run_shows_a_window_up_to_the_violation() {
     let drawing = at(&elections(5, 3000), Messages, 700);
-    assert!(drawing.stops.len() < 130 && drawing.window.0 > 2900 && drawing.window.1 == 3000);
+    assert!(drawing.stops.len() < 130);
+    assert!(drawing.window.0 > 2900);
+    assert!(drawing.window.1 == 3000);
     assert_eq!(drawing.stops.last().unwrap().sentence, "Two nodes lead in one term.");
 }
 
@@ -62,7 +65,8 @@ fn a_crowd_of_undelivered_messages_is_counted_and_left_out() {
 
 #[test]
 fn the_misfit_is_marked_on_the_lane_of_its_client() {
-    let (lanes, messages) = (vec!["B".into(), "n1".into()], vec![message(0, 1, 71_000, Some(75_000))]);
+    let lanes = vec!["B".into(), "n1".into()];
+    let messages = vec![message(0, 1, 71_000, Some(75_000))];
     let judged = Judged::new(Recording { lanes, messages, ..timed(STALE).recording }, None).unwrap();
     assert_eq!(at(&judged, Messages, 700).stops.last().unwrap().sentence, "At 83 ms, B: read 2.");
 }
@@ -72,7 +76,8 @@ fn thousands_of_lanes_at_one_instant_make_a_small_picture() {
     let lanes = (0..3000).map(|lane| format!("node {lane}")).collect();
     let messages = (0..9000).map(|it| message(it % 2, it / 2, 5, Some(5))).collect();
     let drawing = at(&Judged::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(), Messages, 390);
-    assert!(drawing.svg.len() < 30_000 && drawing.legend.contains("left out for lack of room"));
+    assert!(drawing.svg.len() < 30_000);
+    assert!(drawing.legend.contains("left out for lack of room"));
 }
 
 #[test]

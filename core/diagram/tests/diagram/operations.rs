@@ -12,10 +12,14 @@ fn each_number_stands_on_its_bar_over_the_value_that_the_bar_has() {
     let band = part(&document, "band").unwrap();
     assert_eq!(words(band), ["x", "x = 0", "x = 1", "x = 2", "x = 3"]);
     let numbers: Vec<_> = all(part(&document, "order").unwrap(), "text").map(|text| number(text, "x")).collect();
-    assert!(numbers.len() == 10 && numbers.is_sorted(), "{numbers:?}");
+    assert!(numbers.len() == 10, "{numbers:?}");
+    assert!(numbers.is_sorted(), "{numbers:?}");
     for (place, x) in numbers.into_iter().enumerate() {
-        let (bar, [left, _, right, _]) = (stop(&document, place), rect(stop(&document, place)));
-        assert!(left <= x && x <= right && drawing.stops[place].sentence.contains(&format!("Number {} ", place + 1)));
+        let bar = stop(&document, place);
+        let [left, _, right, _] = rect(stop(&document, place));
+        assert!(left <= x);
+        assert!(x <= right);
+        assert!(drawing.stops[place].sentence.contains(&format!("Number {} ", place + 1)));
         let value = all(band, "rect").filter(|stretch| number(*stretch, "x") <= x).count() - 1;
         assert!(words(bar)[0].ends_with(&value.to_string()), "{:?} over {value}", words(bar));
     }
@@ -26,7 +30,8 @@ fn each_number_stands_on_its_bar_over_the_value_that_the_bar_has() {
 
 #[test]
 fn of_a_hundred_operations_text_leaves_first_then_numbers_and_the_rest_stays() {
-    let (judged, mut stages) = (timed(&register(5, 100, Some(88))), Vec::new());
+    let judged = timed(&register(5, 100, Some(88)));
+    let mut stages = Vec::new();
     for width in [1600, 1100, 700, 600, 500, 390, 320] {
         let drawing = at(&judged, Operations, width);
         let document = parse(&drawing);
@@ -34,7 +39,8 @@ fn of_a_hundred_operations_text_leaves_first_then_numbers_and_the_rest_stays() {
         let labelled = (0..100).filter(|&id| !words(stop(&document, id)).is_empty()).count();
         stages.push((labelled > 3, !words(part(&document, "order").unwrap()).is_empty()));
         assert!(words(part(&document, "line").unwrap()).contains(&"from here no order is left".to_owned()));
-        assert!(all(part(&document, "band").unwrap(), "rect").count() > 30 && part(&document, "culprit").is_some());
+        assert!(all(part(&document, "band").unwrap(), "rect").count() > 30);
+        assert!(part(&document, "culprit").is_some());
         assert!(words(document.root()).contains(&"read 1".to_owned()), "{width}");
         assert!((0..100).map(|id| rect(stop(&document, id))).all(|[left, _, right, _]| right - left >= 3.0));
     }
@@ -47,33 +53,41 @@ fn a_long_history_shows_a_window_around_the_misfit_that_can_be_moved() {
     let judged = timed(&register(50, 20_000, Some(15_000)));
     let chosen = at(&judged, Operations, 700);
     assert!(chosen.stops.iter().any(|stop| stop.sentence.ends_with("It fits nowhere.")));
-    assert!(chosen.stops.len() < 130 && chosen.whole.0 < chosen.window.0 && chosen.window.1 < chosen.whole.1);
+    assert!(chosen.stops.len() < 130);
+    assert!(chosen.whole.0 < chosen.window.0);
+    assert!(chosen.window.1 < chosen.whole.1);
     let moved = |window| judged.draw(&Options { window: Some(window), ..Options::default() });
     let early = moved((100_000, 120_000));
     assert_eq!(early.window, (100_000, 120_000));
-    assert!(part(&parse(&early), "band").is_some() && part(&parse(&early), "line").is_none());
-    assert!((20..30).contains(&early.stops.len()) && early.legend.contains("Shown: 100 ms to 120 ms"));
+    assert!(part(&parse(&early), "band").is_some());
+    assert!(part(&parse(&early), "line").is_none());
+    assert!((20..30).contains(&early.stops.len()));
+    assert!(early.legend.contains("Shown: 100 ms to 120 ms"));
     let everything = moved((i64::MAX, i64::MIN));
-    assert!((390..=460).contains(&everything.stops.len()) && everything.svg.len() < 300_000);
+    assert!((390..=460).contains(&everything.stops.len()));
+    assert!(everything.svg.len() < 300_000);
 }
 
 #[test]
 fn thousands_of_operations_at_one_instant_make_a_bounded_picture() {
     let drawing = at(&judged(&"A,append,x,word,0,0\n".repeat(2000), ""), Operations, 700);
-    assert!(drawing.svg.len() < 250_000 && drawing.legend.contains("Operations left out: 1540."), "{}", drawing.legend);
+    assert!(drawing.svg.len() < 250_000, "{}", drawing.legend);
+    assert!(drawing.legend.contains("Operations left out: 1540."), "{}", drawing.legend);
 }
 
 #[test]
 fn what_follows_an_early_misfit_is_cut_off() {
     let drawing = at(&timed(&register(5, 100, Some(20))), Operations, 700);
-    assert!((21..30).contains(&drawing.stops.len()) && drawing.window.0 == drawing.whole.0, "{:?}", drawing.window);
+    assert!((21..30).contains(&drawing.stops.len()), "{:?}", drawing.window);
+    assert!(drawing.window.0 == drawing.whole.0, "{:?}", drawing.window);
 }
 
 #[test]
 fn linearizability_shows_one_key_and_sequential_consistency_all() {
     let history = "A,write,a,1,0,1\nB,write,b,1,0,1\nB,write,b,2,2,3\nA,read,b,1,4,5";
     let one = judged(history, "linearizable");
-    assert_eq!((one.keys(), one.shows_one_key()), (vec!["b".to_owned(), "a".to_owned()], true));
+    assert_eq!(one.keys(), vec!["b".to_owned(), "a".to_owned()]);
+    assert!(one.shows_one_key());
     let bars = |key: &str| one.draw(&Options { key: Some(key.to_owned()), ..Options::default() }).stops.len();
     assert_eq!([bars("a"), bars("b"), bars("none")], [1, 3, 3]);
     let drawing = at(&judged(TWO_KEYS, "sequential"), Operations, 700);
@@ -85,7 +99,8 @@ fn linearizability_shows_one_key_and_sequential_consistency_all() {
 fn findings_are_arrows_between_their_operations() {
     let drawing = at(&judged(WRITE_SKEW, "serializable"), Operations, 390);
     assert_eq!(drawing.svg.matches(r#"data-part="arrow""#).count(), 2);
-    assert!(drawing.svg.contains(">rw x<") && drawing.svg.contains(">rw y<"));
+    assert!(drawing.svg.contains(">rw x<"));
+    assert!(drawing.svg.contains(">rw y<"));
     let drawing = at(&judged(UNFENCED, "fencing"), Operations, 390);
     assert!(words(part(&parse(&drawing), "culprit").unwrap()).contains(&"token 33".to_owned()));
 }
@@ -96,8 +111,10 @@ fn a_pause_of_a_client_stands_in_its_row() {
     let history = judged("A,write,x,1,0,1\nB,write,x,2,3,6\nA,read,x,2,9,10", "").recording;
     let recording = Recording { lanes: vec!["n1".into(), "A".into()], spans: vec![pause(0), pause(1)], ..history };
     let drawing = at(&Judged::new(recording, None).unwrap(), Operations, 700);
-    assert_eq!((drawing.stops.len(), drawing.stops[3].row), (4, 0));
-    assert!(drawing.stops[3].sentence == "A: paused, from time 2 to time 8." && drawing.svg.contains(">paused<"));
+    assert_eq!(drawing.stops.len(), 4);
+    assert_eq!(drawing.stops[3].row, 0);
+    assert!(drawing.stops[3].sentence == "A: paused, from time 2 to time 8.");
+    assert!(drawing.svg.contains(">paused<"));
 }
 
 #[test]

@@ -36,16 +36,23 @@ fn a_page_gets_the_tokens_of_its_style_sheet_and_a_file_their_values() {
         |token: &str| -> Vec<_> { tokens.split(&format!(" {token}: ")).skip(1).map(|rest| &rest[..7]).collect() };
     for (name, judged) in samples::all().into_iter().filter(|(name, _)| *name != "long") {
         let draw = |theme| judged.draw(&Options { view: judged.views()[0], theme, ..Options::default() });
-        let (page, light, dark) = (draw(Theme::Page), draw(Theme::Light), draw(Theme::Dark));
-        assert!(!page.svg.contains("style") && !page.svg.contains("=\"#") && !light.svg.contains("var("), "{name}");
+        let page = draw(Theme::Page);
+        let light = draw(Theme::Light);
+        let dark = draw(Theme::Dark);
+        assert!(!page.svg.contains("style"), "{name}");
+        assert!(!page.svg.contains("=\"#"), "{name}");
+        assert!(!light.svg.contains("var("), "{name}");
         let used: std::collections::BTreeSet<_> =
             page.svg.split("var(").skip(1).filter_map(|it| it.split(')').next()).collect();
         for token in used {
-            assert!(light.svg.contains(values(token)[0]) && dark.svg.contains(values(token)[1]), "{name}: {token}");
+            assert!(light.svg.contains(values(token)[0]), "{name}: {token}");
+            assert!(dark.svg.contains(values(token)[1]), "{name}: {token}");
         }
-        let (document, headline) = (parse(&light), judged.story(Language::En).headline);
+        let document = parse(&light);
+        let headline = judged.story(Language::En).headline;
         assert_eq!(all(document.root(), "title").next().unwrap().text(), Some(&*headline));
-        assert!(all(document.root(), "desc").count() == 1 && words(document.root()).join(" ").starts_with(&headline));
+        assert!(all(document.root(), "desc").count() == 1);
+        assert!(words(document.root()).join(" ").starts_with(&headline));
     }
 }
 
@@ -71,17 +78,21 @@ const TIMES: [i64; 8] = [i64::MIN, -1, 0, 1, 2, 7, i64::MAX - 1, i64::MAX];
 
 fn options(dice: &mut Dice, view: View) -> Options {
     let window = (dice.below(3) == 0).then(|| (TIMES[dice.below(8)], [3, 20, i64::MAX][dice.below(3)]));
-    let (width, language) = ([0, 390, 700, u32::MAX][dice.below(4)], [Language::En, Language::Zh][dice.below(2)]);
+    let width = [0, 390, 700, u32::MAX][dice.below(4)];
+    let language = [Language::En, Language::Zh][dice.below(2)];
     Options { view, width, language, window, theme: [Theme::Page, Theme::Light][dice.below(2)], key: None }
 }
 
 #[test]
 fn random_histories_are_drawn_tidily_under_every_model() {
-    let (mut dice, mut verdicts) = (Dice(1), [0, 0]);
+    let mut dice = Dice(1);
+    let mut verdicts = [0, 0];
     for round in 0..300 {
-        let (mut table, mut free) = ("client,operation,key,value,called,answered,result\n".to_owned(), [0; 4]);
+        let mut table = "client,operation,key,value,called,answered,result\n".to_owned();
+        let mut free = [0; 4];
         for written in 1..2 + dice.below(14) {
-            let (client, key) = (dice.below(4), ["x", "x", "y"][dice.below(3)]);
+            let client = dice.below(4);
+            let key = ["x", "x", "y"][dice.below(3)];
             let called = free[client] + dice.below(6);
             free[client] = called + dice.below(9);
             let (verb, value) = if dice.below(2) == 0 { ("write", written) } else { ("read", dice.below(written)) };
@@ -94,7 +105,8 @@ fn random_histories_are_drawn_tidily_under_every_model() {
             // Stretched over all of i64, in the same order.
             let stretch = |time: i64| (i128::from(i64::MIN) + i128::from(time) * (1 << 59)).min(i64::MAX.into()) as i64;
             for operation in &mut recording.history.as_mut().unwrap().operations {
-                (operation.called, operation.answered) = (stretch(operation.called), operation.answered.map(stretch));
+                operation.called = stretch(operation.called);
+                operation.answered = operation.answered.map(stretch);
             }
             recording.scale = Scale::Microseconds;
         }
@@ -119,7 +131,8 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
             let [from, to] = [(); 2].map(|()| dice.below(lanes + 1));
             let [at, end] = [(); 2].map(|()| TIMES[dice.below(8)]);
             let label = ["word ", "字", "W"][dice.below(3)].repeat(dice.below(30));
-            let (text, tone) = (Text::untranslated(&*label), [Severity::Plain, Severity::Bad][dice.below(2)]);
+            let text = Text::untranslated(&*label);
+            let tone = [Severity::Plain, Severity::Bad][dice.below(2)];
             match dice.below(5) {
                 0 => recording.marks.push(Mark { lane: from, at, text, tone }),
                 1 => recording.spans.push(Span { lane: from, from: at, to: end, text, tone }),
@@ -129,7 +142,8 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
                 }
             }
         }
-        let (options, name) = (options(&mut dice, View::Messages), format!("{recording:?}"));
+        let options = options(&mut dice, View::Messages);
+        let name = format!("{recording:?}");
         assert_is_tidy(&Judged::new(recording, None).unwrap().draw(&options), &format!("{options:?} {name}"));
     }
 }

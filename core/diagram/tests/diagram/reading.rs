@@ -62,10 +62,8 @@ fn services_are_lanes_and_calls_between_them_messages() {
     ];
     assert_eq!(messages(&recording), expected);
     let tones: Vec<_> = recording.spans.iter().map(|span| span.tone).collect();
-    assert_eq!(
-        (tones, recording.marks.len()),
-        (vec![Severity::Plain, Severity::Plain, Severity::Fault, Severity::Plain], 1)
-    );
+    assert_eq!(tones, vec![Severity::Plain, Severity::Plain, Severity::Fault, Severity::Plain]);
+    assert_eq!(recording.marks.len(), 1);
 }
 
 #[test]
@@ -142,11 +140,13 @@ fn jaegers_two_forms_are_read() {
          "tags": [{"key": "span.kind", "value": "client"}]}]}]}"#;
     let recording = read(download).unwrap();
     assert_eq!(messages(&recording), ["shop@0>bank@2000", "bank@7000>shop@9000"]);
-    assert_eq!((&*recording.spans[1].text.en, &*recording.marks[0].text.en), ("pay (error)", "declined"));
+    assert_eq!(&*recording.spans[1].text.en, "pay (error)");
+    assert_eq!(&*recording.marks[0].text.en, "declined");
     let spans = r#"[{"name": "open", "startTimeUnixNano": 1}, {"startTimeUnixNano": 2, "endTimeUnixNano": 8}]"#;
     let answer = read(&format!(r#"{{"result": {{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}}}"#));
     let open = answer.unwrap().spans.remove(0);
-    assert_eq!((&*open.text.en, open.to), ("open (no end)", 7));
+    assert_eq!(&*open.text.en, "open (no end)");
+    assert_eq!(open.to, 7);
 }
 
 #[test]
@@ -154,13 +154,14 @@ fn the_pages_of_a_long_recording_show_all_of_it() {
     let log: String = (1..=300).map(|count| format!("event{count}.\na {{\"a\":{count}}}\n")).collect();
     let table: String = (1..=100).map(|it| format!("A,write,x,{it},{},{}\n", 2 * it, 2 * it + 1)).collect();
     for (text, view, all) in [(log, View::Messages, 300), (table, View::Operations, 100)] {
-        let (judged, options) =
-            (Judged::new(read(&text).unwrap(), None).unwrap(), Options { view, ..Options::default() });
+        let judged = Judged::new(read(&text).unwrap(), None).unwrap();
+        let options = Options { view, ..Options::default() };
         let pages = judged.pages(&options);
         let stops =
             pages.iter().flat_map(|page| judged.draw(&Options { window: Some(*page), ..options.clone() }).stops);
         let shown: std::collections::BTreeSet<_> = stops.map(|stop| stop.at).collect();
-        assert_eq!((pages.len(), shown.len()), (4, all));
+        assert_eq!(pages.len(), 4);
+        assert_eq!(shown.len(), all);
     }
 }
 
@@ -169,8 +170,10 @@ fn a_long_log_opens_on_its_first_page() {
     let log: String = (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
     let judged = Judged::new(read(&log).unwrap(), None).unwrap();
     let options = Options { view: View::Messages, ..Options::default() };
-    let (drawing, pages) = (judged.draw(&options), judged.pages(&options));
-    assert_eq!((pages.len(), drawing.window), (4, pages[0]));
+    let drawing = judged.draw(&options);
+    let pages = judged.pages(&options);
+    assert_eq!(pages.len(), 4);
+    assert_eq!(drawing.window, pages[0]);
     assert!(drawing.svg.contains(">event-1-<"));
     assert!(judged.draw(&Options { window: Some(pages[2]), ..options }).svg.contains(">event-200-<"));
 }

@@ -69,14 +69,18 @@ pub fn timed(text: &str) -> Judged {
 
 /// A register whose operations take effect a millisecond apart. The one at `stale`, if any, reads the first value.
 pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> String {
-    let (mut dice, mut value, mut table) = (Dice(7), 0, String::new());
+    let mut dice = Dice(7);
+    let mut value = 0;
+    let mut table = String::new();
     for number in 0..operations {
-        let (at, reach) = (1000 * (number + 3), 490 * clients.min(5));
-        let (called, answered) =
-            (at - reach / 3 - dice.below(reach * 2 / 3), at + reach / 3 + dice.below(reach * 2 / 3));
+        let at = 1000 * (number + 3);
+        let reach = 490 * clients.min(5);
+        let called = at - reach / 3 - dice.below(reach * 2 / 3);
+        let answered = at + reach / 3 + dice.below(reach * 2 / 3);
         let writes = number == 0 || (dice.below(3) == 0 && stale != Some(number));
         value += usize::from(writes);
-        let (verb, seen) = (if writes { "write" } else { "read" }, if stale == Some(number) { 1 } else { value });
+        let verb = if writes { "write" } else { "read" };
+        let seen = if stale == Some(number) { 1 } else { value };
         table += &format!("c{},{verb},x,{seen},{called},{answered}\n", number % clients + 1);
     }
     table
@@ -85,9 +89,11 @@ pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> Stri
 /// Elections among `nodes`, one in every three steps, with messages that are lost.
 pub fn elections(nodes: usize, steps: i64) -> Judged {
     let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
-    let (mut recording, mut dice) = (Recording { scale: Scale::Steps, lanes, ..Recording::default() }, Dice(3));
+    let mut recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
+    let mut dice = Dice(3);
     for at in (1..steps).step_by(3) {
-        let (lane, term) = (dice.below(nodes), at / 3 + 1);
+        let lane = dice.below(nodes);
+        let term = at / 3 + 1;
         let voter = (lane + 1 + dice.below(nodes - 1)) % nodes;
         let mut send = |from, to, sent, arrived, label: &str| {
             recording.messages.push(Message { from, to, sent, arrived, label: label.to_owned() });

@@ -70,9 +70,13 @@ pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
     let document = parse(drawing);
     let root = document.root_element();
     let texts: Vec<_> = all(root, "text").map(|text| (text.text(), text_bounds(text))).collect();
-    let (width, height) = (number(root, "width"), number(root, "height"));
+    let width = number(root, "width");
+    let height = number(root, "height");
     for (place, (text, a)) in texts.iter().enumerate() {
-        assert!(a[0] >= -0.1 && a[1] >= 0.0 && a[2] <= width + 0.1 && a[3] <= height, "{name}: {text:?} at {a:?}");
+        assert!(a[0] >= -0.1, "{name}: {text:?} at {a:?}");
+        assert!(a[1] >= 0.0, "{name}: {text:?} at {a:?}");
+        assert!(a[2] <= width + 0.1, "{name}: {text:?} at {a:?}");
+        assert!(a[3] <= height, "{name}: {text:?} at {a:?}");
         for (other, b) in &texts[..place] {
             assert!(
                 a[2] <= b[0] || b[2] <= a[0] || a[3] <= b[1] || b[3] <= a[1],

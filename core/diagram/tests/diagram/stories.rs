@@ -9,7 +9,8 @@ use switchyard_history::{Consistency, Criterion, Question, Work};
 #[test]
 fn a_stale_read_is_described_with_what_each_other_order_would_need() {
     let story = timed(STALE).story(En);
-    assert_eq!((story.holds, &*story.headline), (Some(false), "Not linearizable: B reads 2 after it has read 3."));
+    assert_eq!(story.holds, Some(false));
+    assert_eq!(&*story.headline, "Not linearizable: B reads 2 after it has read 3.");
     assert_eq!(story.summary, "The first 10 operations have a valid order. The next fits nowhere.");
     let reasons: Vec<_> = story.reasons.iter().map(|(question, answer)| format!("{question} {answer}")).collect();
     let expected = [
@@ -67,7 +68,9 @@ fn a_violation_that_the_recording_reports_leads_story_and_views() {
         Some(ViolatedProperty { promise: "one_leader", at: 7, text: text!("Two lead.", "两个领导者。") });
     let judged = Judged::new(recording.clone(), None).unwrap();
     let story = judged.story(En);
-    assert_eq!((story.holds, &*story.headline, &*story.facts[0]), (Some(false), "Two lead.", "Linearizable."));
+    assert_eq!(story.holds, Some(false));
+    assert_eq!(&*story.headline, "Two lead.");
+    assert_eq!(&*story.facts[0], "Linearizable.");
     assert_eq!(judged.views(), [View::Messages, View::Operations]);
     recording.broken = None;
     assert_eq!(Judged::new(recording, None).unwrap().views(), [View::Operations, View::Messages]);
@@ -98,7 +101,8 @@ fn the_weakest_and_the_strongest_isolation_level_have_verdicts_of_their_own() {
 fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
     let mut recording = read(STALE).unwrap();
     let story = Judged::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().story(En);
-    assert_eq!((story.holds, &*story.facts[1]), (None, "A history does not show whether the replicas converge."));
+    assert_eq!(story.holds, None);
+    assert_eq!(&*story.facts[1], "A history does not show whether the replicas converge.");
     let usual = Question::about(recording.history.as_ref().unwrap());
     for (work, eventual) in [(Work::DEFAULT, Some(true)), (Work(0), None)] {
         recording.question = Some(Question { consistency: Consistency::EVENTUAL, work, ..usual });
@@ -111,8 +115,10 @@ fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
 fn every_sentence_of_a_story_has_its_chinese() {
     let is_chinese = |text: &str| text.is_empty() || text.chars().any(|letter| ('一'..='龥').contains(&letter));
     for (name, judged) in samples::all() {
-        let (english, story) = (judged.story(En), judged.story(Zh));
-        assert_eq!((english.reasons.len(), english.facts.len()), (story.reasons.len(), story.facts.len()));
+        let english = judged.story(En);
+        let story = judged.story(Zh);
+        assert_eq!(english.reasons.len(), story.reasons.len());
+        assert_eq!(english.facts.len(), story.facts.len());
         let reasons = story.reasons.iter().flat_map(|(question, answer)| [question, answer]);
         for sentence in [&story.headline, &story.summary].into_iter().chain(reasons).chain(&story.facts) {
             assert!(is_chinese(sentence), "{name}: {sentence}");

@@ -13,7 +13,8 @@ impl Describe for Paxos {
         // Two nodes exchange at most one message of each kind in each direction.
         let kind = label.split(' ').next().unwrap_or_default();
         let words = format!("deliver {kind} {} {}", name(step.from), name(step.to));
-        let (lane, received) = (step.to.into(), Some((step.from.into(), label)));
+        let lane = step.to.into();
+        let received = Some((step.from.into(), label));
         let mut telling = Description { words, lane, received, ..Description::default() };
         if let Some((after, outbox)) = self.deliver(before, step) {
             telling.sent = outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
@@ -34,7 +35,8 @@ fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(St
         Message::GetOk(value) => return Some(both("read", "读到", letter(value))),
         _ => {}
     }
-    let (old, new) = (before.servers[usize::from(step.to)], after.servers[usize::from(step.to)]);
+    let old = before.servers[usize::from(step.to)];
+    let new = after.servers[usize::from(step.to)];
     match step.message {
         Message::Put(_) => Some(both("leads ballot", "发起提案", ballot(new.ballot))),
         Message::Prepare(promised) => Some(both("promises", "承诺", ballot(promised))),

@@ -164,7 +164,8 @@ impl Cursor {
 
     #[inline]
     fn read(&mut self, level: &Level) -> usize {
-        let (mut number, mut shift) = (0, 0);
+        let mut number = 0;
+        let mut shift = 0;
         loop {
             let byte = level.bytes[self.offset];
             self.offset += 1;

@@ -95,7 +95,8 @@ fn counts_and_shortest_paths_are_those_of_the_definitions() {
     let mut outcomes = [[0; 2]; 3];
     for seed in 0..240 {
         // The large graphs have levels that are too wide to be kept.
-        let (nodes, kind) = (if seed % 5 == 0 { 4000 } else { 30 }, seed as usize % 3);
+        let nodes = if seed % 5 == 0 { 4000 } else { 30 };
+        let kind = seed as usize % 3;
         let graph = Graph::random(seed, nodes, u64::from(nodes / 2));
         let rare = one_in(u64::from(nodes), seed);
         let graph = match kind {
@@ -114,11 +115,8 @@ fn counts_and_shortest_paths_are_those_of_the_definitions() {
         assert_eq!(report.complete, kind == 1 || first.is_none(), "seed {seed}");
         let mut levels = levels(&graph, |_| true);
         levels.truncate(first.filter(|_| kind != 1).map_or(usize::MAX, |length| length + 1 + kind / 2));
-        assert_eq!(
-            (report.states, report.depth),
-            (levels.concat().len() as u64, levels.len() as u32 - 1),
-            "seed {seed}"
-        );
+        assert_eq!(report.states, levels.concat().len() as u64, "seed {seed}");
+        assert_eq!(report.depth, levels.len() as u32 - 1, "seed {seed}");
         if kind == 1 {
             let transitions: usize = levels.concat().iter().map(|node| successors(&graph, node).len()).sum();
             assert_eq!(report.transitions, transitions as u64, "seed {seed}");
@@ -151,7 +149,8 @@ fn the_report_does_not_depend_on_the_number_of_threads() {
 fn a_path_that_misses_the_goal_is_found_although_a_shorter_one_passes_it() {
     let graph = Graph::of(&[&[1, 2], &[4], &[3], &[4], &[]]).asking(Expect::Eventually, |node| node == 1);
     let report = graph.explore(Limits::default());
-    assert_eq!((report.states, report.findings[0].path.clone()), (5, Some(vec![2, 3, 4])));
+    assert_eq!(report.states, 5);
+    assert_eq!(report.findings[0].path.clone(), Some(vec![2, 3, 4]));
 }
 
 #[test]
@@ -186,7 +185,9 @@ fn cancelling_stops_at_the_counts_that_were_last_told() {
         told = progress;
         progress.states < 5000
     });
-    assert_eq!((report.states, report.transitions, report.complete), (told.states, told.transitions, false));
+    assert_eq!(report.states, told.states);
+    assert_eq!(report.transitions, told.transitions);
+    assert!(!report.complete);
     assert!((5000..12_000).contains(&report.states), "{}", report.states);
 }
 
@@ -197,7 +198,8 @@ fn a_long_chain_and_a_wide_fan_give_their_paths() {
     assert_eq!(report.findings.remove(0).path, Some((1..30_000).collect()));
 
     let mut fan = Graph { edges: vec![Vec::new(); 20_001], properties: Vec::new() };
-    (fan.edges[0], fan.edges[19_000]) = ((1..20_000).collect(), vec![20_000]);
+    fan.edges[0] = (1..20_000).collect();
+    fan.edges[19_000] = vec![20_000];
     let mut report = fan.asking(Expect::Sometimes, |node| node == 20_000).explore(Limits::default());
     assert_eq!(report.findings.remove(0).path, Some(vec![19_000, 20_000]));
 }

@@ -57,7 +57,8 @@ fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
 fn two_phase_commit_has_the_published_numbers_of_states() {
     for (managers, states) in [(3, 288), (5, 8_832), (7, 296_448)] {
         let report = all_of(&commit(managers));
-        assert_eq!((report.states, verdicts(&report)), (states, vec![Some(true); 3]));
+        assert_eq!(report.states, states);
+        assert_eq!(verdicts(&report), vec![Some(true); 3]);
         // Each manager prepares, is counted and learns; the coordinator decides once.
         assert_eq!(report.findings[1].path.as_ref().map(Vec::len), Some(3 * usize::from(managers) + 1));
     }
@@ -66,7 +67,8 @@ fn two_phase_commit_has_the_published_numbers_of_states() {
 #[test]
 fn paxos_has_as_many_states_as_the_example_of_stateright() {
     let report = all_of(&Paxos::default());
-    assert_eq!((report.states, verdicts(&report)), (16_668, vec![Some(true); 2]));
+    assert_eq!(report.states, 16_668);
+    assert_eq!(verdicts(&report), vec![Some(true); 2]);
     assert_eq!(report.findings[1].path.as_ref().map(Vec::len), Some(8));
 }
 
@@ -87,7 +89,8 @@ fn symmetry_leaves_one_state_of_each_orbit() {
         let mut renamings: Vec<_> = (0..size.pow(size)).map(names).filter(is_permutation).collect();
         // The first copy keeps its names.
         renamings.sort();
-        let (mut seen, mut orbits) = (BTreeSet::new(), BTreeSet::new());
+        let mut seen = BTreeSet::new();
+        let mut orbits = BTreeSet::new();
         let mut open = vec![vec![model.start(); renamings.len()]];
         while let Some(copies) = open.pop() {
             if !seen.insert(copies[0]) {
@@ -103,7 +106,8 @@ fn symmetry_leaves_one_state_of_each_orbit() {
         }
         assert_eq!(all_of(&model).states, seen.len() as u64);
         let report = all_of(&TwoPhaseCommit { symmetry: true, ..model });
-        assert_eq!((report.states, verdicts(&report)), (orbits.len() as u64, vec![Some(true); 3]));
+        assert_eq!(report.states, orbits.len() as u64);
+        assert_eq!(verdicts(&report), vec![Some(true); 3]);
     }
 }
 
@@ -133,6 +137,7 @@ fn a_leader_that_insists_on_its_own_value_lets_each_client_read_the_other_s() {
 fn sizes_outside_the_bounds_count_as_the_nearest_bound() {
     assert_eq!(all_of(&commit(0)), all_of(&commit(1)));
     let most = TwoPhaseCommit { symmetry: true, ..commit(u8::MAX) };
-    assert_eq!((most.lanes().len(), verdicts(&all_of(&most))), (16, vec![Some(true); 3]));
+    assert_eq!(most.lanes().len(), 16);
+    assert_eq!(verdicts(&all_of(&most)), vec![Some(true); 3]);
     assert_eq!(Paxos { clients: u8::MAX, own_value: false }.lanes(), ["S1", "S2", "S3", "C1", "C2", "C3"]);
 }

@@ -5,7 +5,9 @@ use switchyard_explore::Model;
 
 /// The states at each distance from the start, on paths that stay within `allowed`.
 pub fn levels<M: Model<State: Ord>>(model: &M, allowed: impl Fn(&M::State) -> bool) -> Vec<Vec<M::State>> {
-    let (mut levels, mut seen, mut level) = (Vec::new(), BTreeSet::new(), vec![model.start()]);
+    let mut levels = Vec::new();
+    let mut seen = BTreeSet::new();
+    let mut level = vec![model.start()];
     loop {
         level.retain(|state| allowed(state) && seen.insert(state.clone()));
         if level.is_empty() {

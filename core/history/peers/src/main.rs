@@ -47,16 +47,19 @@ fn compare(name: &str, histories: &[History], peer: &str, theirs: &dyn Fn(usize)
         let verdicts: Vec<_> = (0..histories.len()).map(check).collect();
         (verdicts, start.elapsed().as_secs_f64() * 1e3)
     };
-    let (mut columns, mut good) = ([const { Vec::new() }; 3], 0);
+    let mut columns = [const { Vec::new() }; 3];
+    let mut good = 0;
     for _ in 0..ROUNDS {
-        let ((our_verdicts, our_ms), (their_verdicts, their_ms)) = (timed(&ours), timed(theirs));
+        let (our_verdicts, our_ms) = timed(&ours);
+        let (their_verdicts, their_ms) = timed(theirs);
         assert_eq!(our_verdicts, their_verdicts, "{name}");
         good = our_verdicts.iter().filter(|holds| **holds).count();
         columns.iter_mut().zip([our_ms, their_ms, their_ms / our_ms]).for_each(|(column, it)| column.push(it));
     }
     columns.iter_mut().for_each(|column| column.sort_by(f64::total_cmp));
     let [ours, theirs, ratio] = columns.each_ref().map(|column| column[ROUNDS / 2]);
-    let (least, most) = (columns[2][0], columns[2][ROUNDS - 1]);
+    let least = columns[2][0];
+    let most = columns[2][ROUNDS - 1];
     println!(
         "{name:14} {good:3} hold  ours {ours:8.3}  {peer:12} {theirs:9.3}  {ratio:7.1}x ({least:.1} to {most:.1})"
     );

@@ -52,18 +52,23 @@ pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
         built.next_client();
         for step in process.items()? {
             let [word, key, value] = step.tuple()?;
-            let (key, value) = (key.required_value("a key")?, value.required_value("a value")?);
-            match is_write(&word)? {
-                true => built.add(&step, key, Action::Write(value), Value::Nil),
-                false => built.add(&step, key, Action::Read, value),
+            let key = key.required_value("a key")?;
+            let value = value.required_value("a value")?;
+            if is_write(&word)? {
+                built.add(&step, key, Action::Write(value), Value::Nil)
+            } else {
+                built.add(&step, key, Action::Read, value)
             };
         }
     }
     let keeps = |it| built.locate_error(crate::causal::check(&built.history, it, Work::DEFAULT)).map(|it| holds(&it));
-    let (causal, convergent, memory) = (keeps(Causal::Weak)?, keeps(Causal::Convergent)?, keeps(Causal::Memory)?);
-    let sequential = match convergent == false || memory == false {
-        true => Json::Bool(false),
-        false => holds(&built.locate_error(order::sequential(&built.history, Work::DEFAULT))?),
+    let causal = keeps(Causal::Weak)?;
+    let convergent = keeps(Causal::Convergent)?;
+    let memory = keeps(Causal::Memory)?;
+    let sequential = if convergent == false || memory == false {
+        Json::Bool(false)
+    } else {
+        holds(&built.locate_error(order::sequential(&built.history, Work::DEFAULT))?)
     };
     Ok(json!({"causal": causal, "convergent": convergent, "memory": memory, "sequential": sequential}))
 }
@@ -74,12 +79,14 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
     let mut free_ms = i64::MIN;
     for step in case.field("writes")?.items()? {
         let [value, called, answered] = step.tuple()?;
-        let (called, answered) = (called.integer()?, answered.integer()?);
+        let called = called.integer()?;
+        let answered = answered.integer()?;
         if called < std::mem::replace(&mut free_ms, answered) || answered < called {
             return Err(step.problem("expected a call after the last answer, and an answer after the call"));
         }
         let write = built.add(&step, Value::Nil, Action::Write(value.required_value("a value")?), Value::Nil);
-        (write.called, write.answered) = (called, Some(answered));
+        write.called = called;
+        write.answered = Some(answered);
     }
     for step in case.field("reads")?.items()? {
         let [started, value] = step.tuple()?;
@@ -98,7 +105,8 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
 pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
     let mut built = Builder::new(Model::Transactions, Value::Nil);
     for transaction in case.field("transactions")?.items()? {
-        let (ops, status) = (transaction.field("ops")?, transaction.field("status")?);
+        let ops = transaction.field("ops")?;
+        let status = transaction.field("status")?;
         let access = |step: &JsonInput| {
             let [word, key, value] = step.tuple()?;
             let key = key.text()?.into();
@@ -171,9 +179,11 @@ impl<'a> Builder<'a> {
     }
 
     fn add(&mut self, step: &JsonInput<'a>, key: Value, action: Action, answer: Value) -> &mut Operation {
-        let (line, client) = (self.steps.len(), self.history.clients.len() - 1);
+        let line = self.steps.len();
+        let client = self.history.clients.len() - 1;
         let name = if matches!(action, Action::Write(_)) { "write" } else { "read" };
-        let (outcome, place) = (Outcome::Ok(answer), Place { line, column: 0 });
+        let outcome = Outcome::Ok(answer);
+        let place = Place { line, column: 0 };
         self.steps.push(step.clone());
         self.history.operations.push(Operation {
             client,

@@ -13,7 +13,8 @@ use serde_json::{Value as Json, json};
 const SEQUENTIAL_WORK: Work = Work(Work::DEFAULT.0 / 20);
 
 pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
-    let (model, events) = (case.field("model")?, case.field("events")?.items()?);
+    let model = case.field("model")?;
+    let events = case.field("events")?.items()?;
     let names = || Model::ALL.map(|(name, _)| name).join(", ");
     let model = Model::named(model.text()?).ok_or_else(|| model.expected_error(&format!("one of {}", names())))?;
     let history = History { initial: case.field("init")?.value(), ..history(model, &events)? };
@@ -36,7 +37,8 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
     let mut paired = HistoryBuilder::default();
     for (line, event) in events.iter().enumerate() {
         let [client, kind, third, argument, more] = event.tuple()?;
-        let (client, at) = (client.required_value("a client")?, line as i64);
+        let client = client.required_value("a client")?;
+        let at = line as i64;
         let added = match kind.text()? {
             "call" => {
                 let verb = words::verb(third.text()?).map_err(|message| third.problem(message))?;

@@ -13,8 +13,10 @@ use std::collections::BTreeMap;
 const STEPS_MAX: usize = 1_000;
 
 pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
-    let (mut tree, mut sessions) = (ZooKeeper::default(), NameInterner::default());
-    let (mut results, mut events) = (Vec::new(), Vec::new());
+    let mut tree = ZooKeeper::default();
+    let mut sessions = NameInterner::default();
+    let mut results = Vec::new();
+    let mut events = Vec::new();
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
         let [session, word, path, more] = step.tuple()?;
         let session = sessions.intern(&session.required_value("a session")?);
@@ -64,7 +66,8 @@ fn command(word: &JsonInput, more: &JsonInput) -> Result<Command, Problem> {
 
 /// A step that etcd refuses, such as a put with a lease that has ended, leaves the revision as it is.
 pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
-    let (mut store, mut results) = (Etcd::default(), Vec::new());
+    let mut store = Etcd::default();
+    let mut results = Vec::new();
     for step in case.field("steps")?.items()? {
         let [word, first, then, otherwise] = step.tuple()?;
         let requests = |list: &JsonInput| list.items()?.iter().map(request).collect::<Result<_, _>>();

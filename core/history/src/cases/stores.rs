@@ -50,7 +50,8 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
         list.items()?.iter().map(place).collect()
     };
     let mut store = Quorum::new(nodes.len(), size("r")?, size("w")?);
-    let (mut acknowledged, mut reads) = (Vec::new(), Vec::new());
+    let mut acknowledged = Vec::new();
+    let mut reads = Vec::new();
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
         let [word, first, second, third] = step.tuple()?;
         if is_write(&word)? {
@@ -70,10 +71,13 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
 pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     let mut lock = Lock::new(case.field("ttlMs")?.count()?);
     let mut resource = if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
-    let (mut tokens, mut results, mut last_ms) = (BTreeMap::new(), Vec::new(), 0);
+    let mut tokens = BTreeMap::new();
+    let mut results = Vec::new();
+    let mut last_ms = 0;
     for step in case.field("steps")?.items()? {
         let [time, client, word] = step.tuple()?;
-        let (now_ms, client) = (time.count()?, client.required_value("a client")?);
+        let now_ms = time.count()?;
+        let client = client.required_value("a client")?;
         if now_ms < std::mem::replace(&mut last_ms, now_ms) {
             return Err(time.expected_error("a time that is not before the last"));
         }

@@ -59,7 +59,9 @@ impl Describer<'_> {
     }
 
     fn edge(&self, edge: &Edge) -> String {
-        let (from, to, key) = (self.name(edge.from), self.name(edge.to), key_name(&edge.key));
+        let from = self.name(edge.from);
+        let to = self.name(edge.to);
+        let key = key_name(&edge.key);
         match edge.dependency {
             _ if edge.from == edge.to => format!("{from}, on {key}"),
             Dependency::Ww => format!("{from} {} (ww)", self.write_evidence(edge)),

@@ -105,7 +105,8 @@ impl<'h> Automaton<'h> {
 
     fn intern(&mut self, value: Value) -> State {
         self.numbers.get(&value).copied().unwrap_or_else(|| {
-            let (value, state) = (Rc::new(value), self.values.len() as State);
+            let value = Rc::new(value);
+            let state = self.values.len() as State;
             self.numbers.insert(Rc::clone(&value), state);
             self.values.push(value);
             state

@@ -55,7 +55,9 @@ impl Items {
         let answer = |(call, &index): (usize, &usize)| (operations[index].answered.unwrap_or(i64::MAX), call);
         let mut by_answer: Vec<_> = chosen.iter().enumerate().map(answer).collect();
         by_answer.sort_unstable();
-        let (mut objects, mut states, mut by_call) = (BTreeMap::new(), Vec::new(), vec![0; chosen.len()]);
+        let mut objects = BTreeMap::new();
+        let mut states = Vec::new();
+        let mut by_call = vec![0; chosen.len()];
         let item = |(place, &(answered_count, call)): (usize, &(i64, usize))| {
             by_call[call] = place;
             let operation = &operations[chosen[call]];

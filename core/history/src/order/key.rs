@@ -38,7 +38,8 @@ impl<'h> KeySearch<'h> {
 
     /// Goes on for `share` units of work an operation, and for a quarter of what is left at most.
     pub(super) fn take_turn(&mut self, work: &mut Work, share: u64) -> Option<SearchOutcome> {
-        let (history, most) = (self.history, share.saturating_mul(self.chosen.len().max(TURN_LENGTH_MIN) as u64));
+        let history = self.history;
+        let most = share.saturating_mul(self.chosen.len().max(TURN_LENGTH_MIN) as u64);
         let pause = |work: Work| Work(work.0 - most.min(work.0.div_ceil(4)));
         if let Some(end) = self.search.run(work, pause(*work)) {
             return Some(end);
@@ -66,7 +67,8 @@ impl<'h> KeySearch<'h> {
 /// The first operation to be answered that needs a value of which no source is left: each is called too late, or is
 /// answered before an operation that shows another value and is itself answered before this one is called.
 fn first_stale_read(history: &History, chosen: &[usize]) -> Option<usize> {
-    let (operations, model) = (&history.operations, history.model);
+    let operations = &history.operations;
+    let model = history.model;
     if chosen.iter().any(|&index| matches!(operations[index].action, Action::Append(_))) {
         return None;
     }
@@ -83,7 +85,8 @@ fn first_stale_read(history: &History, chosen: &[usize]) -> Option<usize> {
     let mut by_answer: Vec<_> = answered.clone().map(|index| &operations[index]).collect();
     by_answer.sort_by_key(|operation| operation.answered);
     // The two values that were shown by the latest calls: one of them differs from any that is needed.
-    let (mut by_answer, mut shown) = (by_answer.into_iter().peekable(), Vec::<(i64, Value)>::new());
+    let mut by_answer = by_answer.into_iter().peekable();
+    let mut shown = Vec::<(i64, Value)>::new();
     let has_no_source = |&index: &usize| {
         let operation = &operations[index];
         while let Some(earlier) = by_answer.next_if(|earlier| earlier.precedes(operation)) {

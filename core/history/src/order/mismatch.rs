@@ -42,7 +42,8 @@ struct Case<'h> {
 
 impl Case<'_> {
     fn alternatives(&self, needs: &Value) -> Vec<Alternative> {
-        let (operations, model) = (&self.history.operations, self.history.model);
+        let operations = &self.history.operations;
+        let model = self.history.model;
         let misfit = &operations[self.mismatch];
         let provides = |&index: &usize| {
             let other = &operations[index];
@@ -76,7 +77,8 @@ impl Case<'_> {
 
     /// True when every order has `first` before `second`.
     fn is_before(&self, first: usize, second: usize) -> bool {
-        let (one, other) = (&self.history.operations[first], &self.history.operations[second]);
+        let one = &self.history.operations[first];
+        let other = &self.history.operations[second];
         (one.client == other.client && first < second && one.answered.is_some())
             || (self.constraints == OrderConstraints::RealTime && one.precedes(other))
     }

@@ -49,7 +49,8 @@ impl<'h> Prefixes<'h> {
         }
         sought.sort_unstable();
         sought.dedup();
-        let (mut starts, mut end) = (Vec::with_capacity(sought.len()), 0 as State);
+        let mut starts = Vec::with_capacity(sought.len());
+        let mut end = 0 as State;
         for bytes in &sought {
             starts.push(end);
             end = end.checked_add(State::try_from(bytes.len() + 1).ok()?)?;

@@ -23,7 +23,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) fn order(history: &History, chosen: &[usize], mut work: Work) -> Option<Vec<usize>> {
     let mut search = Search::new(history, chosen)?;
     // Each move is an item, with the length of the path that it continues.
-    let (mut memory, mut moves) = (VisitedSet::default(), Vec::new());
+    let mut memory = VisitedSet::default();
+    let mut moves = Vec::new();
     while let Some(front) = search.items.lane_heads.iter().copied().min().filter(|front| *front != NONE) {
         let mut cost = 0;
         if memory.insert_if_new(search.hash, &[], &mut cost) {
@@ -86,10 +87,12 @@ impl Search {
         let items = Items::new(history, chosen, OrderConstraints::RealTime, &mut Automaton::new(history, chosen));
         let (transactions, versions, registers, optional, path) = Default::default();
         let mut search = Self { items, transactions, versions, registers, optional, path, hash: 0 };
-        let (mut keys, mut numbers) = (BTreeMap::new(), BTreeMap::new());
+        let mut keys = BTreeMap::new();
+        let mut numbers = BTreeMap::new();
         for item in 0..search.items.all.len() {
             let operation = &history.operations[search.items.all[item].operation];
-            let (mut reads, mut writes) = (BTreeSet::new(), BTreeMap::new());
+            let mut reads = BTreeSet::new();
+            let mut writes = BTreeMap::new();
             for access in operation.accesses() {
                 let key = *keys.entry(access.key()).or_insert(search.registers.len());
                 if key == search.registers.len() {
@@ -174,7 +177,8 @@ impl Search {
     /// Its reads find their versions, and rules 1 and 2 allow its writes.
     fn fits(&self, item: usize) -> bool {
         let is_allowed = |write: &usize| {
-            let (version, current) = (&self.versions[*write], self.current(*write));
+            let version = &self.versions[*write];
+            let current = self.current(*write);
             let rival = self.registers[version.key].writers.iter().find(|other| **other != item);
             let is_early = rival.is_some_and(|rival| self.items.all[*rival].deadline < version.last_read);
             !(self.hides_version(item, *write) && self.versions[current].writers == 0

@@ -135,7 +135,8 @@ impl<'h> Search<'h> {
             if front == NONE || self.is_over_budget(work) {
                 return front;
             }
-            let (deadline, depth) = (self.items.all[front].deadline, self.path.len());
+            let deadline = self.items.all[front].deadline;
+            let depth = self.path.len();
             self.automaton.unpaid_work += 4 + self.items.lane_heads.len();
             for lane in 0..self.items.lane_heads.len() {
                 while let Some(item) = self.items.all.get(self.items.lane_heads[lane])
@@ -155,7 +156,8 @@ impl<'h> Search<'h> {
 
     /// Rules 4 and 5.
     fn add_moves(&mut self, front: usize, work: Work) {
-        let (first, due) = (self.moves.len(), self.items.all[front]);
+        let first = self.moves.len();
+        let due = self.items.all[front];
         for lane in 0..self.items.lane_heads.len() {
             let head = self.items.lane_heads[lane];
             let is_ready =
@@ -259,7 +261,9 @@ impl<'h> Search<'h> {
             furthest.path.truncate(furthest.shared);
             furthest.path.extend(self.path[furthest.shared..].iter().map(|(item, _)| item));
             furthest.states.clear();
-            (furthest.progress, furthest.front, furthest.shared) = (progress, front, self.path.len());
+            furthest.progress = progress;
+            furthest.front = front;
+            furthest.shared = self.path.len();
         }
         let state = self.items.states[self.items.all[front].key_index];
         let is_as_far = progress == furthest.progress && front == furthest.front;

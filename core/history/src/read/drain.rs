@@ -10,7 +10,8 @@ pub(super) fn expand(history: &mut History) -> Result<(), Error> {
     if history.operations.iter().all(|operation| operation.name != "drain") {
         return Ok(());
     }
-    let (mut rest, mut busy_until) = (std::mem::take(&mut history.operations).into_iter().peekable(), None);
+    let mut rest = std::mem::take(&mut history.operations).into_iter().peekable();
+    let mut busy_until = None;
     while let Some(mut operation) = rest.next() {
         let is_alone = busy_until < Some(operation.called) && rest.peek().is_none_or(|next| operation.precedes(next));
         busy_until = busy_until.max(operation.answered);

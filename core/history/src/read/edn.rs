@@ -139,7 +139,8 @@ impl<'t> Reader<'t> {
     }
 
     fn string(&mut self) -> Result<String, Error> {
-        let (mut text, mut letters) = (String::new(), self.rest().char_indices().skip(1));
+        let mut text = String::new();
+        let mut letters = self.rest().char_indices().skip(1);
         while let Some((offset, letter)) = letters.next() {
             match letter {
                 '"' => {

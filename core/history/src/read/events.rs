@@ -23,7 +23,8 @@ pub(crate) struct HistoryBuilder {
 impl HistoryBuilder {
     pub(crate) fn call(&mut self, client: &Value, call: Call, at: i64) -> Result<(), String> {
         let Call { verb: (verb, name), key, argument, place } = call;
-        let (action, client) = (verb.action(argument)?, self.client_index(client));
+        let action = verb.action(argument)?;
+        let client = self.client_index(client);
         self.open[client] = Some(self.operations.len());
         let outcome = Outcome::Unknown;
         self.operations.push(Operation { client, name, key, action, outcome, called: at, answered: None, place });

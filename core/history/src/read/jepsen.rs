@@ -32,7 +32,8 @@ struct Event {
 
 /// Maps, one after the other or in a list.
 pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
-    let (mut reader, mut events) = (Reader::new(text, START), Vec::new());
+    let mut reader = Reader::new(text, START);
+    let mut events = Vec::new();
     let closer = reader.open_list();
     while reader.has_more(closer, 0)? {
         let place = reader.place();
@@ -88,7 +89,8 @@ fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
     const BLANKS: [char; 2] = [' ', '\t'];
     line.match_indices(':').filter(|(colon, _)| line[..*colon].ends_with(BLANKS)).find_map(|(colon, _)| {
         let (kind, rest) = line[colon + 1..].split_once(BLANKS)?;
-        let (kind, rest) = (kind_of(kind)?, rest.trim_start().strip_prefix(':')?);
+        let kind = kind_of(kind)?;
+        let rest = rest.trim_start().strip_prefix(':')?;
         let (word, rest) = rest.split_at(rest.find(BLANKS).unwrap_or(rest.len()));
         Some((line[..colon].split_whitespace().next_back().unwrap_or_default(), kind, word, rest))
     })
@@ -120,7 +122,8 @@ fn event_of_map(mut map: Value, place: Place) -> Result<Option<Event>, String> {
 
 /// Cycles need no clients, so Elle's examples name none. Each such operation gets one of its own.
 fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
-    let (mut count, mut is_open) = (0, false);
+    let mut count = 0;
+    let mut is_open = false;
     for event in events.iter_mut().filter(|event| event.process == Value::Nil) {
         if is_open && event.kind == Kind::Invoke {
             return Err(event
@@ -128,7 +131,8 @@ fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
                 .error("this call overlaps another, and neither has a :process: expected their clients"));
         }
         count += usize::from(!is_open);
-        (event.process, is_open) = (Value::Text(format!("T{count}")), event.kind == Kind::Invoke);
+        event.process = Value::Text(format!("T{count}"));
+        is_open = event.kind == Kind::Invoke;
     }
     Ok(())
 }
@@ -138,7 +142,8 @@ fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<Hist
     let has_times = events.iter().all(|event| event.time.is_some()) && events.is_sorted_by(|a, b| a.time < b.time);
     let mut paired = HistoryBuilder::default();
     for (number, event) in events.into_iter().enumerate() {
-        let (place, at) = (event.place, event.time.filter(|_| has_times).unwrap_or(number as i64));
+        let place = event.place;
+        let at = event.time.filter(|_| has_times).unwrap_or(number as i64);
         // An operation that was never called and did not succeed says nothing.
         let is_void = matches!(event.kind, Kind::Fail | Kind::Info) && event.verb.0 != Verb::Transaction;
         if is_void && paired.open_call(&event.process).is_none() {
@@ -189,7 +194,8 @@ fn split_independent_keys(events: &mut [Event]) {
     if calls().all(is_pair) && calls().any(asks_with_a_key) {
         for event in events {
             if let [key, value] = event.value.items() {
-                (event.key, event.value) = (key.clone(), value.clone());
+                event.key = key.clone();
+                event.value = value.clone();
             }
         }
     }

@@ -135,7 +135,8 @@ impl Row {
     }
 
     fn operation(&self, style: &Style, clients: &mut NameInterner) -> Result<Operation, Error> {
-        let ((verb, name), value) = (self.verb, self.value(style)?);
+        let (verb, name) = self.verb;
+        let value = self.value(style)?;
         let called = time(&self.called, style.decimals)?;
         let is_open = ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());
         let answered = if is_open { None } else { Some(time(&self.answered, style.decimals)?) };
@@ -160,12 +161,14 @@ impl Row {
             }
         };
         let action = verb.action(value).map_err(|message| self.value.place.error(message))?;
-        let (client, key) = (clients.intern(&scalar(&self.client.text)), scalar(&self.key.text));
+        let client = clients.intern(&scalar(&self.client.text));
+        let key = scalar(&self.key.text);
         Ok(Operation { client, name, key, action, outcome, called, answered, place: self.client.place })
     }
 
     fn value(&self, style: &Style) -> Result<Value, Error> {
-        let (text, verb) = (&self.value.text, self.verb.0);
+        let text = &self.value.text;
+        let verb = self.verb.0;
         let single = |text: &str| match scalar(text) {
             Value::Int(_) | Value::Flag(_) if style.has_appends => text.into(),
             value => value,
@@ -210,7 +213,8 @@ fn check_clients(operations: &[Operation], clients: &[Value]) -> Result<(), Erro
         if let Some(before) = last[operation.client].replace(operation)
             && before.answered > Some(operation.called)
         {
-            let (client, line) = (&clients[operation.client], before.place.line);
+            let client = &clients[operation.client];
+            let line = before.place.line;
             let message = format!("client {client} still waits for line {line}: expected one operation at a time");
             return Err(operation.place.error(message));
         }

@@ -201,7 +201,8 @@ impl Etcd {
         if requests.iter().any(|it| matches!(it, Request::Put(_, _, Some(lease)) if !self.leases.contains_key(lease))) {
             return Err(Refusal::LeaseNotFound);
         }
-        let (mut answer, revision) = (Answer { succeeded: true, ..Answer::default() }, self.revision + 1);
+        let mut answer = Answer { succeeded: true, ..Answer::default() };
+        let revision = self.revision + 1;
         for request in requests {
             let (key, entry) = match request {
                 Request::Get(key) => {

@@ -146,7 +146,8 @@ impl ZooKeeper {
             Command::Delete(version) => self.delete(path, version, events).map(|()| Answer::Deleted),
             Command::Set(data, version) => {
                 let node = self.node(path, version)?;
-                (node.data, node.version) = (data, node.version + 1);
+                node.data = data;
+                node.version += 1;
                 let answer = Answer::Set(node.version);
                 self.fire(path, &[Watch::Data], Change::NodeDataChanged, events);
                 Ok(answer)

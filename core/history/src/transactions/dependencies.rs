@@ -48,7 +48,8 @@ impl Dependencies {
                 }
             }
             for access in operation.accesses() {
-                let (name, key) = (access.key(), &versions.keys[access.key()]);
+                let name = access.key();
+                let key = &versions.keys[access.key()];
                 let (own_writes, written) = own_writes.entry(name).or_default();
                 let Access::Read(_, value) = access else {
                     *written += 1;

@@ -33,7 +33,9 @@ pub(crate) fn strictly_serializable_by_reads(history: &History, work: Work) -> R
 }
 
 fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
-    let (mut found, mut work, mut timed) = (Dependencies::default(), with_pass_budget(history, work), None);
+    let mut found = Dependencies::default();
+    let mut work = with_pass_budget(history, work);
+    let mut timed = None;
     let searched = found.collect(history, versions, &mut work).and_then(|()| {
         timed = cycle(history, &versions.committed, &found.edges, &mut work)?;
         if timed.is_some() {
@@ -68,7 +70,8 @@ fn cycle(history: &History, committed: &[bool], edges: &[Edge], work: &mut Work)
     }
     // The edge that leads furthest back in time is the likeliest fault, and has the shortest way back.
     suspects.sort_by_cached_key(|&number| {
-        let (from, to) = (&operations[edges[number].from], &operations[edges[number].to]);
+        let from = &operations[edges[number].from];
+        let to = &operations[edges[number].to];
         to.answered.unwrap_or(i64::MAX).saturating_sub(from.called)
     });
     let any = close_cycle(&all, edges, &suspects[..1], work)?;
@@ -90,8 +93,10 @@ fn anti_dependencies(edges: &[Edge], mut numbers: Vec<usize>) -> Vec<usize> {
 
 /// The transactions, and after them their calls. One without an answer precedes nothing.
 fn real_time(history: &History, committed: &[bool]) -> Graph {
-    let (operations, count) = (&history.operations, history.operations.len());
-    let (mut graph, mut latest) = (Graph::new(2 * count), vec![None::<usize>; history.clients.len()]);
+    let operations = &history.operations;
+    let count = history.operations.len();
+    let mut graph = Graph::new(2 * count);
+    let mut latest = vec![None::<usize>; history.clients.len()];
     for (index, operation) in operations.iter().enumerate() {
         if index > 0 {
             graph.add(count + index - 1, count + index, REAL_TIME);
@@ -119,7 +124,8 @@ fn shorten_cycle(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
     let call = |place: usize| operations[cycle[place % cycle.len()].from].called;
     let mut latest: Vec<_> = (0..=cycle.len()).map(call).collect();
     (0..cycle.len()).rev().for_each(|place| latest[place] = latest[place].max(latest[place + 1]));
-    let (mut kept, mut place) = (Vec::new(), 0);
+    let mut kept = Vec::new();
+    let mut place = 0;
     while let Some(&edge) = cycle.get(place) {
         kept.push(edge.clone());
         let answered = operations[edge.to].answered.unwrap_or(i64::MAX);

@@ -141,7 +141,8 @@ impl<'h> KeyVersions<'h> {
 
     /// Puts the committed among `values` in a row, and gives the last.
     fn chain(&mut self, values: &'h [Value], committed: &[bool]) -> Option<&'h Value> {
-        let (mut last, mut rank) = (None, 0);
+        let mut last = None;
+        let mut rank = 0;
         for value in values {
             if let Some(write) =
                 self.writes.get_mut(value).filter(|write| committed[write.writer] && write.rank.is_none())

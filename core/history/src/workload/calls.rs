@@ -22,7 +22,8 @@ pub(super) struct Call<'h> {
 
 /// For each operation of a client, in order, the index of its invocation and that of its outcome.
 pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
-    let (mut operations, mut open) = (Vec::new(), BTreeMap::new());
+    let mut operations = Vec::new();
+    let mut open = BTreeMap::new();
     for (index, entry) in history.iter().enumerate().filter(|(_, entry)| entry.process != Process::Nemesis) {
         if entry.kind == Kind::Invoke {
             open.insert(entry.process, operations.len());
@@ -80,15 +81,18 @@ impl<'h> Call<'h> {
 
     /// The finding about an operation whose value is not `expected`.
     pub(super) fn malformed_finding(&self, expected: &str) -> Finding {
-        let (f, node, time, value) = (self.invoke.f, self.node(), self.time_text(), format_json(&self.end.value));
+        let f = self.invoke.f;
+        let node = self.node();
+        let time = self.time_text();
+        let value = format_json(&self.end.value);
         let sentence = format!("the {f} on {node} at {time} has the value {value}: expected {expected}");
         Finding::new("malformed", sentence, [self.end_index]).with_rules(Rules::Strict)
     }
 
     /// The operation for the crate's general checkers. Its place is its line in `history.edn`.
     pub(super) fn operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
-        let (called, answered) =
-            (self.invoke_index as i64, (outcome != Outcome::Unknown).then_some(self.end_index as i64));
+        let called = self.invoke_index as i64;
+        let answered = (outcome != Outcome::Unknown).then_some(self.end_index as i64);
         let place = Place { line: self.invoke_index + 1, column: 1 };
         Operation { client: 0, name: self.invoke.f, key, action, outcome, called, answered, place }
     }
@@ -96,7 +100,9 @@ impl<'h> Call<'h> {
 
 /// A history for the general checkers, in which each process is a client under the name of its node.
 pub(super) fn history<'c>(model: Model, all: impl IntoIterator<Item = (&'c Call<'c>, Operation)>) -> History {
-    let (mut numbers, mut clients, mut operations) = (BTreeMap::new(), Vec::new(), Vec::new());
+    let mut numbers = BTreeMap::new();
+    let mut clients = Vec::new();
+    let mut operations = Vec::new();
     for (call, operation) in all {
         let client = *numbers.entry(call.invoke.process).or_insert_with(|| {
             clients.push(call.node());

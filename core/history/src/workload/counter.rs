@@ -14,7 +14,8 @@ type Ranges = Vec<(i128, i128)>;
 
 pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
     let mut part = CheckResult::default();
-    let (mut adds, mut reads) = (Vec::new(), Vec::new());
+    let mut adds = Vec::new();
+    let mut reads = Vec::new();
     for call in calls.iter().filter(|call| call.outcome() != Kind::Fail) {
         let (numbers, value) = match (call.invoke.f, call.answer()) {
             ("read", None) => continue,
@@ -88,7 +89,9 @@ fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Fi
     reads.iter().find_map(|(read, value)| {
         let (low, high) = bounds[adds.partition_point(|(add, _)| add.invoke_index < read.end_index)];
         (!(low..=high).contains(value)).then(|| {
-            let (node, time, range) = (read.node(), read.time_text(), format_ranges(&[(low, high)]));
+            let node = read.node();
+            let time = read.time_text();
+            let range = format_ranges(&[(low, high)]);
             let sentence =
                 format!("the read of {node} at {time} is {value}, but the adds until then allow only {range}");
             Finding::new("impossible-read", sentence, [read.end_index]).with_rules(Rules::Strict)

@@ -78,7 +78,8 @@ pub enum Failure {
 impl Entry {
     /// A client's call to `node`.
     pub fn invoke(time: u64, process: u64, node: &str, f: &'static str, value: Json) -> Self {
-        let (process, node) = (Process::Client(process), node.to_owned());
+        let process = Process::Client(process);
+        let node = node.to_owned();
         Self { time, process, node, kind: Kind::Invoke, f, value, error: None, is_final: false }
     }
 

@@ -10,7 +10,10 @@ const WIDTH_MAX: usize = 100;
 /// A map for each entry, on the line of its index plus 1.
 pub fn history_edn(history: &[Entry]) -> String {
     let line = |(index, entry): (usize, &Entry)| {
-        let (time, kind, process, f) = (entry.time, entry.kind.name(), process(entry), Edn::keyword(entry.f));
+        let time = entry.time;
+        let kind = entry.kind.name();
+        let process = process(entry);
+        let f = Edn::keyword(entry.f);
         let mut line = format!(
             "{{:index {index}, :time {time}, :type :{kind}, :process {process}, :f {f}, :value {}",
             value(entry)
@@ -76,7 +79,8 @@ fn value(entry: &Entry) -> String {
 }
 
 fn indented(edn: &Edn, column: usize) -> String {
-    let (line, between) = (edn.to_string(), format!("\n{:column$} ", ""));
+    let line = edn.to_string();
+    let between = format!("\n{:column$} ", "");
     match edn {
         _ if column + line.len() <= WIDTH_MAX => line,
         Edn::Map(fields) => {

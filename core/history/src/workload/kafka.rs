@@ -34,7 +34,8 @@ const ERROR_TYPES: [&str; 10] = [
 struct Errors(BTreeMap<&'static str, (usize, Vec<Finding>)>);
 
 pub(super) fn check(calls: &[Call]) -> CheckResult {
-    let (mut part, mut errors) = (CheckResult::default(), Errors::default());
+    let mut part = CheckResult::default();
+    let mut errors = Errors::default();
     let steps = steps::parse(calls, &mut part);
     let logs = Logs::new(&steps, &mut errors);
     logs.check_messages(&steps, &mut errors);

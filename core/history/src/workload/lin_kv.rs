@@ -24,7 +24,8 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
             None => part.add_finding("malformed", || call.malformed_finding("a key and a value")),
         }
     }
-    let (mut results, mut failures) = (Vec::new(), Vec::new());
+    let mut results = Vec::new();
+    let mut failures = Vec::new();
     for register in registers.values() {
         let share = Work(work.0 / calls.len() as u64 * register.len() as u64);
         let (holds, result) = check_register(register, share, &mut part);
@@ -99,7 +100,8 @@ fn operation(call: &Call) -> Option<Operation> {
 }
 
 fn finding(rules: Rules, key: &str, call: &Call, misfit: &Mismatch) -> Finding {
-    let (node, argument) = (call.node(), &call.end.value[1]);
+    let node = call.node();
+    let argument = &call.end.value[1];
     let what = match call.invoke.f {
         "cas" => format!("a cas from {} to {}", format_json(&argument[0]), format_json(&argument[1])),
         f => format!("a {f}"),
@@ -111,9 +113,10 @@ fn finding(rules: Rules, key: &str, call: &Call, misfit: &Mismatch) -> Finding {
     };
     let state = |state: &Value| if *state == Value::Nil { "nothing".to_owned() } else { state.to_string() };
     let states: Vec<_> = misfit.states.iter().map(state).collect();
-    let why = match states.is_empty() {
-        true => "which fits into no order".to_owned(),
-        false => format!("when the key held {}", states.join(" or ")),
+    let why = if states.is_empty() {
+        "which fits into no order".to_owned()
+    } else {
+        format!("when the key held {}", states.join(" or "))
     };
     let name = if rules == Rules::Strict { "wrong-error" } else { "not-linearizable" };
     let sentence = format!("key {key} is not linearizable: at {} {answer}, {why}", call.time_text());

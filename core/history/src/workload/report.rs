@@ -104,10 +104,12 @@ impl Report {
     }
 
     pub(super) fn of(parts: [(&'static str, CheckResult); 3]) -> Self {
-        let (summary, stable_latencies) = (parts[0].1.summary.clone(), parts[0].1.stable_latencies);
+        let summary = parts[0].1.summary.clone();
+        let stable_latencies = parts[0].1.stable_latencies;
         let mut findings: Vec<_> = parts.iter().flat_map(|(_, part)| part.findings.iter().cloned()).collect();
         findings.sort_by_key(|finding| (finding.holds != Holds::No, finding.rules));
-        let (verdict, strict) = (worst(&findings, Rules::Maelstrom), worst(&findings, Rules::Strict));
+        let verdict = worst(&findings, Rules::Maelstrom);
+        let strict = worst(&findings, Rules::Strict);
         let parts = parts.into_iter().map(|(name, part)| (name, part.into_map())).collect();
         Self { verdict, strict, findings, summary, stable_latencies, parts }
     }
@@ -115,7 +117,8 @@ impl Report {
 
 impl Finding {
     pub(super) fn new(name: &str, sentence: String, entries: impl IntoIterator<Item = usize>) -> Self {
-        let (name, entries) = (name.to_owned(), entries.into_iter().collect());
+        let name = name.to_owned();
+        let entries = entries.into_iter().collect();
         Self { name, rules: Rules::Maelstrom, holds: Holds::No, sentence, entries, missing: None }
     }
 
@@ -156,7 +159,8 @@ impl CheckResult {
     }
 
     fn into_map(self) -> Edn {
-        let (verdict, strict) = (worst(&self.findings, Rules::Maelstrom), worst(&self.findings, Rules::Strict));
+        let verdict = worst(&self.findings, Rules::Maelstrom);
+        let strict = worst(&self.findings, Rules::Strict);
         let mut fields = vec![("valid?", validity(verdict))];
         fields.extend(self.fields);
         let beyond = self.findings.iter().filter(|finding| finding.rules == Rules::Strict);

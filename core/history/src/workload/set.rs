@@ -38,7 +38,9 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     let mut part = CheckResult::default();
     let elements = elements(calls, &mut part);
     let with = |outcome| elements.iter().filter(|element| element.outcome() == outcome).collect::<Vec<_>>();
-    let (stable, lost, never_read) = (with(AddOutcome::Stable), with(AddOutcome::Lost), with(AddOutcome::NeverRead));
+    let stable = with(AddOutcome::Stable);
+    let lost = with(AddOutcome::Lost);
+    let never_read = with(AddOutcome::NeverRead);
     part.findings.extend(lost.first().and_then(|element| element.missing_finding("lost", element.absent?, lost.len())));
     if stable.is_empty() && lost.is_empty() {
         let sentence = format!("no value was read, of {} that were added", elements.len());
@@ -78,7 +80,8 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
 
 /// Takes the reads from the last. A value is looked for only until a read lacks it, so the cost is that of the reads' lists.
 fn elements<'c>(calls: &'c [Call<'c>], part: &mut CheckResult) -> Vec<Element<'c>> {
-    let (mut elements, mut places) = (Vec::new(), BTreeMap::<Value, usize>::new());
+    let mut elements = Vec::new();
+    let mut places = BTreeMap::<Value, usize>::new();
     for add in calls.iter().filter(|call| call.invoke.f != "read") {
         places.entry(canonical_value(&add.invoke.value)).or_insert_with(|| {
             let known = add.answer().map(|_| add);
@@ -161,7 +164,10 @@ impl<'c> Element<'c> {
             if read.invoke.is_final { "final read".to_owned() } else { format!("read at {}", read.time_text()) };
         let verb = if known.invoke.f == "read" { "returned" } else { "acknowledged" };
         let others = if count > 1 { format!(" (1 of {count} {name} values)") } else { String::new() };
-        let (node, value, witness, time) = (read.node(), format_json(self.value()), known.node(), known.time_text());
+        let node = read.node();
+        let value = format_json(self.value());
+        let witness = known.node();
+        let time = known.time_text();
         let sentence = format!("{node} lacks {value} in its {which}, though {witness} {verb} it at {time}{others}");
         let missing =
             Missing { node: read.invoke.node.clone(), value: self.value().clone(), invoked: self.add.invoke_index };

@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 pub(super) fn check_counts(calls: &[Call]) -> CheckResult {
     let mut functions: BTreeMap<&str, Vec<Call>> = BTreeMap::new();
     calls.iter().for_each(|call| functions.entry(call.invoke.f).or_default().push(*call));
-    let (mut findings, mut by_f) = (Vec::new(), Vec::new());
+    let mut findings = Vec::new();
+    let mut by_f = Vec::new();
     for (f, calls) in functions {
         // A crash is the client's own doing, and has no answer.
         let is_valid = f == "crash" || count(&calls, Kind::Ok) > 0;
@@ -27,11 +28,13 @@ pub(super) fn check_counts(calls: &[Call]) -> CheckResult {
 }
 
 pub(super) fn check_availability(calls: &[Call], demanded: Option<f64>) -> CheckResult {
-    let (ok, all) = (count(calls, Kind::Ok), calls.len());
+    let ok = count(calls, Kind::Ok);
+    let all = calls.len();
     let fraction = if all == 0 { 1.0 } else { ok as f64 / all as f64 };
     let first = calls.iter().filter(|call| call.answer().is_none()).min_by_key(|call| call.invoke.f == "crash");
     let finding = demanded.filter(|demanded| fraction < *demanded).zip(first).map(|(demanded, call)| {
-        let (failure, time) = (call.failure_text(), call.time_text());
+        let failure = call.failure_text();
+        let time = call.time_text();
         let sentence =
             format!("{ok} of {all} operations succeeded, below the availability of {demanded}: at {time} {failure}");
         Finding::new("unavailable", sentence, [call.end_index])

@@ -47,7 +47,8 @@ pub(super) fn check(workload: Workload, calls: &[Call], options: &Options) -> Ch
 
 impl<'c> Run<'c> {
     fn new(workload: Workload, calls: &'c [Call<'c>], level: usize, part: &mut CheckResult) -> Self {
-        let (has_registers, mut all) = (workload == Workload::TxnRwRegister, Vec::new());
+        let has_registers = workload == Workload::TxnRwRegister;
+        let mut all = Vec::new();
         let is_version =
             |value: &Value| if has_registers { !value.is_empty() } else { matches!(value, Value::List(_)) };
         let answers = |asked: &Access, answered: &Access| match (asked, answered) {
@@ -80,7 +81,8 @@ impl<'c> Run<'c> {
     }
 
     fn judge(&self, options: &Options, part: &mut CheckResult) -> Result<(), Error> {
-        let (history, work) = (&self.history, options.work);
+        let history = &self.history;
+        let work = options.work;
         let verdict = match self.level {
             READ_UNCOMMITTED => transactions::read_uncommitted(history, work),
             READ_COMMITTED => transactions::check(history, None, Isolation::ReadCommitted, work),
@@ -88,7 +90,9 @@ impl<'c> Run<'c> {
             SERIALIZABLE => transactions::check(history, None, Isolation::Serializable, work),
             _ => transactions::strictly_serializable_by_reads(history, work),
         }?;
-        let (mut anomalies, mut weakest, mut caveat) = (Vec::new(), usize::MAX, verdict.caveat);
+        let mut anomalies = Vec::new();
+        let mut weakest = usize::MAX;
+        let mut caveat = verdict.caveat;
         let mut findings: Vec<_> = verdict.findings.iter().map(|found| self.finding(found)).collect();
         // Cycles follow from lists that disagree, and say less about the mistake.
         findings.sort_by_key(|(finding, _)| finding.name != "incompatible-order");
@@ -163,10 +167,12 @@ impl<'c> Run<'c> {
         let alone = Verdict { findings: vec![found.clone()], ..Verdict::from_holds(Holds::No) };
         let lines = describe(&self.history, Consistency::Linearizable, &alone);
         let mut paragraph = lines.iter().skip_while(|line| !line.is_empty()).skip(1).map(|line| line.trim_start());
-        let (head, steps) = (paragraph.next().unwrap_or_default(), paragraph.collect::<Vec<_>>().join("; "));
-        match steps.is_empty() {
-            true => format!("in history.edn, {}", head.trim_end_matches('.')),
-            false => format!("{head} In history.edn, {steps}"),
+        let head = paragraph.next().unwrap_or_default();
+        let steps = paragraph.collect::<Vec<_>>().join("; ");
+        if steps.is_empty() {
+            format!("in history.edn, {}", head.trim_end_matches('.'))
+        } else {
+            format!("{head} In history.edn, {steps}")
         }
     }
 }

@@ -33,7 +33,8 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
 }
 
 fn finding(first: &Call, second: &Call) -> Finding {
-    let (id, entries) = (&first.end.value, [first.end_index, second.end_index]);
+    let id = &first.end.value;
+    let entries = [first.end_index, second.end_index];
     let [one, other] = [first, second].map(|call| format!("{} at {}", call.node(), call.time_text()));
     let sentence = format!("the id {} was given out twice, by {one} and by {other}", format_json(id));
     Finding::new("duplicated", sentence, entries)

@@ -98,7 +98,8 @@ fn an_error_has_its_path() {
         ("store/quorum", json!({"nodes": ["a"], "r": 2}), "r", "expected a whole number from 1 to 1, not 2"),
     ] {
         let problem = solve(kind, &case).unwrap_err();
-        assert_eq!((&*problem.path, &*problem.message), (path, message));
+        assert_eq!(&*problem.path, path);
+        assert_eq!(&*problem.message, message);
     }
 }
 

@@ -4,7 +4,8 @@ use switchyard_history::transactions::strictly_serializable;
 use switchyard_history::{Consistency, Question, Work, describe, judge, read};
 
 fn described(consistency: &str, text: &str) -> String {
-    let (history, consistency) = (read(text).expect("a history"), Consistency::named(consistency).expect("a name"));
+    let history = read(text).expect("a history");
+    let consistency = Consistency::named(consistency).expect("a name");
     let verdict = judge(&history, &Question { consistency, ..Question::about(&history) }).expect("a verdict");
     describe(&history, consistency, &verdict).join("\n")
 }

@@ -9,12 +9,14 @@ use switchyard_history::{Access, Action, History, Holds, Model, Operation, Outco
 type Before = fn(&History, usize, usize) -> bool;
 
 fn by_client(history: &History, first: usize, second: usize) -> bool {
-    let (one, other) = (&history.operations[first], &history.operations[second]);
+    let one = &history.operations[first];
+    let other = &history.operations[second];
     first < second && one.client == other.client && one.answered.is_some()
 }
 
 fn in_time(history: &History, first: usize, second: usize) -> bool {
-    let (one, other) = (&history.operations[first], &history.operations[second]);
+    let one = &history.operations[first];
+    let other = &history.operations[second];
     one.precedes(other) || (one.key == other.key && by_client(history, first, second))
 }
 
@@ -27,7 +29,8 @@ fn has_order(
     states: &BTreeMap<Value, Value>,
 ) -> bool {
     let goes_on = |&next: &usize| {
-        let (operation, mut states) = (&history.operations[next], states.clone());
+        let operation = &history.operations[next];
+        let mut states = states.clone();
         let state = states.entry(operation.key.clone()).or_insert_with(|| history.start(&operation.key));
         let rest: Vec<_> = left.iter().copied().filter(|&other| other != next).collect();
         !rest.iter().any(|&other| before(history, other, next))
@@ -52,7 +55,8 @@ fn assert_is_an_order(history: &History, before: Before, verdict: &Verdict) {
         let state = states.entry(&operation.key).or_insert_with(|| history.start(&operation.key));
         assert!(history.model.apply(state, operation), "{history:?}");
         for later in &verdict.order[place + 1..] {
-            assert!(!before(history, later.operation, point.operation) && point.at <= later.at, "{history:?}");
+            assert!(!before(history, later.operation, point.operation), "{history:?}");
+            assert!(point.at <= later.at, "{history:?}");
         }
         assert!(point.at.is_none_or(|at| (operation.called..=operation.answered.unwrap_or(at)).contains(&at)));
     }
@@ -62,7 +66,8 @@ fn assert_is_an_order(history: &History, before: Before, verdict: &Verdict) {
 }
 
 fn action(rng: &mut Rng, model: Model) -> (Action, Value) {
-    let (flag, text) = (Value::Flag(rng.below(3) > 0), Value::from(["a", "b", "", "ab", "ba", "aa"][rng.below(6)]));
+    let flag = Value::Flag(rng.below(3) > 0);
+    let text = Value::from(["a", "b", "", "ab", "ba", "aa"][rng.below(6)]);
     let letter = Value::from(["a", "b", "c"][rng.below(3)]);
     let or_nil = if rng.below(3) == 0 { Value::Nil } else { rng.int(2) };
     match (model, rng.below(5)) {
@@ -89,10 +94,12 @@ fn action(rng: &mut Rng, model: Model) -> (Action, Value) {
 }
 
 fn random(rng: &mut Rng, model: Model) -> History {
-    let (mut free, keys) = ([0; 4], if model == Model::Transactions { 1 } else { 1 + rng.below(3) / 2 });
+    let mut free = [0; 4];
+    let keys = if model == Model::Transactions { 1 } else { 1 + rng.below(3) / 2 };
     let unanswered = 1 + rng.below(4);
     let mut one = |rng: &mut Rng| {
-        let (client, (action, answer)) = (rng.below(4), action(rng, model));
+        let client = rng.below(4);
+        let (action, answer) = action(rng, model);
         let called = free[client] + rng.below(4) as i64;
         free[client] = called + rng.below(5) as i64;
         let whole =
@@ -134,12 +141,14 @@ fn to_lists(operation: &mut Operation) {
 #[test]
 fn the_search_agrees_with_trying_every_order() {
     for (name, model) in Model::ALL {
-        let (mut rng, mut seen) = (Rng(19), [Seen::default(), Seen::default()]);
+        let mut rng = Rng(19);
+        let mut seen = [Seen::default(), Seen::default()];
         for _ in 0..if matches!(model, Model::Register | Model::KeyValue) { 2_000 } else { 400 } {
             let history = random(&mut rng, model);
             let verdicts = [linearizable(&history, Work::DEFAULT), sequential(&history, Work::DEFAULT)];
             for ((verdict, before), seen) in verdicts.into_iter().zip([in_time as Before, by_client]).zip(&mut seen) {
-                let (verdict, holds) = (verdict.unwrap(), by_definition(&history, before, i64::MAX));
+                let verdict = verdict.unwrap();
+                let holds = by_definition(&history, before, i64::MAX);
                 assert_eq!(verdict.holds, if holds { Holds::Yes } else { Holds::No }, "{history:?}");
                 assert_is_an_order(&history, before, &verdict);
                 seen.note(holds);
@@ -151,7 +160,9 @@ fn the_search_agrees_with_trying_every_order() {
 
 #[test]
 fn little_work_gives_the_same_verdict_or_none() {
-    let (mut rng, mut unknown, mut walls) = (Rng(8), 0, 0);
+    let mut rng = Rng(8);
+    let mut unknown = 0;
+    let mut walls = 0;
     for round in 0..6_000 {
         let history = random(&mut rng, [Model::Register, Model::Register, Model::KeyValue, Model::Lock][round % 4]);
         let [hasty, full] = [Work(rng.below(400) as u64), Work::DEFAULT].map(|it| linearizable(&history, it).unwrap());
@@ -162,7 +173,8 @@ fn little_work_gives_the_same_verdict_or_none() {
         unknown += usize::from(hasty.holds == Holds::Unknown);
         walls += usize::from(hasty.holds == Holds::No && hasty.caveat.is_some());
     }
-    assert!(unknown > 100 && walls > 100, "{unknown} {walls}");
+    assert!(unknown > 100, "{unknown} {walls}");
+    assert!(walls > 100, "{unknown} {walls}");
 }
 
 #[test]
@@ -170,7 +182,8 @@ fn many_lost_answers_do_not_hide_a_late_violation() {
     // The lost writes explain the reads in countless ways; the last read needs a compare-and-set that cannot succeed.
     let mut operations = Vec::new();
     let mut add = |action, answer: Option<i64>| {
-        let (at, whole) = (2 * operations.len() as i64, operation(operations.len(), Value::Nil, action, Value::Nil));
+        let at = 2 * operations.len() as i64;
+        let whole = operation(operations.len(), Value::Nil, action, Value::Nil);
         let outcome = answer.map_or(Outcome::Unknown, |answer| Outcome::Ok(Value::Int(answer)));
         operations.push(Operation { called: at, answered: answer.map(|_| at + 1), outcome, ..whole });
     };
@@ -182,12 +195,14 @@ fn many_lost_answers_do_not_hide_a_late_violation() {
     add(Action::Cas(Value::Int(8), Value::Int(9)), None);
     add(Action::Read, Some(9));
     let verdict = linearizable(&history(Model::Register, operations), Work(1_000_000)).unwrap();
-    assert_eq!((verdict.caveat, verdict.misfit.unwrap().operation), (None, 103));
+    assert_eq!(verdict.caveat, None);
+    assert_eq!(verdict.misfit.unwrap().operation, 103);
 }
 
 #[test]
 fn the_misfit_is_the_first_answer_that_leaves_no_order() {
-    let (mut rng, mut misfits) = (Rng(7), 0);
+    let mut rng = Rng(7);
+    let mut misfits = 0;
     for _ in 0..1_500 {
         let history = random(&mut rng, Model::Register);
         if let Some(misfit) = linearizable(&history, Work::DEFAULT).unwrap().misfit {
@@ -202,17 +217,21 @@ fn the_misfit_is_the_first_answer_that_leaves_no_order() {
 
 /// What `clients` see of a store that is right: each operation takes effect at a moment of its own.
 fn recorded(clients: usize, keys: usize, count: usize) -> History {
-    let (mut rng, mut free, mut states) = (Rng(3), vec![0; clients], vec![String::new(); keys]);
+    let mut rng = Rng(3);
+    let mut free = vec![0; clients];
+    let mut states = vec![String::new(); keys];
     let mut timed = Vec::new();
     for number in 0..count {
         let client = number % clients;
-        let (called, effect) = (free[client] + 1, free[client] + 1 + rng.below(100) as i64);
+        let called = free[client] + 1;
+        let effect = free[client] + 1 + rng.below(100) as i64;
         free[client] = effect + rng.below(100) as i64;
         timed.push((effect, client, called, free[client]));
     }
     timed.sort_unstable();
     let one = |(number, (_, client, called, answered))| {
-        let (key, text) = (rng.below(keys), format!("<{number}>"));
+        let key = rng.below(keys);
+        let text = format!("<{number}>");
         let (action, answer) = match rng.below(10) {
             0 => {
                 states[key].clone_from(&text);
@@ -233,7 +252,8 @@ fn recorded(clients: usize, keys: usize, count: usize) -> History {
 
 #[test]
 fn fifty_clients_take_a_twentieth_of_the_bound() {
-    let (mut history, work) = (recorded(50, 10, 5_000), Work(Work::DEFAULT.0 / 20));
+    let mut history = recorded(50, 10, 5_000);
+    let work = Work(Work::DEFAULT.0 / 20);
     assert_eq!(linearizable(&history, work).unwrap().holds, Holds::Yes);
     let spoilt = history.operations.iter().rposition(|operation| operation.action == Action::Read).unwrap();
     history.operations[spoilt].outcome = Outcome::Ok("never".into());
@@ -247,7 +267,8 @@ fn a_search_that_is_too_long_ends_as_unknown_and_hides_no_other_key() {
         |key: &str| Operation { called: 1, answered: Some(2), ..operation(0, key.into(), Action::Take, "x".into()) };
     let mut history = history(Model::Queue, (1..30).map(add).chain([take("hard")]).collect());
     let verdict = linearizable(&history, Work(200_000)).unwrap();
-    assert_eq!((verdict.holds, verdict.caveat), (Holds::Unknown, Some(Caveat::OutOfWork)));
+    assert_eq!(verdict.holds, Holds::Unknown);
+    assert_eq!(verdict.caveat, Some(Caveat::OutOfWork));
     history.operations.push(Operation { client: 1, ..take("plain") });
     assert_eq!(linearizable(&history, Work(200_000)).unwrap().misfit.unwrap().operation, 30);
 }

@@ -21,7 +21,8 @@ impl Rng {
 
 /// An operation at time 0, with an answer.
 pub fn operation(client: usize, key: Value, action: Action, answer: Value) -> Operation {
-    let (outcome, place) = (Outcome::Ok(answer), Place::default());
+    let outcome = Outcome::Ok(answer);
+    let place = Place::default();
     Operation { client, name: "test", key, action, outcome, called: 0, answered: Some(0), place }
 }
 

@@ -35,7 +35,8 @@ fn every_format_gives_the_same_operations() {
         let expected =
             ["Write(Int(1)) Ok(Nil)", "Cas(Int(1), Int(2)) Unknown", "Write(Int(3)) Failed", "Read Ok(Int(2))"];
         assert_eq!(shown, expected, "{text}");
-        assert_eq!((history.clients.len(), history.model), (3, Model::Register));
+        assert_eq!(history.clients.len(), 3);
+        assert_eq!(history.model, Model::Register);
         assert_eq!(judge(&history, &Question::about(&history)).unwrap().holds, Holds::Yes);
     }
 }
@@ -75,7 +76,8 @@ fn the_operations_say_the_model_and_how_it_starts() {
         ("A,lock,l,,0,1\nA,unlock,l,,2,3\nB,lock,l,,2,5", Model::Lock, Value::Nil),
     ] {
         let history = read(rows).unwrap();
-        assert_eq!((history.model, &history.initial), (model, &initial), "{rows}");
+        assert_eq!(history.model, model, "{rows}");
+        assert_eq!(&history.initial, &initial, "{rows}");
         assert_eq!(judge(&history, &Question::about(&history)).unwrap().holds, Holds::Yes, "{rows}");
     }
 }
@@ -126,7 +128,8 @@ fn an_error_names_line_and_column() {
 
 #[test]
 fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
-    let (mut rng, mut judged) = (Rng(6), 0);
+    let mut rng = Rng(6);
+    let mut judged = 0;
     let letters: Vec<_> = "\u{1b}\u{9b}\u{0}é\"\\#[]{}(:,;\n\t -.091".chars().collect();
     for round in 0..4_000 {
         let mut text: Vec<_> = SPELLINGS[round % SPELLINGS.len()].chars().collect();

@@ -11,8 +11,11 @@ const KEYS: usize = 8;
 /// At each step some client calls, has its transaction run, or gets its answer, of which 1 in 50 is lost. Written values
 /// repeat after `values` writes.
 fn serial(rng: &mut Rng, count: usize, clients: usize, values: i64) -> History {
-    let (mut store, mut operations, mut writes) = (vec![Value::Nil; KEYS], Vec::new(), 0);
-    let (mut open, mut time) = (vec![None; clients], 0);
+    let mut store = vec![Value::Nil; KEYS];
+    let mut operations = Vec::new();
+    let mut writes = 0;
+    let mut open = vec![None; clients];
+    let mut time = 0;
     while operations.len() < count || open.iter().any(Option::is_some) {
         let client = rng.below(clients);
         time += 1;
@@ -26,7 +29,8 @@ fn serial(rng: &mut Rng, count: usize, clients: usize, values: i64) -> History {
             Some((index, false)) => {
                 let mut accesses = Vec::new();
                 for _ in 0..=rng.below(4) {
-                    let (key, is_write) = (rng.below(KEYS), rng.below(2) == 0);
+                    let key = rng.below(KEYS);
+                    let is_write = rng.below(2) == 0;
                     if is_write {
                         writes += 1;
                         store[key] = Value::Int(writes % values);
@@ -52,7 +56,8 @@ fn serial(rng: &mut Rng, count: usize, clients: usize, values: i64) -> History {
 /// The order has every answered transaction once, keeps real time, and gives every answer.
 fn assert_explains(history: &History, verdict: &Verdict) {
     assert_eq!(verdict.holds, Holds::Yes);
-    let (mut state, mut latest_call) = (history.start(&Value::Nil), i64::MIN);
+    let mut state = history.start(&Value::Nil);
+    let mut latest_call = i64::MIN;
     let mut is_placed = vec![false; history.operations.len()];
     for point in &verdict.order {
         let operation = &history.operations[point.operation];

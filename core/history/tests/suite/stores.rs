@@ -27,15 +27,18 @@ fn a_watch_replays_from_its_revision_unless_that_is_compacted() {
 
 #[test]
 fn a_transaction_with_a_lost_lease_changes_nothing() {
-    let (mut store, put) = (Etcd::default(), |lease| Request::Put("x".to_owned(), Value::Nil, lease));
+    let mut store = Etcd::default();
+    let put = |lease| Request::Put("x".to_owned(), Value::Nil, lease);
     let refused = store.apply(Command::Transaction(vec![], vec![put(None), put(Some(7))], vec![]));
-    assert_eq!((refused, store), (Err(Refusal::LeaseNotFound), Etcd::default()));
+    assert_eq!(refused, Err(Refusal::LeaseNotFound));
+    assert_eq!(store, Etcd::default());
 }
 
 #[test]
 fn a_watch_fires_once_and_the_next_read_has_the_newest_data() {
     use zookeeper::Command::{Create, Get, Set};
-    let (mut tree, mut events) = (ZooKeeper::default(), Vec::new());
+    let mut tree = ZooKeeper::default();
+    let mut events = Vec::new();
     let commands = [Create("a".into(), Mode::default()), Get, Set("b".into(), None), Set("c".into(), Some(1)), Get];
     let answers = commands.map(|command| tree.apply((0, "/config"), command, &mut events));
     assert_eq!(answers[4], Ok(Answer::Data("c".into(), 2)));

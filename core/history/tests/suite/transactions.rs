@@ -17,7 +17,8 @@ fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
     let one = |by: usize| {
         let mut accesses = Vec::new();
         for (key, writers) in versions.iter().enumerate() {
-            let (name, own) = (Value::Int(key as i64), writers.iter().position(|writer| *writer == by));
+            let name = Value::Int(key as i64);
+            let own = writers.iter().position(|writer| *writer == by);
             let length = if by == COUNT { writers.len() } else { rng.below(own.unwrap_or(writers.len()) + 1) };
             let list = writers[..length].iter().map(|writer| Value::Int(*writer as i64)).collect();
             accesses.extend((by == COUNT || rng.below(3) > 0).then(|| Access::Read(name.clone(), Value::List(list))));
@@ -51,7 +52,9 @@ fn runs(history: &History, versions: &[Vec<usize>; 2], order: &[usize], level: I
 
 #[test]
 fn cycles_agree_with_running_the_transactions() {
-    let (mut rng, mut seen, orders) = (Rng(5), <[Seen; 3]>::default(), permutations(&[0, 1, 2, 3]));
+    let mut rng = Rng(5);
+    let mut seen = <[Seen; 3]>::default();
+    let orders = permutations(&[0, 1, 2, 3]);
     let mut kinds = std::collections::BTreeSet::new();
     for _ in 0..2_000 {
         let (history, versions) = random(&mut rng);
@@ -71,7 +74,8 @@ fn cycles_agree_with_running_the_transactions() {
             }
         }
     }
-    assert!(seen.iter().all(|seen| seen.has_both(50)) && kinds.len() == 7, "{seen:?} {kinds:?}");
+    assert!(seen.iter().all(|seen| seen.has_both(50)), "{seen:?} {kinds:?}");
+    assert!(kinds.len() == 7, "{seen:?} {kinds:?}");
 }
 
 #[test]
@@ -98,11 +102,14 @@ fn lists_show_what_no_cycle_does() {
 
 #[test]
 fn cycles_with_real_time_agree_with_the_search() {
-    let (mut rng, mut seen, mut names) = (Rng(7), Seen::default(), std::collections::BTreeSet::new());
+    let mut rng = Rng(7);
+    let mut seen = Seen::default();
+    let mut names = std::collections::BTreeSet::new();
     for _ in 0..2_000 {
         let (mut history, _) = random(&mut rng);
         for (called, operation) in (0..).zip(&mut history.operations) {
-            (operation.called, operation.answered) = (called, Some(called + rng.below(4) as i64));
+            operation.called = called;
+            operation.answered = Some(called + rng.below(4) as i64);
         }
         let verdict = transactions::strictly_serializable(&history, Work::DEFAULT).unwrap();
         assert_eq!(verdict.holds, order::linearizable(&history, Work::DEFAULT).unwrap().holds, "{history:?}");
@@ -111,7 +118,8 @@ fn cycles_with_real_time_agree_with_the_search() {
         assert!(steps.all(|(earlier, later)| history.operations[earlier].precedes(&history.operations[later])));
         names.extend(verdict.findings.iter().filter_map(Finding::elle_name).filter(|it| it.ends_with("-realtime")));
     }
-    assert!(seen.has_both(50) && names.len() >= 3, "{seen:?} {names:?}");
+    assert!(seen.has_both(50), "{seen:?} {names:?}");
+    assert!(names.len() >= 3, "{seen:?} {names:?}");
 }
 
 /// Transactions without a process, each answered before the next is called.

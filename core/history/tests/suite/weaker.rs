@@ -11,9 +11,10 @@ fn random(rng: &mut Rng, count: usize, clients: usize) -> History {
     let one = |(place, (client, key, writes)): (usize, &(usize, Value, bool))| {
         let sources: Vec<_> = (0..count).filter(|&other| plan[other].2 && plan[other].1 == *key).collect();
         let read = sources.get(rng.below(sources.len() + 1)).map_or(Value::Nil, |source| Value::Int(*source as i64));
-        match writes {
-            true => operation(*client, key.clone(), Action::Write(Value::Int(place as i64)), Value::Nil),
-            false => operation(*client, key.clone(), Action::Read, read),
+        if *writes {
+            operation(*client, key.clone(), Action::Write(Value::Int(place as i64)), Value::Nil)
+        } else {
+            operation(*client, key.clone(), Action::Read, read)
         }
     };
     history(Model::Register, plan.iter().enumerate().map(one).collect())
@@ -42,7 +43,8 @@ fn shows(history: &History, read: usize, writes: &[usize]) -> bool {
 
 /// CC, CCv and CM: definitions 4 to 6 of the paper, with the least causal order.
 fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
-    let (operations, all) = (&history.operations, 0..history.operations.len());
+    let operations = &history.operations;
+    let all = 0..history.operations.len();
     let by_client = |a: usize, b: usize| a < b && operations[a].client == operations[b].client;
     let causes = |a, b: usize| by_client(a, b) || reads(&operations[b]).iter().any(|(_, source)| *source == Some(a));
     let mut before: Vec<Vec<_>> = all.clone().map(|a| all.clone().map(|b| causes(a, b)).collect()).collect();
@@ -65,8 +67,11 @@ fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
 
 #[test]
 fn bad_patterns_agree_with_the_causal_definitions() {
-    let (mut rng, mut seen, orders) = (Rng(1), Seen::default(), permutations(&[0, 1, 2, 3, 4, 5]));
-    let (mut not_convergent, mut not_memory) = (0, 0);
+    let mut rng = Rng(1);
+    let mut seen = Seen::default();
+    let orders = permutations(&[0, 1, 2, 3, 4, 5]);
+    let mut not_convergent = 0;
+    let mut not_memory = 0;
     for _ in 0..2_500 {
         let history = random(&mut rng, 6, 2);
         let holds = |meaning| causal::check(&history, meaning, Work::DEFAULT).unwrap().holds == Holds::Yes;
@@ -76,7 +81,9 @@ fn bad_patterns_agree_with_the_causal_definitions() {
         not_convergent += usize::from(weak && !convergent);
         not_memory += usize::from(weak && !memory);
     }
-    assert!(seen.has_both(100) && not_convergent > 5 && not_memory > 0, "{seen:?} {not_convergent} {not_memory}");
+    assert!(seen.has_both(100), "{seen:?} {not_convergent} {not_memory}");
+    assert!(not_convergent > 5, "{seen:?} {not_convergent} {not_memory}");
+    assert!(not_memory > 0, "{seen:?} {not_convergent} {not_memory}");
 }
 
 /// Tries every set of writes for every read.
@@ -104,7 +111,8 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
 
 #[test]
 fn the_smallest_set_agrees_with_trying_every_set() {
-    let (mut rng, mut seen) = (Rng(2), <[Seen; 5]>::default());
+    let mut rng = Rng(2);
+    let mut seen = <[Seen; 5]>::default();
     for _ in 0..1_500 {
         let mut history = random(&mut rng, 7, 3);
         let others = history.operations.clone();
@@ -133,17 +141,20 @@ fn the_smallest_set_agrees_with_trying_every_set() {
 
 /// Gives the operations rising calls, and answers that overlap those of other clients.
 fn time(rng: &mut Rng, history: &mut History) {
-    let (mut now, mut free) = (0, vec![0; history.clients.len()]);
+    let mut now = 0;
+    let mut free = vec![0; history.clients.len()];
     for operation in &mut history.operations {
         now = free[operation.client].max(now + rng.below(3) as i64);
         free[operation.client] = now + 1 + rng.below(4) as i64;
-        (operation.called, operation.answered) = (now, Some(free[operation.client] - 1));
+        operation.called = now;
+        operation.answered = Some(free[operation.client] - 1);
     }
 }
 
 #[test]
 fn a_lag_counts_the_newer_writes_that_were_answered() {
-    let (mut rng, mut seen) = (Rng(3), Seen::default());
+    let mut rng = Rng(3);
+    let mut seen = Seen::default();
     for _ in 0..500 {
         let mut history = random(&mut rng, 10, 3);
         time(&mut rng, &mut history);
@@ -157,7 +168,8 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
                     && old.is_none_or(|old| old.precedes(write))
             });
             let behind: Vec<_> = missed.map(|write| read.called - write.answered.unwrap()).collect();
-            assert_eq!((lag.versions, lag.behind), (behind.len(), behind.iter().copied().max().unwrap_or(0)));
+            assert_eq!(lag.versions, behind.len());
+            assert_eq!(lag.behind, behind.iter().copied().max().unwrap_or(0));
             seen.note(behind.is_empty());
         }
     }
@@ -166,11 +178,15 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
 
 #[test]
 fn fencing_agrees_with_looking_at_every_pair() {
-    let (mut rng, mut seen) = (Rng(4), Seen::default());
+    let mut rng = Rng(4);
+    let mut seen = Seen::default();
     for _ in 0..1_000 {
-        let (mut held, mut tokens, mut granted) = ([0; 3], Vec::new(), 1);
+        let mut held = [0; 3];
+        let mut tokens = Vec::new();
+        let mut granted = 1;
         let one = |_| {
-            let (client, acquires) = (rng.below(3), rng.below(2) == 0);
+            let client = rng.below(3);
+            let acquires = rng.below(2) == 0;
             if acquires {
                 granted += [2, 2, 2, 2, 2, 2, 0, -1][rng.below(8)];
                 held[client] = granted;
@@ -182,7 +198,8 @@ fn fencing_agrees_with_looking_at_every_pair() {
         let mut history = history(Model::Lock, (0..7).map(one).collect());
         time(&mut rng, &mut history);
         let is_wrong = |a: usize, b: usize| {
-            let (one, other) = (&history.operations[a], &history.operations[b]);
+            let one = &history.operations[a];
+            let other = &history.operations[b];
             let repeats = a != b && one.action == Action::Acquire && tokens[a] == tokens[b];
             one.action == other.action && (repeats || (one.precedes(other) && tokens[a] > tokens[b]))
         };

@@ -21,14 +21,16 @@ use switchyard_history::Holds;
 use switchyard_history::workload::{Entry, Failure, Kind, Options, Process, Report, Rules, Workload, check};
 
 fn history(script: &'static str) -> Vec<Entry> {
-    let (mut history, mut is_final) = (Vec::<Entry>::new(), false);
+    let mut history = Vec::<Entry>::new();
+    let mut is_final = false;
     let json = |text: &str| serde_json::from_str::<Json>(text).unwrap();
     for line in script.split(';').map(str::trim).filter(|line| !line.is_empty()) {
         let Some((process, rest)) = line.split_once(' ') else {
             is_final = true;
             continue;
         };
-        let (process, (call, outcome)) = (process.parse().unwrap(), rest.split_once("=> ").unwrap_or((rest, "")));
+        let process = process.parse().unwrap();
+        let (call, outcome) = rest.split_once("=> ").unwrap_or((rest, ""));
         if let Some((f, value)) = call.split_once(' ') {
             let node = format!("n{}", process % 10);
             let mut call = Entry::invoke(history.len() as u64 * 100_000_000, process, &node, f, json(value));

@@ -158,10 +158,8 @@ fn add_labels_or_nodes(
 /// The places of the machines that a service may be on, or is on.
 pub fn eligible_machines(service: &ServiceSpec, machines: &[Machine]) -> Vec<usize> {
     let wish = required_terms(service);
-    let takes = |machine: &Machine| match service.placed_on.is_empty() {
-        true => machine.meets(&wish),
-        false => is_on(service, machine),
-    };
+    let takes =
+        |machine: &Machine| if service.placed_on.is_empty() { machine.meets(&wish) } else { is_on(service, machine) };
     (0..machines.len()).filter(|place| takes(&machines[*place])).collect()
 }
 

@@ -35,13 +35,17 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
     }
     match read(node, "mode", |it| one_of(it, &MODES))?.unwrap_or(Mode::Replicated) {
         Mode::Replicated => {}
-        Mode::Global => (spec.kind, spec.replicas) = (ServiceKind::Daemon, 1),
+        Mode::Global => {
+            spec.kind = ServiceKind::Daemon;
+            spec.replicas = 1;
+        }
         Mode::Job => {
             spec.kind = ServiceKind::Job;
             spec.parallelism = read(node, "max_concurrent", replica_count)?.filter(|most| *most > 0);
         }
         Mode::GlobalJob => {
-            (spec.kind, spec.replicas) = (ServiceKind::Job, NODE_COUNT);
+            spec.kind = ServiceKind::Job;
+            spec.replicas = NODE_COUNT;
             ignored.add("a global job has 1 container per node at the start");
         }
     }
@@ -108,7 +112,8 @@ pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
 
 /// Only what is reserved is kept free on a node, and that is no more than what is allowed. A limit of 0 is none.
 pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
-    let (limits, requests) = (&mut spec.limits, &mut spec.requests);
+    let limits = &mut spec.limits;
+    let requests = &mut spec.requests;
     for (limit, request) in [(&mut limits.cpu, &mut requests.cpu), (&mut limits.memory, &mut requests.memory)] {
         *limit = limit.filter(|limit| *limit > 0.0);
         if let Some(limit) = limit {
@@ -127,9 +132,10 @@ fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadErro
     let portion = if at_a_time == 0 { Portion::Percent(100) } else { Portion::Count(at_a_time) };
     let start_first = read(node, "order", |it| one_of(it, &[("stop-first", false), ("start-first", true)]))?;
     note_unused_keys(node, &["parallelism", "order"], "deploy.update_config", ignored)?;
-    Ok(match start_first.unwrap_or(false) {
-        true => UpdateStrategy { surge: portion, unavailable: Portion::Count(0) },
-        false => UpdateStrategy { surge: Portion::Count(0), unavailable: portion },
+    Ok(if start_first.unwrap_or(false) {
+        UpdateStrategy { surge: portion, unavailable: Portion::Count(0) }
+    } else {
+        UpdateStrategy { surge: Portion::Count(0), unavailable: portion }
     })
 }
 
@@ -177,7 +183,8 @@ fn expression(constraint: &str) -> Option<Expression> {
             (key, Operator::In, value.strip_prefix('=').unwrap_or(value))
         }
     };
-    let (key, value) = (label_of(key.trim()), value.trim());
+    let key = label_of(key.trim());
+    let value = value.trim();
     let value = match value {
         "x86_64" if key == ARCH => "amd64",
         "aarch64" if key == ARCH => "arm64",

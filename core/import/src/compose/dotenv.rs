@@ -14,7 +14,8 @@ pub(super) struct Line<'t> {
 
 /// Every variable of the text, and the number of the first line that is none.
 pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
-    let (mut lines, mut wrong) = (Vec::new(), None);
+    let mut lines = Vec::new();
+    let mut wrong = None;
     let mut rest = text;
     while !rest.is_empty() {
         let (line, after) = rest.split_once('\n').unwrap_or((rest, ""));
@@ -101,7 +102,8 @@ mod tests {
         ];
         let (found, wrong) = lines(text);
         let found: Vec<_> = found.iter().map(|it| (it.name, it.value.as_str(), it.literal)).collect();
-        assert_eq!((found, wrong), (expected.to_vec(), Some(15)));
+        assert_eq!(found, expected.to_vec());
+        assert_eq!(wrong, Some(15));
     }
 
     #[test]

@@ -87,9 +87,10 @@ fn resolve_service<'a>(
                 files.ignored.add(format!("{} extends {name} of {file}, which is not read", pair.key));
                 let image = Node { mark: extends.mark, value: Value::Text(Cow::Owned(format!("{name} ({file})"))) };
                 let is_named = |key| field(&own, key).is_some();
-                let pairs = match is_named("image") || is_named("build") {
-                    true => Vec::new(),
-                    false => vec![Pair { key: Cow::Borrowed("image"), key_mark: extends.mark, node: image }],
+                let pairs = if is_named("image") || is_named("build") {
+                    Vec::new()
+                } else {
+                    vec![Pair { key: Cow::Borrowed("image"), key_mark: extends.mark, node: image }]
                 };
                 Node { mark: extends.mark, value: Value::Map(pairs) }
             }

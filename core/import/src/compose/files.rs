@@ -160,6 +160,7 @@ mod tests {
         ] {
             assert_eq!(join(folder, path), joined, "{folder} {path}");
         }
-        assert_eq!((folder("a.yaml"), folder("x/y/a.yaml")), ("", "x/y"));
+        assert_eq!(folder("a.yaml"), "");
+        assert_eq!(folder("x/y/a.yaml"), "x/y");
     }
 }

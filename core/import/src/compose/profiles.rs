@@ -49,7 +49,8 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
                 // A daemon is on each node, whatever is said.
                 service.spec.kind = ServiceKind::Service;
             }
-            let (name, profiles) = (&service.spec.name, service.profiles.join(", "));
+            let name = &service.spec.name;
+            let profiles = service.profiles.join(", ");
             ignored.add(format!("{name} belongs to a profile that is not active ({profiles}), so it is not started"));
         }
     }

@@ -154,15 +154,14 @@ impl Project {
         if project.chain.len() > DEPTH_MAX {
             return Err(ReadError::at(entry.mark, format!("more than {DEPTH_MAX} files include one another")));
         }
-        match entry.variables.is_empty() {
-            true => drop(project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?),
-            false => {
-                // Of two files the last counts, and what has a value keeps it.
-                for path in entry.variables.iter().rev().filter(|path| *path != "/dev/null") {
-                    let path = join(&self.folder, path);
-                    if !project.load_env_file(&path, entry.mark, files)? {
-                        files.ignored.add(format!("the env file {} is missing", short(&path)));
-                    }
+        if entry.variables.is_empty() {
+            drop(project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?)
+        } else {
+            // Of two files the last counts, and what has a value keeps it.
+            for path in entry.variables.iter().rev().filter(|path| *path != "/dev/null") {
+                let path = join(&self.folder, path);
+                if !project.load_env_file(&path, entry.mark, files)? {
+                    files.ignored.add(format!("the env file {} is missing", short(&path)));
                 }
             }
         }

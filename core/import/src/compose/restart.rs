@@ -60,7 +60,8 @@ pub(super) fn policy(node: &Node, restart: &mut Restart, ignored: &mut Ignored) 
     restart.policy = Some(read(node, "condition", |it| one_of(it, &known))?.unwrap_or(RestartPolicy::Always));
     if let Some(delay) = read(node, "delay", duration)?.filter(|delay| !delay.is_zero()) {
         // The same wait each time.
-        (restart.backoff, restart.max) = (delay, delay);
+        restart.backoff = delay;
+        restart.max = delay;
     }
     restart.retries = read(node, "max_attempts", |it| integer(it, u32::MAX))?.filter(|retries| *retries > 0);
     note_unused_keys(node, &["condition", "delay", "max_attempts"], "deploy.restart_policy", ignored)

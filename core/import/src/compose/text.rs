@@ -29,7 +29,8 @@ pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
         Value::Unsigned(0) => "0",
         _ => return Err(wrong()),
     };
-    let (mut rest, mut sum) = (text, 0.0);
+    let mut rest = text;
+    let mut sum = 0.0;
     if rest == "0" {
         return Ok(Duration::ZERO);
     }

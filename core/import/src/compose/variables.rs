@@ -128,9 +128,10 @@ impl Variables {
                 continue;
             }
             let name = name_of(after);
-            match name.is_empty() {
-                true => out.push('$'),
-                false => out.push_str(&self.value(name)),
+            if name.is_empty() {
+                out.push('$')
+            } else {
+                out.push_str(&self.value(name))
             }
             rest = &after[name.len()..];
         }

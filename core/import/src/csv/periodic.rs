@@ -19,13 +19,15 @@ pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
     let whole = if phase == 0 { hyperperiod } else { hyperperiod.saturating_mul(2).saturating_add(phase) };
     let rate: f64 = periods().map(|period| 1.0 / period as f64).sum();
     let most = ((JOBS_MAX / rate) as u64).saturating_add(phase).min(LONGEST);
-    let (until, hyperperiod) = (Time(whole.min(most)), Duration(hyperperiod));
-    notes.push(match whole <= most {
-        true => format!(
+    let until = Time(whole.min(most));
+    let hyperperiod = Duration(hyperperiod);
+    notes.push(if whole <= most {
+format!(
             "the tasks are periodic, with a hyperperiod of {hyperperiod}: the run ends at {until}, as their next jobs are released"
-        ),
-        false => format!("the tasks are periodic, and their hyperperiod is too long to run: the run ends at {until}"),
-    });
+        )
+} else {
+format!("the tasks are periodic, and their hyperperiod is too long to run: the run ends at {until}")
+});
     if tasks.iter().any(|task| task.period.is_some() && task.deadline.is_none()) {
         notes.push("a periodic task without a deadline is due at the end of its period".to_owned());
     }
@@ -61,7 +63,8 @@ pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioE
     if tasks.iter().filter(|task| task.period.is_some()).count() > most {
         return Err(ScenarioError::without_position(format!("more than {most} periodic tasks")));
     }
-    let (is_small, mut sources) = (tasks.len() < CLASSES_MAX, vec![Source::default()]);
+    let is_small = tasks.len() < CLASSES_MAX;
+    let mut sources = vec![Source::default()];
     for task in &mut tasks {
         // Later jobs have no names: their class tells whose they are.
         let class = task.class.take().or_else(|| task.name.clone().filter(|_| is_small));

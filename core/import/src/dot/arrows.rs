@@ -61,23 +61,29 @@ fn depends_on(graph: &Graph) -> Option<&'static str> {
             |vertex: &super::Vertex| vertex.attributes.get("shape").is_some_and(|(shape, _)| shape == "box");
         ids && name.is_empty() && graph.vertices.first().is_some_and(is_member) && graph.attributes.is_empty()
     };
-    match () {
-        () if runs_before(graph) => None,
-        () if called(|name| name.starts_with("[root]")) || says("newrank", "true") && says("compound", "true") => {
-            Some("Terraform")
-        }
-        () if graph.has_legend => Some("CMake"),
-        () if called(|name| name.starts_with("//") || name.starts_with('@')) => Some("Bazel"),
-        () if called(|name| name.starts_with(':') && name.len() > 1) => Some("Gradle"),
-        () if name == "systemd" => Some("systemd"),
-        () if name.matches(':').count() >= 3 => Some("Maven"),
-        () if name.contains("depend") || ["gomodgraph", "godep"].contains(&name.as_str()) => {
-            Some("a graph of dependencies")
-        }
-        () if is_petgraph() => Some("cargo depgraph"),
+    if runs_before(graph) {
+        None
+    } else if called(|name| name.starts_with("[root]")) || says("newrank", "true") && says("compound", "true") {
+        Some("Terraform")
+    } else if graph.has_legend {
+        Some("CMake")
+    } else if called(|name| name.starts_with("//") || name.starts_with('@')) {
+        Some("Bazel")
+    } else if called(|name| name.starts_with(':') && name.len() > 1) {
+        Some("Gradle")
+    } else if name == "systemd" {
+        Some("systemd")
+    } else if name.matches(':').count() >= 3 {
+        Some("Maven")
+    } else if name.contains("depend") || ["gomodgraph", "godep"].contains(&name.as_str()) {
+        Some("a graph of dependencies")
+    } else if is_petgraph() {
+        Some("cargo depgraph")
+    } else if says("rankdir", "RL") {
         // A graph is drawn from right to left so that the targets of its arrows are read first.
-        () if says("rankdir", "RL") => Some("Terraform"),
-        () => None,
+        Some("Terraform")
+    } else {
+        None
     }
 }
 

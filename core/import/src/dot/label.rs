@@ -71,12 +71,13 @@ pub(super) fn html_text(html: &str) -> String {
     while let Some(start) = rest.find(['<', '&']) {
         text.push_str(&rest[..start]);
         rest = &rest[start..];
-        let (end, meant) = match rest.starts_with('<') {
-            true => (rest.find('>').map_or(rest.len(), |end| end + 1), Some(' ')),
-            false => match rest.find(';').filter(|end| *end < 10) {
+        let (end, meant) = if rest.starts_with('<') {
+            (rest.find('>').map_or(rest.len(), |end| end + 1), Some(' '))
+        } else {
+            match rest.find(';').filter(|end| *end < 10) {
                 Some(end) => (end + 1, entity(&rest[1..end])),
                 None => (1, Some('&')),
-            },
+            }
         };
         text.extend(meant);
         rest = &rest[end..];

@@ -304,12 +304,13 @@ impl<'a> Parser<'a> {
                     continue;
                 }
                 let Some((name, mark)) = self.name()? else { return self.expected("an attribute or ]") };
-                let value = match self.eat(&Token::Punctuation('='))? {
-                    true => match self.name()? {
+                let value = if self.eat(&Token::Punctuation('='))? {
+                    match self.name()? {
                         Some(value) => value,
                         None => return self.expected("a value"),
-                    },
-                    false => ("true".to_owned(), mark),
+                    }
+                } else {
+                    ("true".to_owned(), mark)
                 };
                 all.insert(name, value);
             }

@@ -63,7 +63,11 @@ impl<'a> Tokens<'a> {
     fn advance(&mut self, length: usize) {
         for character in self.text[self.at..self.at + length].chars() {
             match character {
-                '\n' => (self.line, self.column, self.blank) = (self.line + 1, 0, true),
+                '\n' => {
+                    self.line += 1;
+                    self.column = 0;
+                    self.blank = true;
+                }
                 other => {
                     self.column += 1;
                     self.blank &= other.is_whitespace();

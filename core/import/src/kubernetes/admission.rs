@@ -88,7 +88,8 @@ pub struct Admission {
 impl Admission {
     /// Takes note of a class or a limit range. False for other kinds.
     pub fn try_add(&mut self, object: &Object) -> Result<bool, ReadError> {
-        let (node, mut template) = (object.node, PodTemplate::default());
+        let node = object.node;
+        let mut template = PodTemplate::default();
         match object.kind.as_str() {
             PRIORITY_CLASS => {
                 template.never_preempts = text_at(node, &["preemptionPolicy"]) == Some("Never");

@@ -98,7 +98,8 @@ impl Amounts {
 
     /// Puts the containers into a template, and gives their requests and limits together, without the overhead.
     pub fn apply_to_template(&self, pod: &mut PodTemplate) -> Container {
-        let (mut sidecars, mut total) = (Container::default(), Container::default());
+        let mut sidecars = Container::default();
+        let mut total = Container::default();
         for NamedContainer { amounts, role, .. } in &self.containers {
             let mut amounts = amounts.clone();
             match role {

@@ -73,7 +73,8 @@ fn admit(made: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
         quota::charge(quotas, charge, room);
     }
     let Some(cause) = cause else { return };
-    let (name, created) = (&service.name, u16::try_from(existing_pods + room as usize).unwrap_or(u16::MAX));
+    let name = &service.name;
+    let created = u16::try_from(existing_pods + room as usize).unwrap_or(u16::MAX);
     if is_job && created > 0 && denial.is_none() {
         cx.ignored.add(format!("the parallelism of {name} is {created}, not {wanted}: {cause}"));
         service.parallelism = Some(created);
@@ -109,7 +110,8 @@ fn note_unknown_classes(
     cx: &mut Context,
 ) {
     for (kind, class) in &next_pod.unknown_classes {
-        let (class, name) = (short(class), &service.name);
+        let class = short(class);
+        let name = &service.name;
         if *kind == PRIORITY_CLASS && service.priority == 0 {
             cx.ignored.add(format!("the priority class {class} is not in the file: {name} has priority 0"));
         } else if *kind != PRIORITY_CLASS && existing_pods.is_empty() {

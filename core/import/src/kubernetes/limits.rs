@@ -29,17 +29,20 @@ impl LimitRangeItem {
     /// With the API server's defaults: the limit is `default`, else `max`; the request `defaultRequest`, else the limit,
     /// else `min`.
     pub fn read_all(object: &Object) -> Result<Vec<Self>, ReadError> {
-        let (namespace, name) = (object.namespace()?, object.name()?);
+        let namespace = object.namespace()?;
+        let name = object.name()?;
         let ratio = |pair: &Pair| Ok((pair.key.to_string(), quantity(&pair.node)?));
         let one = |node: &Node| {
-            let (min, max) = (quantities(node, "min")?, quantities(node, "max")?);
+            let min = quantities(node, "min")?;
+            let max = quantities(node, "max")?;
             let mut defaults = Container { requests: min.clone(), limits: max.clone(), ..Container::default() };
             defaults.limits.extend(quantities(node, "default")?);
             defaults.requests.extend(defaults.limits.clone());
             defaults.requests.extend(quantities(node, "defaultRequest")?);
             let ratios = read(node, "maxLimitRequestRatio", |map| entries(map)?.iter().map(ratio).collect())?;
             let kind = text_at(node, &["type"]).unwrap_or("Container").to_owned();
-            let (namespace, name) = (namespace.clone(), name.clone());
+            let namespace = namespace.clone();
+            let name = name.clone();
             Ok(Self { namespace, name, kind, defaults, min, max, ratios: ratios.unwrap_or_default() })
         };
         required(object.node, "spec", |spec| read_list(spec, "limits", one))
@@ -86,7 +89,8 @@ pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
     amounts.containers.iter().find_map(|part| {
         let Container { requests, limits, .. } = &part.amounts;
         let (name, limit) = limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
-        let (request, limit) = (format_with_resource(name, requests[name]), amount(name, *limit));
+        let request = format_with_resource(name, requests[name]);
+        let limit = amount(name, *limit);
         Some(Denial::AboveLimit { who: display_name(&part.name).to_owned(), request, limit })
     })
 }

@@ -214,7 +214,8 @@ fn observe(made: &mut ConvertedService, pods: &[Pod], cx: &mut Context) -> Resul
         if let Some(other) = other.and_then(|other| other.spec(cx).ok())
             && cx.admission.admit(&other, PodStage::Existing).charge.requests().ne(pod.charge.requests())
         {
-            let (name, model) = (&made.service.name, group[0].object.name().unwrap_or_default());
+            let name = &made.service.name;
+            let model = group[0].object.name().unwrap_or_default();
             cx.ignored.add(format!("the pods of {name} ask for different amounts: those of {model} are used"));
         }
         if spec.covers(&made.spec) {

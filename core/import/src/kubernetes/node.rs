@@ -47,7 +47,8 @@ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadEr
     assumed::label_as_kubelet(&mut node.labels);
     let amounts = scenario_amounts(&mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)));
     let images = read(object.node, "status", |status| read_list(status, "images", |it| read_list(it, "names", text)))?;
-    let (name, mut labels) = (node.name.clone(), node.labels.clone());
+    let name = node.name.clone();
+    let mut labels = node.labels.clone();
     if at(object.node, &["metadata", "labels", HOSTNAME]).is_none() {
         // A run gives each node this label by itself.
         labels.remove(HOSTNAME);

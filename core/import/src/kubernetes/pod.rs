@@ -153,7 +153,8 @@ pub fn is_held(pod: &Node) -> bool {
 /// Gives a service the requests and the priority of a pod.
 pub fn set_demand(service: &mut ServiceSpec, pod: &AdmittedPod) {
     service.requests = scenario_amounts(&mut pod.charge.requests());
-    (service.priority, service.preempts) = (pod.template.priority, !pod.template.never_preempts);
+    service.priority = pod.template.priority;
+    service.preempts = !pod.template.never_preempts;
 }
 
 /// From millicores and bytes to processors and mebibytes. Other resources are counted: GPUs, bytes of huge pages.
@@ -210,7 +211,8 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
         let requests = &part.amounts.requests;
         if let Some((name, limit)) = part.amounts.limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))
         {
-            let (request, limit) = (amount(name, requests[name]), amount(name, *limit));
+            let request = amount(name, requests[name]);
+            let limit = amount(name, *limit);
             let mark = at(container, &["resources", "requests", name]).unwrap_or(container).mark;
             let error = ReadError::at(mark, format!("{request} is more than its limit of {limit}"));
             return Err(error.within(name).within("requests").within("resources").within_list(index).within(key));
@@ -221,7 +223,8 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
 
 /// What of a pod is taken for something else, or not used.
 fn note_ignored(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<(), ReadError> {
-    let (containers, ignored) = (list_at(node, &["containers"]).len(), &mut cx.ignored);
+    let containers = list_at(node, &["containers"]).len();
+    let ignored = &mut cx.ignored;
     if containers > 1 {
         ignored.add(format!("the {containers} containers of a pod of {name} are taken as one"));
     }

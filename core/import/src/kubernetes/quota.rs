@@ -141,7 +141,8 @@ fn scopes(spec: &Node) -> Result<Selector, ReadError> {
 
 /// The lines of a quota, each with the usage that its status reports.
 pub fn quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
-    let (namespace, name) = (object.namespace()?, object.name()?);
+    let namespace = object.namespace()?;
+    let name = object.name()?;
     let hard = read(object.node, "spec", |spec| quantities(spec, "hard"))?.unwrap_or_default();
     let used = read(object.node, "status", |status| quantities(status, "used"))?.unwrap_or_default();
     let scopes = read(object.node, "spec", scopes)?.unwrap_or_default();

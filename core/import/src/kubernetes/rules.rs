@@ -89,7 +89,8 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Co
         let (kind, name) = &scaler.target;
         let is_target = |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
         if !services.iter().any(|placed| is_target(&placed.key)) {
-            let (own, name) = (short(&scaler.name), short(name));
+            let own = short(&scaler.name);
+            let name = short(name);
             cx.ignored
                 .add(format!("the autoscaler {own} is not simulated: {name}, which it scales, is not in the file"));
         }

@@ -62,11 +62,14 @@ pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
 /// What a map without a kind is.
 pub fn explain_map(node: &Node) -> Option<ReadError> {
     let has = |key: &str| node.get(key).is_some();
-    let what = match () {
-        () if has("apiVersion") && has("name") && has("version") => CHART_HINT,
-        () if KUSTOMIZE_KEYS.iter().any(|key| has(key)) && !has("image") => KUSTOMIZATION_HINT,
-        () if has("replicaCount") || has("image") && !has("apiVersion") => VALUES_HINT,
-        () => return None,
+    let what = if has("apiVersion") && has("name") && has("version") {
+        CHART_HINT
+    } else if KUSTOMIZE_KEYS.iter().any(|key| has(key)) && !has("image") {
+        KUSTOMIZATION_HINT
+    } else if has("replicaCount") || has("image") && !has("apiVersion") {
+        VALUES_HINT
+    } else {
+        return None;
     };
     Some(ReadError::at(node.mark, what))
 }

@@ -75,7 +75,8 @@ impl PodSpec {
 
     /// Whether a pod has all that a template states. Admission and webhooks may have added more.
     pub fn covers(&self, template: &Self) -> bool {
-        let (own, stated) = (&self.template, &template.template);
+        let own = &self.template;
+        let stated = &template.template;
         fn has_all<T: PartialEq>(own: &[T], stated: &[T]) -> bool {
             stated.iter().all(|it| own.contains(it))
         }
@@ -108,9 +109,13 @@ pub(super) fn require_node(pod: &mut PodTemplate, name: &str) {
 /// A pod that names its node passes no scheduler. The kubelet checks room, ports, labels and `NoExecute` taints.
 pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
     require_node(pod, name);
-    let (operator, effect) = (TolerationOperator::Exists, Some(Effect::NoSchedule));
+    let operator = TolerationOperator::Exists;
+    let effect = Some(Effect::NoSchedule);
     pod.tolerations.push(Toleration { operator, effect, ..Toleration::default() });
-    (pod.spread, pod.affinity, pod.anti_affinity, pod.never_preempts) = (Vec::new(), Vec::new(), Vec::new(), true);
+    pod.spread = Vec::new();
+    pod.affinity = Vec::new();
+    pod.anti_affinity = Vec::new();
+    pod.never_preempts = true;
 }
 
 fn host_ports(spec: &Node) -> Quantities {

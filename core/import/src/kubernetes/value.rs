@@ -75,7 +75,8 @@ pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     let number = |from: usize, digits: usize| text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from);
     // In a year that begins in March the leap day is the last.
     let months = number(0, 4)? * 12 + number(5, 2)? - 3;
-    let (year, month) = (months / 12, months % 12);
+    let year = months / 12;
+    let month = months % 12;
     let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + number(8, 2)? - 719_469;
     Some(((days * 24 + number(11, 2)?) * 60 + number(14, 2)?) * 60 + number(17, 2)?)
 }

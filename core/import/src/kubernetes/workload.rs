@@ -99,11 +99,10 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
         found = found.or(read(node, key, &mut update)?);
     }
     let update = found.unwrap_or(default);
-    match update.surge.is_zero() && update.unavailable.is_zero() {
-        true => {
-            Err(ReadError::at(node.mark, "maxSurge and maxUnavailable are both 0: then no pod could ever be replaced"))
-        }
-        false => Ok(update),
+    if update.surge.is_zero() && update.unavailable.is_zero() {
+        Err(ReadError::at(node.mark, "maxSurge and maxUnavailable are both 0: then no pod could ever be replaced"))
+    } else {
+        Ok(update)
     }
 }
 

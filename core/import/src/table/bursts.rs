@@ -42,7 +42,8 @@ impl BurstColumn {
 
 /// Returns the columns of bursts in a header, from left to right. There are none unless they alternate.
 pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
-    let (mut columns, mut cpu_labels) = (Vec::new(), Vec::new());
+    let mut columns = Vec::new();
+    let mut cpu_labels = Vec::new();
     for (index, cell) in header.iter().enumerate() {
         let heading = Heading::of(cell);
         let word = heading.word.replace(|c: char| c.is_ascii_digit(), "");
@@ -97,7 +98,8 @@ pub(super) fn find_total(columns: &[BurstColumn], rows: &[StringRecord], format:
 
 /// Splits the text in a heading's brackets, such as `disk; ms` or `disk in ms`, into a label and a unit in seconds.
 fn split_brackets(text: &str) -> (String, Option<f64>) {
-    let (mut labels, mut unit) = (Vec::new(), None);
+    let mut labels = Vec::new();
+    let mut unit = None;
     for part in text.split(|c| ";,；，()[]（）".contains(c)).map(str::trim).filter(|part| !part.is_empty()) {
         // The letter in `disk d` is part of a name.
         let last_word = part.rsplit_once([' ', '/']).filter(|(label, word)| word.len() > 1 || label.ends_with(" in"));

@@ -30,7 +30,8 @@ pub struct ColumnChooser {
 impl ColumnChooser {
     /// `None` for a text without a header, and for a table whose columns are all read or are results.
     pub fn of(text: &str) -> Option<Self> {
-        let (head, map) = (sheet::head(text), ColumnMap::default());
+        let head = sheet::head(text);
+        let map = ColumnMap::default();
         if let Ok(mut sheet) = Sheet::find(head, &map) {
             let survey = Survey::of(&mut sheet);
             survey.unused_columns(&sheet).find(|place| !Heading::of(&sheet.header[*place]).is_result())?;

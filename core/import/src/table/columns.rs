@@ -127,7 +127,8 @@ impl Columns {
     /// Which columns a row names, when it is taken for the header.
     pub fn of(row: &StringRecord, map: &ColumnMap) -> Self {
         let mut columns = Self::mapped(row, map);
-        let (mut ranks, mut symbols) = ([usize::MAX; KNOWN_COLUMNS.len()], [None; SYMBOLS.len()]);
+        let mut ranks = [usize::MAX; KNOWN_COLUMNS.len()];
+        let mut symbols = [None; SYMBOLS.len()];
         let mut lettered = Vec::new();
         if !columns.is_mapped("length") {
             columns.bursts = bursts::columns(row);
@@ -196,7 +197,8 @@ impl Columns {
             return file_unit;
         }
         let unit = unit_of(column, &word);
-        let (word, heading) = (short(&word), short(heading));
+        let word = short(&word);
+        let heading = short(heading);
         if unit.is_none() {
             self.notes.push(format!("{word:?} is no unit for the column {heading:?}, and is ignored"));
         } else if file_unit.is_some() && file_unit != unit {
@@ -221,7 +223,8 @@ impl Columns {
         let total = bursts::find_total(&self.bursts, rows, format).map(|index| self.bursts.remove(index));
         self.use_first_burst_as_length();
         let [first, .., last] = &self.bursts[..] else { return };
-        let (first, last) = (short(&header[first.index]), short(&header[last.index]));
+        let first = short(&header[first.index]);
+        let last = short(&header[last.index]);
         self.notes.push(match total.map(|total| short(&header[total.index])) {
             Some(total) => format!(
                 "the columns from {first:?} to {last:?} are read as bursts in turn, and {total:?} as their total"

@@ -169,13 +169,13 @@ pub(super) fn size_unit(word: &str) -> Option<f64> {
 /// Digits and signs in their usual width: Chinese and Japanese keyboards have wide ones too.
 fn to_half_width(text: &str) -> Cow<'_, str> {
     const WIDE: std::ops::RangeInclusive<char> = '！'..='～';
-    let usual = |letter: char| match WIDE.contains(&letter) {
-        true => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
-        false => letter,
+    let usual = |letter: char| {
+        if WIDE.contains(&letter) { char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter) } else { letter }
     };
-    match text.contains(|letter| WIDE.contains(&letter)) {
-        true => Cow::Owned(text.chars().map(usual).collect()),
-        false => Cow::Borrowed(text),
+    if text.contains(|letter| WIDE.contains(&letter)) {
+        Cow::Owned(text.chars().map(usual).collect())
+    } else {
+        Cow::Borrowed(text)
     }
 }
 

@@ -69,9 +69,10 @@ impl<'r> Row<'r> {
         let has_id = || self.text("id").is_some_and(|id| id.starts_with(|first: char| first.is_ascii_digit()));
         let is_timed = || matches!(self.instant("arrival"), Ok(Some(_)));
         let has_length = || matches!(self.length(), Ok(Some(_)));
-        match self.survey.is_log {
-            true => has_id() || has_length() || is_timed(),
-            false => !self.columns.has("length") && is_timed(),
+        if self.survey.is_log {
+            has_id() || has_length() || is_timed()
+        } else {
+            !self.columns.has("length") && is_timed()
         }
     }
 
@@ -100,16 +101,18 @@ impl<'r> Row<'r> {
         let is_time = |column| self.text(column).is_some_and(|cell| numerals.is_time(cell));
         let length = if self.columns.has("length") { "length" } else { "end" };
         let needed = ["arrival", length].into_iter().filter(|column| self.columns.has(column));
-        let (given, needed) = (needed.clone().filter(|column| is_time(column)).count(), needed.count());
+        let given = needed.clone().filter(|column| is_time(column)).count();
+        let needed = needed.count();
         let says = |column| self.text(column).is_some();
         let nothing = !says("arrival") && !says(length);
         let first = self.record.iter().find(|cell| !cell.is_empty()).unwrap_or_default();
         let is_total = TOTALS.contains(&first.trim_end_matches(':').to_lowercase().as_str());
         let is_text = !numerals.is_time(first);
         let alone = self.record.iter().filter(|cell| !cell.is_empty()).count() == 1;
-        match given < needed {
-            true => is_comment(self.record) || is_text && (nothing || is_total || alone),
-            false => is_total && is_last(),
+        if given < needed {
+            is_comment(self.record) || is_text && (nothing || is_total || alone)
+        } else {
+            is_total && is_last()
         }
     }
 
@@ -134,7 +137,8 @@ impl<'r> Row<'r> {
                     format!("{:?} may begin with the day or with the month: write dates as 2026-01-31", short(cell))
                 }
                 NumberError::Ambiguous => {
-                    let (whole, plain) = (cell.replace(',', ""), cell.replace(',', "."));
+                    let whole = cell.replace(',', "");
+let plain = cell.replace(',', ".");
                     format!(
                         "{:?} may be {} or {}: write it without the comma",
                         short(cell),
@@ -177,7 +181,8 @@ impl<'r> Row<'r> {
     /// An instant, counted from the table's epoch.
     fn instant(&self, column: &str) -> Result<Option<Time>, ScenarioError> {
         let Some(time) = self.parse_duration(column, HOUR)? else { return Ok(None) };
-        let (seconds, cell) = (time.as_secs_f64(), self.text(column).unwrap_or_default());
+        let seconds = time.as_secs_f64();
+        let cell = self.text(column).unwrap_or_default();
         Ok(Some(Time(match self.survey.epoch {
             // The number counts days, and its 6 decimals tell the second.
             Epoch::SpreadsheetDays => ((seconds * DAY + 0.5) as u64).saturating_mul(SECOND).min(LONGEST),
@@ -258,13 +263,14 @@ impl<'r> Row<'r> {
     fn count(&self, column: &str, key: &str) -> Result<Option<f64>, ScenarioError> {
         let Some(cell) = self.resource(column, key) else { return Ok(None) };
         // Slurm counts whole processors, so that `1.024` is what a spreadsheet made of 1024.
-        let numerals = match self.survey.slurm.is_some() && cell.ends_with(|last: char| last.is_ascii_digit()) {
-            true => NumberFormat {
+        let numerals = if self.survey.slurm.is_some() && cell.ends_with(|last: char| last.is_ascii_digit()) {
+            NumberFormat {
                 comma: SeparatorRole::Thousands,
                 point: SeparatorRole::Thousands,
                 ..self.survey.number_format
-            },
-            false => self.survey.number_format,
+            }
+        } else {
+            self.survey.number_format
         };
         self.check_range((column, cell), numerals.parse_count(cell), 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
     }
@@ -336,12 +342,11 @@ impl<'r> Row<'r> {
     /// What is wrong with a row that has no time in this column.
     fn missing_error(&self, column: &str) -> ScenarioError {
         let width = self.columns.width;
-        match self.record.len() < width {
-            true => {
-                let message = format!("{} columns where the header has {width}", self.record.len());
-                ScenarioError { column: 1, path: String::new(), ..self.error(column, message) }
-            }
-            false => self.error(column, "nothing where a time was expected".to_owned()),
+        if self.record.len() < width {
+            let message = format!("{} columns where the header has {width}", self.record.len());
+            ScenarioError { column: 1, path: String::new(), ..self.error(column, message) }
+        } else {
+            self.error(column, "nothing where a time was expected".to_owned())
         }
     }
 

@@ -130,7 +130,9 @@ pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> O
     // A quote that is never closed would take all rows below into its cell.
     let text = if text.matches('"').count() % 2 == 1 { Cow::Owned(text.replace('"', "")) } else { Cow::Borrowed(text) };
     let rows = |separator: Separator, text: &str| -> Vec<_> {
-        let (prepared, mut line, mut counted) = (separator.normalise(text), 1, 0);
+        let prepared = separator.normalise(text);
+        let mut line = 1;
+        let mut counted = 0;
         let numbered = |row: StringRecord| {
             let from = row.position().map_or(counted, |position| position.byte() as usize);
             let start = prepared.len() - prepared[from..].trim_start_matches(['\r', '\n']).len();
@@ -175,7 +177,8 @@ pub(crate) fn resembles_table(text: &str) -> bool {
         return true;
     }
     let Some((separator, rows)) = cells(head) else { return false };
-    let (first, rest) = (&rows[0], &rows[1..]);
+    let first = &rows[0];
+    let rest = &rows[1..];
     let columns = Columns::of(first, &map);
     let may_be_prose = separator == Separator::Blank && (rest.len() < 2 || numbers(&rest[0]) < 2);
     let is_header = || !may_be_prose || (0..first.len()).any(|place| columns.reads_column(place));
@@ -214,7 +217,8 @@ pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> 
         rows.skip(above).filter(|row| !is_rule(row)).take(2).collect()
     });
     let mut rows = known.or_else(|| Some(cells(head)?.1))?.into_iter();
-    let (header, first) = (rows.next()?, rows.next()?);
+    let header = rows.next()?;
+    let first = rows.next()?;
     (!header.iter().any(is_number) && first.iter().any(is_number)).then_some((header, first))
 }
 

@@ -155,8 +155,10 @@ impl Seen {
         self.names_nodes |= cell("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.parse_count(nodes).is_err());
         let Some(arrival) = cell("arrival") else { return };
         let least = |known: Option<f64>, new: Option<f64>| known.into_iter().chain(new).reduce(f64::min);
-        let (number, clock) = (NumberFormat::ENGLISH.parse_number(arrival).ok(), calendar::parse_clock(arrival, HOUR));
-        (self.number_min, self.clock_min) = (least(self.number_min, number), least(self.clock_min, clock));
+        let number = NumberFormat::ENGLISH.parse_number(arrival).ok();
+        let clock = calendar::parse_clock(arrival, HOUR);
+        self.number_min = least(self.number_min, number);
+        self.clock_min = least(self.clock_min, clock);
         if let Some(number) = number {
             let seconds = number * DAY;
             self.number_max = self.number_max.max(number);

@@ -64,10 +64,12 @@ fn what_cannot_be_mapped_is_named() {
 fn a_refused_table_is_read_once_its_length_is_chosen() {
     let mut chooser = ColumnChooser::of_file("orders.txt", ORDERS.as_bytes()).unwrap();
     assert_eq!(chooser.headings()[2], ("Kesto (ms)".to_owned(), "2".to_owned()));
-    assert!(chooser.needs_choice() && !chooser.is_complete());
+    assert!(chooser.needs_choice());
+    assert!(!chooser.is_complete());
     chooser.pick("arrival", Some(2));
     chooser.pick("length", Some(2));
-    assert_eq!((chooser.heading_of("arrival"), chooser.is_complete()), (None, true));
+    assert_eq!(chooser.heading_of("arrival"), None);
+    assert!(chooser.is_complete());
     chooser.pick("arrival", Some(1));
     assert_eq!(tasks(ORDERS, chooser.column_map()), "? 0s 2ms, ? 1s 4.5ms");
     let opened = open_mapped("orders.txt", ORDERS.as_bytes(), chooser.column_map()).unwrap();

@@ -66,7 +66,8 @@ fn arrows_point_as_their_tool_means_them() {
 fn a_graph_of_no_known_tool_says_how_its_arrows_are_read() {
     let text = "digraph { a -> b }";
     let notes = reads(text, "a; b<a");
-    assert!(notes[0].contains("arrows=depends_on") && notes[0].contains("switchyard import dependencies"), "{notes:?}");
+    assert!(notes[0].contains("arrows=depends_on"), "{notes:?}");
+    assert!(notes[0].contains("switchyard import dependencies"), "{notes:?}");
     assert_eq!(shown(&open_as(Format::Dependencies, "g", text.as_bytes()).unwrap()), "a<b; b");
     let error = open("g.dot", b"digraph { arrows=up\n a -> b }").unwrap_err();
     assert_eq!(error.to_string(), "line 1, column 18, arrows: \"up\" where depends_on or runs_before was expected");

@@ -29,14 +29,22 @@ const LOG: &str = "\
 fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
     let imported = open("toy.swf", LOG.as_bytes()).unwrap();
     let scenario = imported.scenario;
-    assert_eq!((scenario.title.as_str(), scenario.nodes[0].cpu, scenario.nodes[0].memory), ("Toy", 16.0, 32.0));
-    assert_eq!((scenario.policies.binding, scenario.policies.queue.key()), (Binding::Late, "fcfs"));
+    assert_eq!(scenario.title.as_str(), "Toy");
+    assert_eq!(scenario.nodes[0].cpu, 16.0);
+    assert_eq!(scenario.nodes[0].memory, 32.0);
+    assert_eq!(scenario.policies.binding, Binding::Late);
+    assert_eq!(scenario.policies.queue.key(), "fcfs");
     let [interactive, batch] = &scenario.workload[..] else { panic!("{:?}", scenario.workload) };
-    assert_eq!((interactive.class.as_str(), batch.class.as_str()), ("interactive", "batch"));
+    assert_eq!(interactive.class.as_str(), "interactive");
+    assert_eq!(batch.class.as_str(), "batch");
     let first = &interactive.tasks[0];
-    assert_eq!((first.work, first.cpu, first.memory), (Duration::from_secs(100), Some(8.0), Some(16.0)));
+    assert_eq!(first.work, Duration::from_secs(100));
+    assert_eq!(first.cpu, Some(8.0));
+    assert_eq!(first.memory, Some(16.0));
     let second = &batch.tasks[0];
-    assert_eq!((second.arrival, second.cpu, second.tenant.as_deref()), (Time(10_000_000), Some(4.0), Some("user 4")));
+    assert_eq!(second.arrival, Time(10_000_000));
+    assert_eq!(second.cpu, Some(4.0));
+    assert_eq!(second.tenant.as_deref(), Some("user 4"));
     assert_eq!(
         imported.ignored,
         [
@@ -65,7 +73,8 @@ fn an_imported_scenario_reads_back_as_it_was_written() {
     let scenario = open("toy.swf", LOG.as_bytes()).unwrap().scenario;
     assert_eq!(Scenario::parse(&scenario.to_yaml()).unwrap(), scenario);
     let other = scenario.with(&[("policies.queue", "sjf")]).unwrap();
-    assert_eq!((other.policies.queue.key(), &other.workload), ("sjf", &scenario.workload));
+    assert_eq!(other.policies.queue.key(), "sjf");
+    assert_eq!(&other.workload, &scenario.workload);
     let error = scenario.with(&[("nodes.0.cpu", "1")]).unwrap_err();
     assert_eq!(error.to_string(), "workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 1");
 }
@@ -129,8 +138,10 @@ fn a_table_becomes_classes_of_tasks() {
     let classes: Vec<_> = scenario.workload.iter().map(|source| (source.class.as_str(), source.tasks.len())).collect();
     assert_eq!(classes, [("web", 2), ("batch", 1)]);
     let third = &scenario.workload[0].tasks[1];
-    assert_eq!((third.name.as_deref(), third.deadline), (Some("T,3"), Some(Duration::from_secs(60))));
-    assert_eq!((third.key.as_deref(), scenario.workload[1].tasks[0].key.as_deref()), (Some("bob"), None));
+    assert_eq!(third.name.as_deref(), Some("T,3"));
+    assert_eq!(third.deadline, Some(Duration::from_secs(60)));
+    assert_eq!(third.key.as_deref(), Some("bob"));
+    assert_eq!(scenario.workload[1].tasks[0].key.as_deref(), None);
     let nodes: Vec<_> = scenario.nodes.iter().map(|node| (node.region.as_deref(), node.cpu)).collect();
     assert_eq!(nodes, [(Some("eu"), 2.0), (Some("us"), 2.0)]);
     let semicolons = open("tasks", TABLE.replace(',', ";").as_bytes()).unwrap().scenario;

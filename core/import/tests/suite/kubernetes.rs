@@ -301,7 +301,8 @@ fn an_autoscaler_says_how_few_pods_there_are() {
 
 #[test]
 fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
-    let (hpa, keda) = ("autoscaling/v2\nkind: HorizontalPodAutoscaler", "keda.sh/v1alpha1\nkind: ScaledObject");
+    let hpa = "autoscaling/v2\nkind: HorizontalPodAutoscaler";
+    let keda = "keda.sh/v1alpha1\nkind: ScaledObject";
     for (kind, more, is_noted) in [
         (hpa, "", true),
         (hpa, ", behavior: null", true),
@@ -350,7 +351,8 @@ fn defaults_are_those_of_kubernetes() {
         web.spread.iter().map(|spread| (spread.max_skew, spread.topology.as_str(), spread.unsatisfied)).collect();
     let soft = Unsatisfied::ScheduleAnyway;
     assert_eq!(spread, [(3, "kubernetes.io/hostname", soft), (5, "topology.kubernetes.io/zone", soft)]);
-    assert_eq!((web.restart.first, web.restart.backoff), (Some(Duration::ZERO), Duration::from_secs(10)));
+    assert_eq!(web.restart.first, Some(Duration::ZERO));
+    assert_eq!(web.restart.backoff, Duration::from_secs(10));
     assert_eq!(scenario.policies.detect.as_ref().unwrap().timeout, Duration::from_secs(50));
     assert_eq!(scenario.nodes[0].containers, Some(110));
     assert_eq!(scenario.nodes[0].labels["kubernetes.io/os"], "linux");
@@ -456,7 +458,8 @@ fn pods_alone_are_put_together_by_what_made_them() {
     let scenario = read(&list(&items)).scenario;
     let placed: Vec<_> =
         scenario.services.iter().map(|it| (it.name.as_str(), it.kind, it.replicas, it.placed_on.join(" "))).collect();
-    let (service, daemon) = (ServiceKind::Service, ServiceKind::Daemon);
+    let service = ServiceKind::Service;
+    let daemon = ServiceKind::Daemon;
     let expected = [
         ("agent", daemon, 1, "n1 n2"),
         ("etcd", daemon, 1, "n1"),
@@ -480,7 +483,9 @@ fn a_large_cluster_is_read_as_a_small_one() {
     let all: String = (0..3_000).map(|number| pod(number, "100m")).collect();
     let list = |items: &str| format!("apiVersion: v1\nitems:\n{items}kind: List\n");
     let scenario = open("k.yaml", list(&all).as_bytes()).unwrap().scenario;
-    assert_eq!((scenario.services.len(), scenario.services[0].replicas, scenario.nodes.len()), (1, 3_000, 7));
+    assert_eq!(scenario.services.len(), 1);
+    assert_eq!(scenario.services[0].replicas, 3_000);
+    assert_eq!(scenario.nodes.len(), 7);
     assert_eq!(scenario.services[0].requests.cpu, Some(0.1));
     let wrong = pod(0, "100x") + &all;
     refused("k.yaml", &list(&wrong), "line 27, column 16");

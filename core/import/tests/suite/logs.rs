@@ -67,7 +67,8 @@ fn a_job_that_never_started_holds_nothing_up() {
     assert_eq!(imported.ignored, ["3 of 6 jobs left out: cancelled or failed before starting"]);
     let mut world = World::new(&imported.scenario).unwrap();
     world.run(Time::NEVER, &mut ());
-    assert_eq!((world.view().metrics.all.wait.max, world.tally().completed), (0.0, 3));
+    assert_eq!(world.view().metrics.all.wait.max, 0.0);
+    assert_eq!(world.tally().completed, 3);
 }
 
 #[test]

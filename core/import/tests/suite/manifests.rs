@@ -82,31 +82,40 @@ fn a_compose_file_becomes_services() {
     let Imported { scenario, ignored } = read("compose.yaml", COMPOSE);
     assert_eq!(scenario.title, "shop");
     let web = service(&scenario, "web");
-    assert_eq!((web.image.name.as_str(), web.replicas), ("nginx:1.25", 3));
+    assert_eq!(web.image.name.as_str(), "nginx:1.25");
+    assert_eq!(web.replicas, 3);
     let needs = [("api".to_owned(), Condition::Healthy), ("migrate".to_owned(), Condition::Completed)];
     assert_eq!(web.depends_on, needs.into());
     assert_eq!(web.labels, [("tier".to_owned(), "edge".to_owned())].into(), "its own go before those merged in");
     assert_eq!(web.limits, Amounts { cpu: Some(0.5), memory: Some(50.0), ..Amounts::default() });
     assert_eq!(web.requests, Amounts { cpu: Some(0.25), memory: Some(20.0), ..Amounts::default() });
-    assert_eq!((web.restart.policy, web.restart.retries), (Some(RestartPolicy::OnFailure), Some(3)));
-    assert_eq!((web.restart.delay(1), web.restart.delay(9)), (Duration::from_secs(5), Duration::from_secs(5)));
-    assert_eq!((web.update.surge, web.update.unavailable), (Portion::Count(2), Portion::Count(0)));
+    assert_eq!(web.restart.policy, Some(RestartPolicy::OnFailure));
+    assert_eq!(web.restart.retries, Some(3));
+    assert_eq!(web.restart.delay(1), Duration::from_secs(5));
+    assert_eq!(web.restart.delay(9), Duration::from_secs(5));
+    assert_eq!(web.update.surge, Portion::Count(2));
+    assert_eq!(web.update.unavailable, Portion::Count(0));
     let constraints = &web.affinity.node.required[0];
-    assert_eq!((constraints[0].key.as_str(), constraints[0].operator), ("zone", Operator::In));
-    assert_eq!((constraints[1].key.as_str(), constraints[1].operator), ("kubernetes.io/hostname", Operator::NotIn));
+    assert_eq!(constraints[0].key.as_str(), "zone");
+    assert_eq!(constraints[0].operator, Operator::In);
+    assert_eq!(constraints[1].key.as_str(), "kubernetes.io/hostname");
+    assert_eq!(constraints[1].operator, Operator::NotIn);
     let api = service(&scenario, "api");
     let health = api.health.as_ref().unwrap();
     let times = [health.interval, health.timeout, health.start_period].map(|time| time.0 / 1_000_000);
-    assert_eq!((times, health.retries), ([90, 10, 40], 5));
-    assert_eq!((api.image.name.as_str(), api.restart.policy), ("api (built)", Some(RestartPolicy::Always)));
-    assert_eq!((api.limits.cpu, api.limits.memory), (Some(1.5), Some(1_024.0)));
+    assert_eq!(times, [90, 10, 40]);
+    assert_eq!(health.retries, 5);
+    assert_eq!(api.image.name.as_str(), "api (built)");
+    assert_eq!(api.restart.policy, Some(RestartPolicy::Always));
+    assert_eq!(api.limits.cpu, Some(1.5));
+    assert_eq!(api.limits.memory, Some(1_024.0));
     let db = service(&scenario, "db");
-    assert_eq!((db.restart.policy, db.restart.retries, &db.health), (Some(RestartPolicy::OnFailure), Some(4), &None));
+    assert_eq!(db.restart.policy, Some(RestartPolicy::OnFailure));
+    assert_eq!(db.restart.retries, Some(4));
+    assert_eq!(&db.health, &None);
     assert_eq!(service(&scenario, "migrate").kind, ServiceKind::Job);
-    assert_eq!(
-        (service(&scenario, "debug").replicas, service(&scenario, "migrate").restart.policy),
-        (0, Some(RestartPolicy::Never))
-    );
+    assert_eq!(service(&scenario, "debug").replicas, 0);
+    assert_eq!(service(&scenario, "migrate").restart.policy, Some(RestartPolicy::Never));
     for said in ["ports of a service", "networks of a service", "debug belongs to a profile", "extra is not defined"] {
         assert!(ignored.iter().any(|line| line.contains(said)), "{said}: {ignored:?}");
     }
@@ -135,7 +144,8 @@ fn a_service_may_extend_another() {
 ";
     let Imported { scenario, ignored } = read("compose.yaml", text);
     let web = service(&scenario, "web");
-    assert_eq!((web.image.name.as_str(), web.restart.policy), ("y", Some(RestartPolicy::Always)));
+    assert_eq!(web.image.name.as_str(), "y");
+    assert_eq!(web.restart.policy, Some(RestartPolicy::Always));
     let needs = [("cache".to_owned(), Condition::Healthy), ("db".to_owned(), Condition::Started)];
     assert_eq!(web.depends_on, needs.into());
     assert_eq!(web.labels, [("a", "1"), ("b", "3")].map(|(key, value)| (key.to_owned(), value.to_owned())).into());
@@ -280,30 +290,47 @@ metadata: {name: web}
 fn a_manifest_becomes_services_and_nodes() {
     let Imported { scenario, ignored } = read("all.yaml", MANIFEST);
     let [a, b] = &scenario.nodes[..] else { panic!("{:?}", scenario.nodes) };
-    assert_eq!(
-        (a.name.as_deref(), a.cpu, a.memory, &a.images[..]),
-        (Some("a"), 8.0, 16_384.0, &["nginx:1".to_owned()][..])
-    );
-    assert_eq!((a.taints[0].key.as_str(), a.taints[0].effect), ("gpu", TaintEffect::NoSchedule));
-    assert_eq!((b.cpu, b.taints[0].key.as_str()), (1.5, "node.kubernetes.io/unschedulable"));
+    assert_eq!(a.name.as_deref(), Some("a"));
+    assert_eq!(a.cpu, 8.0);
+    assert_eq!(a.memory, 16_384.0);
+    assert_eq!(&a.images[..], &["nginx:1".to_owned()][..]);
+    assert_eq!(a.taints[0].key.as_str(), "gpu");
+    assert_eq!(a.taints[0].effect, TaintEffect::NoSchedule);
+    assert_eq!(b.cpu, 1.5);
+    assert_eq!(b.taints[0].key.as_str(), "node.kubernetes.io/unschedulable");
     assert!((b.memory - 953.674).abs() < 0.001, "{}", b.memory);
     let web = service(&scenario, "web");
-    assert_eq!((web.replicas, web.priority, web.node_selector["zone"].as_str()), (4, 1_000, "x"));
-    assert_eq!((web.update.surge, web.update.unavailable), (Portion::Percent(50), Portion::Count(0)));
+    assert_eq!(web.replicas, 4);
+    assert_eq!(web.priority, 1_000);
+    assert_eq!(web.node_selector["zone"].as_str(), "x");
+    assert_eq!(web.update.surge, Portion::Percent(50));
+    assert_eq!(web.update.unavailable, Portion::Count(0));
     // The init container needs more processors than both others together, and less memory.
-    assert_eq!((web.requests.cpu, web.requests.memory), (Some(2.0), Some(1_536.0 + 128.0)));
+    assert_eq!(web.requests.cpu, Some(2.0));
+    assert_eq!(web.requests.memory, Some(1_536.0 + 128.0));
     assert_eq!(web.tolerations[0].operator, TolerationOperator::Exists);
     assert_eq!(web.affinity.node.required[0][0].values, ["x", "y"]);
-    assert_eq!((web.affinity.anti.preferred[0].weight, web.spread[0].unsatisfied), (7, Unsatisfied::ScheduleAnyway));
-    let (readiness, liveness) = (web.readiness.as_ref().unwrap(), web.liveness.as_ref().unwrap());
+    assert_eq!(web.affinity.anti.preferred[0].weight, 7);
+    assert_eq!(web.spread[0].unsatisfied, Unsatisfied::ScheduleAnyway);
+    let readiness = web.readiness.as_ref().unwrap();
+    let liveness = web.liveness.as_ref().unwrap();
     let seconds = Duration::from_secs;
-    assert_eq!((readiness.interval, readiness.delay, readiness.retries), (seconds(5), Some(seconds(3)), 3));
-    assert_eq!((liveness.interval, liveness.timeout, liveness.retries), (seconds(10), seconds(2), 7));
+    assert_eq!(readiness.interval, seconds(5));
+    assert_eq!(readiness.delay, Some(seconds(3)));
+    assert_eq!(readiness.retries, 3);
+    assert_eq!(liveness.interval, seconds(10));
+    assert_eq!(liveness.timeout, seconds(2));
+    assert_eq!(liveness.retries, 7);
     assert_eq!(web.requests.extended, [("nvidia.com/gpu".to_owned(), 1)].into());
     let db = service(&scenario, "db");
-    assert_eq!((db.ordered, db.replicas, db.budget.unwrap().must_stay(3)), (true, 3, 3));
+    assert!(db.ordered);
+    assert_eq!(db.replicas, 3);
+    assert_eq!(db.budget.unwrap().must_stay(3), 3);
     let pi = service(&scenario, "pi");
-    assert_eq!((pi.kind, pi.replicas, pi.parallelism, pi.backoff_limit), (ServiceKind::Job, 5, Some(2), Some(4)));
+    assert_eq!(pi.kind, ServiceKind::Job);
+    assert_eq!(pi.replicas, 5);
+    assert_eq!(pi.parallelism, Some(2));
+    assert_eq!(pi.backoff_limit, Some(4));
     let lone = service(&scenario, "lone");
     assert_eq!(lone.affinity.node.required[0][0].values, ["a"]);
     assert_eq!(lone.restart.policy, Some(RestartPolicy::OnFailure));
@@ -316,7 +343,8 @@ fn a_manifest_becomes_services_and_nodes() {
 fn flow_style_with_trailing_commas_and_json_are_read_too() {
     let flow = "---\n{\n  apiVersion: \"v1\",\n  kind: \"Pod\",\n  metadata: {name: \"nginx\", labels: {env: \"test\",},},\n  spec: {\n    containers: [{name: \"nginx\", image: \"nginx\",}],\n    tolerations: [{key: \"k\", operator: \"Exists\", effect: \"NoSchedule\",}],\n  },\n}\n";
     let scenario = read("pod.yaml", flow).scenario;
-    assert_eq!((scenario.services[0].name.as_str(), scenario.services[0].tolerations.len()), ("nginx", 1));
+    assert_eq!(scenario.services[0].name.as_str(), "nginx");
+    assert_eq!(scenario.services[0].tolerations.len(), 1);
     let json = "{\"apiVersion\": \"v1\", \"kind\": \"Pod\",\n\t\"metadata\": {\"name\": \"a\"}, \"spec\": {\"containers\": [{\"image\": \"x\"}]}}";
     assert_eq!(read("pod.json", json).scenario.services.len(), 1);
     assert_eq!(read("anything", json).scenario.services.len(), 1);
@@ -440,7 +468,8 @@ fn what_cannot_be_placed_waits_with_its_reason() {
         ),
     );
     let view = end(&nowhere.scenario);
-    assert_eq!((view.container_tally.pending, view.containers[0].ruled_out[0].1), (1, 3));
+    assert_eq!(view.container_tally.pending, 1);
+    assert_eq!(view.containers[0].ruled_out[0].1, 3);
 }
 
 /// A budget is of its namespace's pods, and of none if it does not say which; so is what is told by a selector.
@@ -474,7 +503,9 @@ fn a_budget_that_cannot_be_met_blocks_the_drain() {
     let drained =
         scenario.with(&[("script", "[{at: 20s, drain: w1}, {at: 20s, drain: w2}, {at: 20s, drain: w3}]")]).unwrap();
     let view = end(&drained);
-    assert_eq!((view.container_tally.ready, view.container_tally.blocked, view.container_tally.evicted), (2, 2, 0));
+    assert_eq!(view.container_tally.ready, 2);
+    assert_eq!(view.container_tally.blocked, 2);
+    assert_eq!(view.container_tally.evicted, 0);
 }
 
 #[test]
@@ -529,12 +560,16 @@ fn a_workflow_becomes_a_graph_of_tasks() {
     let after: BTreeMap<_, _> = tasks.iter().map(|task| (task.name.clone().unwrap(), task.after.join(" "))).collect();
     let expected = [("a", ""), ("b", "a"), ("c", "a"), ("d", "b c")];
     assert_eq!(after, expected.map(|(name, after)| (name.to_owned(), after.to_owned())).into());
-    assert_eq!((tasks[0].work, tasks[0].cpu, tasks[0].output), (Duration::from_millis(1_500), Some(2.0), 2.0));
-    assert_eq!((scenario.nodes[0].name.as_deref(), scenario.nodes[0].cpu), (Some("m1"), 8.0));
+    assert_eq!(tasks[0].work, Duration::from_millis(1_500));
+    assert_eq!(tasks[0].cpu, Some(2.0));
+    assert_eq!(tasks[0].output, 2.0);
+    assert_eq!(scenario.nodes[0].name.as_deref(), Some("m1"));
+    assert_eq!(scenario.nodes[0].cpu, 8.0);
     assert_eq!(end(&scenario).metrics.makespan, 6.5, "a, then c, then d");
     let old = r#"{"name": "o", "workflow": {"jobs": [{"name": "a", "runtime": 3, "parents": [], "files": [{"link": "output", "name": "f", "size": 1000000}]}, {"name": "b", "runtime": 1, "parents": ["a"]}], "machines": []}}"#;
     let scenario = read("o.json", old).scenario;
-    assert_eq!((scenario.workload[0].tasks[0].output, end(&scenario).metrics.makespan), (1.0, 4.0));
+    assert_eq!(scenario.workload[0].tasks[0].output, 1.0);
+    assert_eq!(end(&scenario).metrics.makespan, 4.0);
     let named = r#"{"name": "n", "workflow": {"tasks": [{"name": "first", "id": "1", "runtimeInSeconds": 3}, {"name": "second", "id": "2", "runtimeInSeconds": 1, "parents": ["first"]}]}}"#;
     assert_eq!(read("n.json", named).scenario.workload[0].tasks[1].after, ["1"], "by its name, which is its only");
 }

@@ -128,7 +128,8 @@ fn a_cell_that_can_be_read_in_two_ways_is_refused() {
 #[test]
 fn rows_that_arrive_together_keep_their_order_whatever_their_class() {
     let scenario = open("t.csv", b"name,arrival,length,class\np,0,5,x\nq,0,3,x\nr,0,2,y\ns,0,1,x\n").unwrap().scenario;
-    let (mut world, mut trace) = (World::new(&scenario).unwrap(), Trace::new(1_000));
+    let mut world = World::new(&scenario).unwrap();
+    let mut trace = Trace::new(1_000);
     world.run(Time::NEVER, &mut trace);
     let started = trace.iter().filter_map(|event| match event.kind {
         EventKind::TaskStarted { task, .. } => Some(world.task_name(task)),
@@ -144,12 +145,15 @@ fn columns_of_schedulers_are_read_too() {
                  a,ann,web,0,1m,2,4,-,90\nb,bob,batch,1.5,2h,1,,\"a, c\",n/a\nc,ann,web,2,3,1,8,a,\n";
     let tasks = table::read(table).unwrap().tasks;
     let first = &tasks[0];
-    assert_eq!((first.tenant.as_deref(), first.class.as_deref(), first.cpu), (Some("ann"), Some("web"), Some(2.0)));
-    assert_eq!((first.memory, first.deadline, first.after.len()), (Some(4_096.0), Some(Duration::from_secs(90)), 0));
-    assert_eq!(
-        (tasks[1].arrival, tasks[1].work, tasks[1].deadline),
-        (Time(1_500_000), Duration::from_secs(7_200), None)
-    );
+    assert_eq!(first.tenant.as_deref(), Some("ann"));
+    assert_eq!(first.class.as_deref(), Some("web"));
+    assert_eq!(first.cpu, Some(2.0));
+    assert_eq!(first.memory, Some(4_096.0));
+    assert_eq!(first.deadline, Some(Duration::from_secs(90)));
+    assert_eq!(first.after.len(), 0);
+    assert_eq!(tasks[1].arrival, Time(1_500_000));
+    assert_eq!(tasks[1].work, Duration::from_secs(7_200));
+    assert_eq!(tasks[1].deadline, None);
     assert_eq!(tasks[1].after, ["a", "c"]);
     let numbered = table::read("id,name,burst,predecessors\n1,cut,3,\n2,sew,4,1\n").unwrap().tasks;
     assert_eq!(numbered[1].after, ["cut"]);

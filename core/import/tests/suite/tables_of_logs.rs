@@ -37,7 +37,8 @@ fn refused(text: &str, expected: &str) {
 
 /// When the tasks of a run arrive, and when they start, in seconds.
 fn times(scenario: &Scenario) -> (Vec<f64>, Vec<f64>) {
-    let (mut world, mut trace) = (World::new(scenario).unwrap(), Trace::new(1_000));
+    let mut world = World::new(scenario).unwrap();
+    let mut trace = Trace::new(1_000);
     world.run(Time::NEVER, &mut trace);
     let of = |is: fn(&EventKind) -> bool| {
         trace.iter().filter(|event| is(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
@@ -73,7 +74,8 @@ JobID             User              Submit    Elapsed      State  Timelimit  All
 12345679.ba+           2026-03-01T10:01:00 1-00:00:00  CANCELLED                    64 
 ";
     let tasks = reads(text, "12345678_10 0s 120s x4, 12345679 30s 86400s x1024", &["includes its steps: 2"]);
-    assert_eq!((tasks[0].estimate, tasks[1].estimate), (None, Some(Duration::from_secs(86_400))));
+    assert_eq!(tasks[0].estimate, None);
+    assert_eq!(tasks[1].estimate, Some(Duration::from_secs(86_400)));
     let by_default = "JobID  AllocCPUS      State\n----- ---------- ----------\n7              4  COMPLETED\n";
     refused(by_default, "sacct prints it with --format=");
 }
@@ -105,7 +107,8 @@ fn resources_are_read_as_slurm_means_them() {
     reads("JobID|CPUTime|NCPUS\n1|00:00:40|4\n", "1 0s 10s x4", &["divided by its processors"]);
     let text = "JobID|ElapsedRaw|TimelimitRaw|Priority\n1|5|2|17\n2|5|2|4294901759\n";
     let tasks = reads(text, "1 0s 5s, 2 0s 5s", &["largest priority"]);
-    assert_eq!((tasks[0].priority, tasks[1].priority), (Some(1), Some(0)));
+    assert_eq!(tasks[0].priority, Some(1));
+    assert_eq!(tasks[1].priority, Some(0));
     assert_eq!(tasks[0].estimate, Some(Duration::from_secs(120)));
     reads("job,runtime,Number of Processors\na,5,3\nb,5,500m\n", "a 0s 5s x3, b 0s 5s x0.5", &[]);
     reads("JobID;Elapsed;NCPUS\n1;00:00:09;1.024\n", "1 0s 9s x1024", &[]);
@@ -200,7 +203,8 @@ fn periodic_tasks_recur_for_a_hyperperiod() {
         assert_eq!(scenario.workload[2].deadline, Some(Duration::from_secs(6)));
     }
     let phased = imported("Task,Phase,Period,Execution Time,Deadline\na,1,4,1,3\n").scenario;
-    assert_eq!((times(&phased).0, phased.workload[1].deadline), (vec![1.0, 5.0, 9.0], Some(Duration::from_secs(3))));
+    assert_eq!(times(&phased).0, vec![1.0, 5.0, 9.0]);
+    assert_eq!(phased.workload[1].deadline, Some(Duration::from_secs(3)));
     reads("Task,WCET,Period\na,0.1,1.000003\nb,0.1,1.000033\n", "a 0s 100ms, b 0s 100ms", &["too long to run"]);
     reads("Task,Arrival,WCET,Period\na,2,1,4\n", "a 2s 1s", &["each row runs once"]);
 }
@@ -231,7 +235,8 @@ fn a_nextflow_task_works_for_its_realtime() {
     let raw = "1\ta/1\talign\t1714557600000\t150000\t65000\t2147483648\t3600000\n2\ta/2\tsort\t-\t-\t-\t-\t-\n";
     for rows in [written, raw] {
         let task = &reads(&[head, rows].concat(), "align 0s 65s", &["1 of 2 jobs left out"])[0];
-        assert_eq!((task.memory, task.estimate), (Some(2_048.0), Some(Duration::from_secs(3_600))));
+        assert_eq!(task.memory, Some(2_048.0));
+        assert_eq!(task.estimate, Some(Duration::from_secs(3_600)));
     }
     reads("name,duration,realtime\na,5,yes\n", "a 0s 5s", &[]);
 }
@@ -265,9 +270,8 @@ fn serial_dates_are_read_or_noted() {
     reads("job,submit (date),runtime\na,45352.375,60\nb,45352.5,60\n", "a 0s 60s, b 10800s 60s", &["are dates"]);
     reads("job,submit,runtime\na,45352.375,60\nb,45352.385417,60\n", "a 0s 60s, b 900s 60s", &["are dates"]);
     reads("job,submit,runtime\na,45352.385411,60\n", "a 45352.385411s 60s", &[note]);
-    assert!(
-        !is_noted("submit (s),runtime\n45352.375,60\n", note) && !is_noted("submit,runtime\n45352,1\n99000,1\n", note)
-    );
+    assert!(!is_noted("submit (s),runtime\n45352.375,60\n", note));
+    assert!(!is_noted("submit,runtime\n45352,1\n99000,1\n", note));
 }
 
 #[test]
@@ -316,9 +320,8 @@ fn a_quantum_in_seconds_beside_milliseconds_is_noted() {
         |table: &str, queue: &str| imported(table).scenario.changed(&[("policies.queue", queue)]).unwrap().notes();
     let short = "job,burst (ms)\na,5\nb,1500\n";
     let note = notes(short, "{round_robin: {quantum: 2}}")[0].to_string();
-    assert!(
-        note.starts_with("policies.queue.round_robin.quantum: 2s is longer than every task") && note.contains("2ms")
-    );
+    assert!(note.starts_with("policies.queue.round_robin.quantum: 2s is longer than every task"));
+    assert!(note.contains("2ms"));
     assert_eq!(notes("job,burst (ms)\na,5\n", "round_robin").len(), 1);
     assert_eq!(notes(short, "{round_robin: {quantum: 1}}"), []);
     assert_eq!(notes("job,burst\na,5\n", "{round_robin: {quantum: 100}}"), []);

@@ -58,7 +58,8 @@ impl Replicas {
         if let Some(mistake) = self.mistake {
             replica.break_rule(mistake);
         }
-        let (status, register) = (replica.status(), Register::default());
+        let status = replica.status();
+        let register = Register::default();
         let node = Arc::new(Node {
             replica,
             storage,
@@ -80,7 +81,8 @@ impl Replicas {
         handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>),
     ) -> Reaction {
         let replica = &mut Arc::make_mut(&mut self.nodes[id.index()]).replica;
-        let (before, mut out) = (replica.status(), Outbox::without_notes());
+        let before = replica.status();
+        let mut out = Outbox::without_notes();
         handler(replica, &mut out);
         self.apply_outbox(id, before, out)
     }
@@ -157,7 +159,8 @@ impl Replicas {
     fn answer_read(&mut self, id: ReplicaId, request: RequestId, served: bool) {
         let node = Arc::make_mut(&mut self.nodes[id.index()]);
         let Some(place) = node.pending_reads.iter().position(|(waiting, _)| *waiting == request) else { return };
-        let ((_, floor), Register { value, index }) = (node.pending_reads.remove(place), node.register);
+        let (_, floor) = node.pending_reads.remove(place);
+        let Register { value, index } = node.register;
         self.record_event(Event::ReadAnswered(request, served.then_some(value)));
         if served {
             self.read_floor = self.read_floor.max(index);
@@ -169,7 +172,8 @@ impl Replicas {
 
     fn observe(&mut self, id: ReplicaId, before: Status) {
         let replica = &self.nodes[id.index()].replica;
-        let (now, has_leaders) = (replica.status(), replica.has_one_past());
+        let now = replica.status();
+        let has_leaders = replica.has_one_past();
         if let Err(violation) = self.checker.check_replica(id, replica) {
             self.record_violation(Guarantee::Log(violation.invariant), id);
         }

@@ -43,7 +43,8 @@ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[S
     let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
     recorder.record_events(&mut replicas);
     for (at, step) in (1..).zip(steps) {
-        (recorder.at, recorder.cause) = (at, None);
+        recorder.at = at;
+        recorder.cause = None;
         if !replicas.take_step(step) {
             let skipped = text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
             recorder.recording.facts.push(skipped);
@@ -105,11 +106,14 @@ impl Recorder<'_> {
         for event in replicas.events.iter_mut().flat_map(std::mem::take) {
             match event {
                 Event::Sent(from, to, message) => {
-                    let (from, to, label) = (from.index(), to.index(), message.name().name().to_owned());
+                    let from = from.index();
+                    let to = to.index();
+                    let label = message.name().name().to_owned();
                     self.recording.messages.push(Message { from, to, sent: at, arrived: None, label });
                 }
                 Event::Arrived(serial) => {
-                    (self.recording.messages[serial].arrived, self.cause) = (Some(at), Some(serial))
+                    self.recording.messages[serial].arrived = Some(at);
+                    self.cause = Some(serial);
                 }
                 Event::Changed(id, before, now, _) => self.on_status_change(id, before, now),
                 Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Severity::Fault),
@@ -159,15 +163,19 @@ impl Recorder<'_> {
 
     /// Each operation has a client of its own: an earlier one may still be waiting.
     fn call(&mut self, id: ReplicaId, request: RequestId, name: &'static str, action: Action) {
-        let (client, key, place) = (self.operations.len(), Value::Text("x".to_owned()), Place::default());
-        let (outcome, called) = (Outcome::Unknown, self.at);
+        let client = self.operations.len();
+        let key = Value::Text("x".to_owned());
+        let place = Place::default();
+        let outcome = Outcome::Unknown;
+        let called = self.at;
         let operation = Operation { client, name, key, action, outcome, called, answered: None, place };
         self.operations.push((id, request, operation));
     }
 
     fn answer(&mut self, is_it: impl Fn(RequestId, &Operation) -> bool, outcome: Outcome) -> Option<ReplicaId> {
         let (id, _, operation) = self.operations.iter_mut().find(|(_, request, it)| is_it(*request, it))?;
-        (operation.outcome, operation.answered) = (outcome, Some(self.at));
+        operation.outcome = outcome;
+        operation.answered = Some(self.at);
         Some(*id)
     }
 
@@ -175,8 +183,9 @@ impl Recorder<'_> {
         for (id, node) in replicas.replica_set().iter().zip(&replicas.nodes) {
             let status = node.replica.status();
             let log = format_log(self.control, node);
-            let (Text { en, zh }, commit, id) =
-                (describe_term(self.control, status.term), status.commit, replica_name(id));
+            let Text { en, zh } = describe_term(self.control, status.term);
+            let commit = status.commit;
+            let id = replica_name(id);
             let fact = text!(
                 "{id} ends in {en} with the log [{log}], {commit} committed.",
                 "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。"

@@ -185,18 +185,21 @@ impl Step {
                 text!("{en}, and the answer comes back.", "{zh}，答复随即返回。")
             }
             Self::Duplicate(MessageRef { kind, from, to, .. }) => {
-                let (from, to) = (replica_name(*from), replica_name(*to));
+                let from = replica_name(*from);
+                let to = replica_name(*to);
                 text!(
                     "The network duplicates {from}'s {kind} to {to}.",
                     "{from} 发往 {to} 的 {kind} 被网络复制了一份。"
                 )
             }
             Self::Drop(from, to) => {
-                let (from, to) = (replica_name(*from), replica_name(*to));
+                let from = replica_name(*from);
+                let to = replica_name(*to);
                 text!("All messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
             }
             Self::Talk(nodes) => {
-                let (en, zh) = (join_names(*nodes, ", "), join_names(*nodes, "、"));
+                let en = join_names(*nodes, ", ");
+                let zh = join_names(*nodes, "、");
                 text!("All messages between {en} arrive.", "{zh} 之间的消息全部送达。")
             }
         }
@@ -217,7 +220,9 @@ impl Step {
 
 impl MessageRef {
     fn describe_arrival(&self) -> Text {
-        let (kind, from, to) = (&self.kind, replica_name(self.from), replica_name(self.to));
+        let kind = &self.kind;
+        let from = replica_name(self.from);
+        let to = replica_name(self.to);
         match self.ordinal {
             0 => text!("{from}'s {kind} reaches {to}", "{from} 的 {kind} 到达 {to}"),
             _ => text!(

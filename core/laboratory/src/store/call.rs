@@ -53,9 +53,11 @@ impl Sim<'_> {
     }
 
     pub fn on_not_leader(&mut self, ticket: u64, leader: Option<usize>) {
-        let (first, nodes) = (self.first_node(), self.nodes.len());
+        let first = self.first_node();
+        let nodes = self.nodes.len();
         let Some(call) = self.calls.get_mut(&ticket) else { return };
-        let (client, asked) = (call.client, call.to - first);
+        let client = call.client;
+        let asked = call.to - first;
         let leader = leader.filter(|leader| *leader != asked);
         self.clients[client].leader = leader.unwrap_or((asked + 1) % nodes);
         call.to = first + self.clients[client].leader;
@@ -65,7 +67,8 @@ impl Sim<'_> {
     /// A call ends with a reply, or at its timeout without.
     pub fn on_reply(&mut self, ticket: u64, reply: Option<Reply>) {
         let Some(call) = self.calls.remove(&ticket) else { return };
-        let (client, asked) = (call.client, call.to - self.first_node());
+        let client = call.client;
+        let asked = call.to - self.first_node();
         if reply.is_none() && call.target == ReadTarget::Leader && self.clients[client].leader == asked {
             self.clients[client].leader = (asked + 1) % self.nodes.len();
         }

@@ -39,7 +39,8 @@ impl Store {
         self.quorum.iter().try_for_each(|quorum| self.check_quorum(quorum))?;
         self.recipe.iter().try_for_each(|recipe| self.check_recipe(recipe))?;
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
-        let (lanes, mut written) = (self.lane_names(), BTreeSet::new());
+        let lanes = self.lane_names();
+        let mut written = BTreeSet::new();
         for (place, step) in self.script.iter().enumerate() {
             self.check_step(step, &lanes, &mut written).map_err(|error| format!("script[{place}]{error}"))?;
         }
@@ -90,9 +91,10 @@ impl Store {
         require(self.promise.is_none(), "promise: expected none with a recipe, which has its own")?;
         check_range("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
         check_range("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
-        match recipe.releases_any() {
-            true => require(self.has_recipe(Kind::Lock), "recipe.mistake: expected only with kind: lock")?,
-            false => check_range("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?,
+        if recipe.releases_any() {
+            require(self.has_recipe(Kind::Lock), "recipe.mistake: expected only with kind: lock")?
+        } else {
+            check_range("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?
         }
         check_range("recipe.ttl", recipe.ttl, PERIODS)?;
         check_range("recipe.hold", recipe.hold, LENGTHS)
@@ -137,7 +139,8 @@ fn check_fault(step: &Step, lanes: &[String]) -> Checked {
     for (path, name) in one {
         name.iter().try_for_each(|name| check_name(path, name, lanes, &[LEADER]))?;
     }
-    let (cut, slow) = (step.cut.as_ref(), step.slow.as_ref());
+    let cut = step.cut.as_ref();
+    let slow = step.slow.as_ref();
     let any = [
         (".restart", step.restart.as_ref()),
         (".resume", step.resume.as_ref()),
@@ -165,19 +168,19 @@ fn require(holds: bool, error: &str) -> Checked {
 }
 
 fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
-    match range.contains(&value) {
-        true => Ok(()),
-        false => Err(format!("{path}: expected {} to {}, not {value}", range.start(), range.end())),
+    if range.contains(&value) {
+        Ok(())
+    } else {
+        Err(format!("{path}: expected {} to {}, not {value}", range.start(), range.end()))
     }
 }
 
 fn check_name(path: &str, name: &str, names: &[String], words: &[&str]) -> Checked {
     let known: Vec<_> = names.iter().map(String::as_str).chain(words.iter().copied()).collect();
-    match known.contains(&name) {
-        true => Ok(()),
-        false => {
-            Err(format!("{path}: expected one of {}, not {:?}{}", known.join(", "), short(name), hint(name, &known)))
-        }
+    if known.contains(&name) {
+        Ok(())
+    } else {
+        Err(format!("{path}: expected one of {}, not {:?}{}", known.join(", "), short(name), hint(name, &known)))
     }
 }
 

@@ -40,7 +40,8 @@ impl Store {
         let found = known.iter().find(|(_, words)| is_default || words.en == sentence || words.zh == sentence);
         found.cloned().ok_or_else(|| {
             let sentences: Vec<_> = known.iter().map(|(_, words)| words.en.as_str()).collect();
-            let (all, hint) = (sentences.join("\", \""), hint(&sentence, &sentences));
+            let all = sentences.join("\", \"");
+            let hint = hint(&sentence, &sentences);
             format!("condition: expected one of \"{all}\", not {:?}{hint}", short(&sentence))
         })
     }

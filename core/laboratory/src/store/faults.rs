@@ -16,7 +16,8 @@ impl Sim<'_> {
         self.for_each_lane(&step.resume, Self::resume);
         self.for_each_lane(&step.isolate, |sim, lane| {
             for other in 0..sim.lane_names.len() {
-                (sim.links[lane][other].is_cut, sim.links[other][lane].is_cut) = (true, true);
+                sim.links[lane][other].is_cut = true;
+                sim.links[other][lane].is_cut = true;
             }
             sim.mark(lane, Severity::Fault, || text!("is cut off", "被隔离"));
         });
@@ -24,13 +25,15 @@ impl Sim<'_> {
             self.partition(groups);
         }
         if let Some(way) = &step.cut {
-            let (from, to) = (&way.from, &way.to);
+            let from = &way.from;
+            let to = &way.to;
             let other = peer(to);
             let (en, zh) = (&other.en, &other.zh);
             self.impair([from, to], None, &text!("cannot reach {en}", "到{zh}的链路中断"));
         }
         if let Some(slow) = &step.slow {
-            let (other, by) = (peer(&slow.to), slow.by);
+            let other = peer(&slow.to);
+            let by = slow.by;
             let (en, zh) = (&other.en, &other.zh);
             let words = text!("reaches {en} {by} later", "到{zh}的延迟增加 {by}");
             self.impair([&slow.from, &slow.to], Some(by), &words);
@@ -147,7 +150,8 @@ impl Sim<'_> {
         for from in self.lanes_named(from) {
             for &to in receivers.iter().filter(|to| **to != from) {
                 let link = &mut self.links[from][to];
-                (link.is_cut, link.extra_delay) = (link.is_cut || by.is_none(), by.unwrap_or(link.extra_delay));
+                link.is_cut = link.is_cut || by.is_none();
+                link.extra_delay = by.unwrap_or(link.extra_delay);
             }
             if receivers != [from] {
                 self.mark(from, Severity::Fault, || words.clone());

@@ -25,7 +25,8 @@ impl Store {
         let mut whole = Sim::with_recording(self, seed);
         whole.run_to(Time::NEVER);
         let end = self.first_moment(seed, condition).unwrap_or(whole.idle_since.unwrap_or(whole.now)).0.max(INTERVALS);
-        let (mut sim, mut sentences) = (Sim::new(self, seed), whole.sentences().into_iter().peekable());
+        let mut sim = Sim::new(self, seed);
+        let mut sentences = whole.sentences().into_iter().peekable();
         let mut curve = Vec::new();
         for moment in 0..=INTERVALS {
             let at = Time(end * moment / INTERVALS);
@@ -36,7 +37,8 @@ impl Store {
                 causes.remove(causes.iter().position(|(_, tone, _)| *tone == Severity::Plain).unwrap_or(0));
             }
             let causes = causes.into_iter().map(|(.., words)| words).collect();
-            let (mut chance, mut spent) = (Chance { at: at.0 as i64, hits: 0, samples: 0, causes }, 0);
+            let mut chance = Chance { at: at.0 as i64, hits: 0, samples: 0, causes };
+            let mut spent = 0;
             while chance.samples < samples.max(1) && spent < BUDGET / (INTERVALS + 1) {
                 let mut future = sim.clone();
                 future.seed = Rng::at(seed, [u64::MAX - moment, chance.samples.into()]).bits();

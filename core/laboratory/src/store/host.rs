@@ -63,7 +63,8 @@ impl Node {
     }
 
     pub fn crash(&mut self) {
-        (self.replica, self.synced_at) = (None, Time::ZERO);
+        self.replica = None;
+        self.synced_at = Time::ZERO;
         self.pending_effects.clear();
         self.accepted_calls.clear();
     }
@@ -84,7 +85,8 @@ impl Sim<'_> {
             self.schedule_after(Duration::ZERO, lane, Event::Tick);
         }
         let Plan::Replicas { nodes, params, .. } = self.plan else { return self.start_leading(lane) };
-        let (id, fresh) = (self.replica_id(lane), Node::new(self.store));
+        let id = self.replica_id(lane);
+        let fresh = Node::new(self.store);
         let storage = std::mem::replace(self.node_mut(lane), fresh).storage;
         let membership = Membership::of(ReplicaSet::first(nodes.into()));
         let mut out = Outbox::without_notes();
@@ -93,7 +95,8 @@ impl Sim<'_> {
             replica.break_rule(mistake);
         }
         let node = self.node_mut(lane);
-        (node.replica, node.storage) = (Some(replica), storage);
+        node.replica = Some(replica);
+        node.storage = storage;
         self.perform(lane, out, true);
     }
 
@@ -192,7 +195,8 @@ impl Sim<'_> {
             Plan::Replicas { sync, .. } if writes => sync,
             _ => Duration::ZERO,
         };
-        let (now, node) = (self.now, self.node_mut(lane));
+        let now = self.now;
+        let node = self.node_mut(lane);
         if node.pending_effects.is_empty() && sync.is_zero() {
             return self.apply_effects(lane, effects, is_idle);
         }
@@ -222,7 +226,8 @@ impl Sim<'_> {
                 }
                 Effect::Restore { index, state } => {
                     let node = self.node_mut(lane);
-                    (node.machine, node.applied) = (state, index);
+                    node.machine = state;
+                    node.applied = index;
                 }
                 Effect::TakeSnapshot { index } => snapshot = Some((index, self.node(lane).machine.clone())),
                 Effect::Respond(response) => self.on_response(lane, response),

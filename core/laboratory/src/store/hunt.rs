@@ -56,7 +56,8 @@ impl Store {
                 let mut shrinker = Shrinker::new(store, found_at, condition);
                 shrinker.shrink();
                 let Shrinker { store, seed, .. } = shrinker;
-                let (steps, storyboard) = (store.steps(), store.storyboard(seed, condition, &words));
+                let steps = store.steps();
+                let storyboard = store.storyboard(seed, condition, &words);
                 return Ok(Some(Counterexample { found_at, seed, store, steps_before, steps, storyboard }));
             }
             if !progress(tried) {
@@ -89,7 +90,9 @@ impl Store {
             sim.holds(condition).then_some((sim.now, sim.cost()))
         };
         let (end, cost) = run(Time::NEVER)?;
-        let (mut low, mut high, mut repeats) = (0, end.0 / 1_000 + 1, BISECTION_BUDGET / cost.max(1));
+        let mut low = 0;
+        let mut high = end.0 / 1_000 + 1;
+        let mut repeats = BISECTION_BUDGET / cost.max(1);
         while low + 1 < high && repeats > 0 {
             let middle = low.midpoint(high);
             (low, high) = if run(Time(middle * 1_000)).is_some() { (low, middle) } else { (middle, high) };
@@ -104,7 +107,9 @@ impl Store {
     }
 
     fn with_faults(&self, seed: u64, end: Time) -> Self {
-        let (mut rng, lanes, mut store) = (Rng::stream(seed, "faults"), self.lane_names(), self.clone());
+        let mut rng = Rng::stream(seed, "faults");
+        let lanes = self.lane_names();
+        let mut store = self.clone();
         let [start, end, until] = [self.clients.start.0, end.0, self.until.0].map(|micros| micros / 1_000);
         // The longest faults outlast a timeout and a lease.
         let longest =
@@ -126,7 +131,8 @@ impl Store {
         let node = if self.control.is_some() && rng.below(3) == 0 { LEADER.to_owned() } else { pick(rng, nodes) };
         let victim = if self.recipe.is_some() && rng.below(2) == 0 { pick(rng, clients) } else { node.clone() };
         let back = Some(if victim == LEADER { ALL.to_owned() } else { victim.clone() });
-        let (step, heal) = (Step::default, Step { heal: Some(All::All), ..Step::default() });
+        let step = Step::default;
+        let heal = Step { heal: Some(All::All), ..Step::default() };
         match rng.below(6) {
             0 => [Step { crash: Some(victim), ..step() }, Step { restart: back, ..step() }],
             1 => [Step { pause: Some(victim), ..step() }, Step { resume: back, ..step() }],

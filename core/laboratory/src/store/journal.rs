@@ -65,8 +65,10 @@ impl Journal {
 impl Sim<'_> {
     /// Notes the call of an operation, and gives its place in the history.
     pub fn record_call(&mut self, client: usize, name: &'static str, key: &str, action: Action) -> usize {
-        let (key, called) = (if key.is_empty() { Value::Nil } else { key.into() }, self.now.0 as i64);
-        let (outcome, place) = (Outcome::Unknown, Place::default());
+        let key = if key.is_empty() { Value::Nil } else { key.into() };
+        let called = self.now.0 as i64;
+        let outcome = Outcome::Unknown;
+        let place = Place::default();
         self.journal.operations.push(Operation { client, name, key, action, outcome, called, answered: None, place });
         self.journal.operations.len() - 1
     }
@@ -78,7 +80,8 @@ impl Sim<'_> {
             self.journal.timeouts += 1;
             self.mark(client, Severity::Fault, || text!("times out", "等待超时"));
         } else {
-            (entry.outcome, entry.answered) = (outcome, Some(self.now.0 as i64));
+            entry.outcome = outcome;
+            entry.answered = Some(self.now.0 as i64);
         }
     }
 
@@ -90,7 +93,8 @@ impl Sim<'_> {
 
     pub fn span(&mut self, lane: usize, during: Range<Time>, tone: Severity, words: impl FnOnce() -> Text) {
         if self.journal.detail == JournalDetail::Drawn && self.journal.spans.len() < DRAWN_MAX {
-            let (from, to) = (during.start.0 as i64, during.end.0 as i64);
+            let from = during.start.0 as i64;
+            let to = during.end.0 as i64;
             self.journal.spans.push(Span { lane, from, to, text: words(), tone });
         }
     }
@@ -116,11 +120,13 @@ impl Sim<'_> {
 
     /// Calls, answers and marks as sentences in the order of time, each with its moment and how it stands out.
     pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
-        let (mut calls, mut answers) = (Vec::new(), Vec::new());
+        let mut calls = Vec::new();
+        let mut answers = Vec::new();
         let entries =
             self.journal.operations.iter().filter(|it| !matches!(it.action, Action::Acquire | Action::Release));
         for entry in entries {
-            let (name, what) = (&self.lane_names[entry.client], format_call(entry));
+            let name = &self.lane_names[entry.client];
+            let what = format_call(entry);
             calls.push((entry.called, Severity::Plain, text!("{name} calls {what}", "{name} 发起 {what}")));
             let words = match &entry.outcome {
                 Outcome::Ok(Value::Nil) => text!("{name}'s {what} is answered", "{name} 的 {what} 得到应答"),
@@ -130,7 +136,8 @@ impl Sim<'_> {
             answers.extend(entry.answered.map(|at| (at, Severity::Plain, words)));
         }
         let marks = self.journal.marks.iter().map(|mark| {
-            let (name, Text { en, zh }) = (&self.lane_names[mark.lane], &mark.text);
+            let name = &self.lane_names[mark.lane];
+            let Text { en, zh } = &mark.text;
             (mark.at, mark.tone, text!("{name} {en}", "{name} {zh}"))
         });
         let mut all: Vec<_> = marks.chain(answers).chain(calls).collect();
@@ -144,7 +151,8 @@ impl Sim<'_> {
 }
 
 fn format_call(entry: &Operation) -> String {
-    let (name, key) = (entry.name, &entry.key);
+    let name = entry.name;
+    let key = &entry.key;
     let access = |access: &Access| match access {
         Access::Read(key, Value::Nil) => format!("read {key}"),
         Access::Read(key, value) => format!("read {key} → {value}"),

@@ -121,7 +121,8 @@ impl Command {
 impl StateMachine {
     pub fn new(style: Style) -> Self {
         let tree = (style == Style::ZooKeeper).then(|| {
-            let (mut tree, create) = (ZooKeeper::default(), zookeeper::Command::Create(Value::Nil, Mode::default()));
+            let mut tree = ZooKeeper::default();
+            let create = zookeeper::Command::Create(Value::Nil, Mode::default());
             tree.apply((UNWATCHED, DIRECTORY), create, &mut Vec::new()).expect("an empty tree takes a first node");
             tree
         });
@@ -242,7 +243,8 @@ fn apply_to_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>
     let mut run = |session: usize, path: &str, command| tree.apply((session, path), command, &mut events).ok();
     let names = |answer| if let Some(Answer::Children(names)) = answer { names } else { Vec::new() };
     let data = |answer| if let Some(Answer::Data(value, _)) = answer { as_u32(&value) } else { 0 };
-    let (mut succeeded, mut items) = (true, Vec::new());
+    let mut succeeded = true;
+    let mut items = Vec::new();
     match command {
         Command::Create { name, value, owner } => {
             let prefix = format!("{name}-");

@@ -57,9 +57,10 @@ impl Default for RawRecipe {
 
 impl From<Recipe> for RawRecipe {
     fn from(recipe: Recipe) -> Self {
-        let (mistake, permits) = match recipe.releases_any() {
-            true => (Mistake::ReleaseAny, Recipe::default().permits),
-            false => (Mistake::None, recipe.permits),
+        let (mistake, permits) = if recipe.releases_any() {
+            (Mistake::ReleaseAny, Recipe::default().permits)
+        } else {
+            (Mistake::None, recipe.permits)
         };
         let Recipe { kind, style, rounds, ttl, hold, fencing, step_down, .. } = recipe;
         Self { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake }

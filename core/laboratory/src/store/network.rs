@@ -131,7 +131,9 @@ impl Sim<'_> {
     }
 
     pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, line: Option<usize>, packet: Packet) {
-        let (label, is_idle, marks) = (packet.label(), packet.is_idle(), self.journal.marks.len());
+        let label = packet.label();
+        let is_idle = packet.is_idle();
+        let marks = self.journal.marks.len();
         match packet {
             Packet::Query { op, key } => self.on_query((from, to), op, &key),
             Packet::QueryReply { op, versions } => self.on_query_reply((from, to), op, versions),
@@ -166,7 +168,8 @@ impl Sim<'_> {
     pub fn heal(&mut self) {
         for (from, to) in pairs(self.lane_names.len()) {
             let link = &mut self.links[from][to];
-            (link.is_cut, link.extra_delay) = (false, Duration::ZERO);
+            link.is_cut = false;
+            link.extra_delay = Duration::ZERO;
             std::mem::take(&mut link.backlog).into_iter().for_each(|packet| self.send(from, to, packet));
         }
     }

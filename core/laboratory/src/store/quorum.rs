@@ -73,7 +73,8 @@ impl<'a> Sim<'a> {
 
     /// The lanes of all nodes in the order in which a key prefers them; x begins at n1.
     pub fn preference_list(&self, key: &str) -> impl Iterator<Item = usize> + use<> {
-        let (first, ring) = (self.first_node(), self.quorum().ring_size());
+        let first = self.first_node();
+        let ring = self.quorum().ring_size();
         let start = key.bytes().map(usize::from).sum::<usize>().abs_diff(usize::from(b'x'));
         (0..ring).map(move |step| first + (start + step) % ring)
     }
@@ -96,7 +97,8 @@ impl<'a> Sim<'a> {
     }
 
     pub fn on_query(&mut self, (client, lane): (usize, usize), op: usize, key: &str) {
-        let (node, rule) = (lane - self.first_node(), self.quorum().versions);
+        let node = lane - self.first_node();
+        let rule = self.quorum().versions;
         let mut versions = self.quorum_state.data[node].get(key).cloned().unwrap_or_default();
         for home in self.preference_list(key).filter(|_| !self.quorum_state.hints[node].is_empty()) {
             if let Some(hinted) = self.quorum_state.hints[node].get(&(home, key.to_owned())) {
@@ -108,7 +110,8 @@ impl<'a> Sim<'a> {
     }
 
     pub fn on_query_reply(&mut self, (lane, client): (usize, usize), op: usize, versions: Siblings) {
-        let (quorum, is_open) = (self.quorum(), self.is_open(client, op));
+        let quorum = self.quorum();
+        let is_open = self.is_open(client, op);
         let round = &mut self.quorum_state.rounds[op];
         if round.is_storing {
             return;
@@ -144,7 +147,8 @@ impl<'a> Sim<'a> {
 
     /// A node stores versions as a replica, or as a hint for `home`.
     pub fn store_versions(&mut self, lane: usize, home: Option<usize>, key: &str, versions: &[Version]) {
-        let (node, rule) = (lane - self.first_node(), self.quorum().versions);
+        let node = lane - self.first_node();
+        let rule = self.quorum().versions;
         if home.is_some() && self.quorum_state.hints[node].is_empty() {
             self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
         }
@@ -154,7 +158,8 @@ impl<'a> Sim<'a> {
         };
         self.work += (kept.len() + versions.len()) as u64;
         if merge(kept, versions, rule) {
-            let (value, home) = (read_value(kept), home.map(|home| self.lane_names[home].clone()));
+            let value = read_value(kept);
+            let home = home.map(|home| self.lane_names[home].clone());
             self.mark(lane, Severity::Plain, || match home {
                 Some(home) => text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}"),
                 None => store_label(key, &value),
@@ -189,7 +194,8 @@ impl<'a> Sim<'a> {
     }
 
     pub fn on_handed_off(&mut self, (home, lane): (usize, usize), key: String, versions: &[Version]) {
-        let (node, hint) = (lane - self.first_node(), (home, key));
+        let node = lane - self.first_node();
+        let hint = (home, key);
         if self.quorum_state.hints[node].get(&hint).is_some_and(|kept| kept == versions) {
             self.quorum_state.hints[node].remove(&hint);
         }
@@ -206,7 +212,8 @@ impl<'a> Sim<'a> {
         let version = Version { value, stamp: (stamp, op), vector_clock: Arc::new(context.clone()) };
         self.journal.write_ranks.insert((round.key.clone(), value), version.stamp);
         self.quorum_state.all_writes.push((round.key.clone(), version.clone()));
-        (round.newest, round.is_storing) = (vec![version], true);
+        round.newest = vec![version];
+        round.is_storing = true;
         self.begin_phase(client, op);
     }
 
@@ -222,9 +229,10 @@ impl<'a> Sim<'a> {
 
     fn request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
         let round = &self.quorum_state.rounds[op];
-        let packet = match round.is_storing {
-            true => Packet::Put { op: Some(op), key: round.key.clone(), versions: round.newest.clone(), home },
-            false => Packet::Query { op, key: round.key.clone() },
+        let packet = if round.is_storing {
+            Packet::Put { op: Some(op), key: round.key.clone(), versions: round.newest.clone(), home }
+        } else {
+            Packet::Query { op, key: round.key.clone() }
         };
         self.send(client, lane, packet);
     }

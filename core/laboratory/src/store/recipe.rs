@@ -82,7 +82,8 @@ impl<'a> Sim<'a> {
     /// Ends a round, and thinks before the next one.
     pub fn end_round_and_think(&mut self, client: usize) {
         self.calls.retain(|_, call| call.client != client);
-        let (recipe, member) = (self.recipe(), &self.recipe_clients[client]);
+        let recipe = self.recipe();
+        let member = &self.recipe_clients[client];
         let is_watcher = recipe.kind == Kind::Configuration && client > 0;
         let is_done = if is_watcher { member.value } else { member.session.number } >= recipe.rounds;
         let session = member.session;
@@ -100,12 +101,14 @@ impl<'a> Sim<'a> {
     pub fn crash_recipe_client(&mut self, client: usize) {
         self.end_holding(client);
         self.calls.retain(|_, call| call.client != client);
-        let (is_at_barrier, member) = (self.recipe().kind == Kind::Barrier, &mut self.recipe_clients[client]);
+        let is_at_barrier = self.recipe().kind == Kind::Barrier;
+        let member = &mut self.recipe_clients[client];
         // The others count on its item, so it comes to the same barrier again.
         if is_at_barrier && !matches!(member.phase, Phase::Thinking | Phase::Done) {
             member.session.number -= 1;
         }
-        (member.phase, member.op) = (Phase::Thinking, None);
+        member.phase = Phase::Thinking;
+        member.op = None;
     }
 
     pub fn on_client_timer(&mut self, client: usize, cue: ClientTimer, session: Session) {
@@ -158,7 +161,8 @@ impl<'a> Sim<'a> {
     /// Reads what the client waits for.
     pub fn poll(&mut self, client: usize) {
         let member = &mut self.recipe_clients[client];
-        (member.phase, member.is_notified) = (Phase::Calling, false);
+        member.phase = Phase::Calling;
+        member.is_notified = false;
         let session = member.session;
         let command = match self.recipe().kind {
             Kind::Configuration => {
@@ -197,8 +201,10 @@ impl<'a> Sim<'a> {
     fn begin_recipe(&mut self, client: usize) {
         let member = &mut self.recipe_clients[client];
         member.session.number += 1;
-        (member.phase, member.since) = (Phase::Calling, self.now);
-        let (name, round) = (member.item_name(), member.session.number);
+        member.phase = Phase::Calling;
+        member.since = self.now;
+        let name = member.item_name();
+        let round = member.session.number;
         match self.recipe().kind {
             Kind::Lock | Kind::Election | Kind::Semaphore => self.join_wait_queue(client),
             Kind::Barrier => {
@@ -226,7 +232,8 @@ impl<'a> Sim<'a> {
     /// Items stay, and a client adds its next one only after it has passed; so their number tells when all have
     /// arrived.
     fn at_barrier(&mut self, client: usize, items: &[Item]) {
-        let (round, since) = (self.recipe_clients[client].session.number, self.recipe_clients[client].since);
+        let round = self.recipe_clients[client].session.number;
+        let since = self.recipe_clients[client].since;
         if items.len() < round as usize * self.clients.len() {
             return self.wait_for_watch(client);
         }
@@ -236,7 +243,8 @@ impl<'a> Sim<'a> {
         if let Some(late) =
             (0..self.clients.len()).find(|other| !self.journal.barrier_arrivals.contains(&(round, *other)))
         {
-            let (name, late) = (&self.lane_names[client], &self.lane_names[late]);
+            let name = &self.lane_names[client];
+            let late = &self.lane_names[late];
             let words =
                 text!("{name} passes the barrier before {late} arrives.", "{late} 尚未到达，{name} 就通过了屏障。");
             self.record_violation("barrier", words);

@@ -15,19 +15,24 @@ use switchyard_history::{Access, Action, Consistency, Operation, Question, Value
 
 impl Sim<'_> {
     pub fn recording(mut self) -> Recording {
-        let (facts, broken, eventual) = (self.facts(), self.unreported_violation(), self.eventual_question());
+        let facts = self.facts();
+        let broken = self.unreported_violation();
+        let eventual = self.eventual_question();
         // Idle timers may have run long after the last thing that is drawn.
         let arrivals = self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
         (0..self.recipe_clients.len()).for_each(|client| self.end_holding(client));
         self.now.0 = last as u64;
         (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
-        let (history, question) = (self.history(), self.question(Work::DEFAULT).or(eventual));
-        let (mut messages, mut spans) = (self.journal.messages, self.journal.spans);
+        let history = self.history();
+        let question = self.question(Work::DEFAULT).or(eventual);
+        let mut messages = self.journal.messages;
+        let mut spans = self.journal.spans;
         messages.order_by_key(|message| message.sent);
         spans.retain(|span| span.from <= span.to);
         spans.order_by_key(|span| span.from);
-        let (lanes, marks) = (self.lane_names.to_vec(), self.journal.marks);
+        let lanes = self.lane_names.to_vec();
+        let marks = self.journal.marks;
         Recording {
             scale: Scale::Microseconds,
             causes: Vec::new(),
@@ -120,8 +125,8 @@ impl Sim<'_> {
 
     /// The first violation that the verdict on the history does not show.
     fn unreported_violation(&self) -> Option<ViolatedProperty> {
-        let (is_shown, promised) =
-            (self.history_violates_model(self.question(VERDICT_WORK_MAX)), self.store.promised());
+        let is_shown = self.history_violates_model(self.question(VERDICT_WORK_MAX));
+        let promised = self.store.promised();
         let noted = self.journal.violations.iter().find(|broken| broken.promise != FENCING || !is_shown);
         if noted.is_some() || is_shown || !self.recipe_clients.is_empty() || !self.holds(Condition::Not(promised)) {
             return noted.cloned();
@@ -136,7 +141,8 @@ impl Sim<'_> {
 
     fn facts(&self) -> Vec<Text> {
         let mut facts = if self.recipe_clients.is_empty() { self.data_facts() } else { self.recipe_facts() };
-        let (timeouts, now) = (self.journal.timeouts, Duration(self.now.0));
+        let timeouts = self.journal.timeouts;
+        let now = Duration(self.now.0);
         if timeouts > 0 {
             facts.push(text!(
                 "Operations that timed out, and may or may not have happened: {timeouts}.",
@@ -190,9 +196,12 @@ impl Sim<'_> {
             ));
         }
         if self.store.node_count() > 1 {
-            facts.extend(self.converged().map(|are_equal| match are_equal {
-                true => text!("At the end all replicas are equal.", "结束时所有副本一致。"),
-                false => divergence_text(),
+            facts.extend(self.converged().map(|are_equal| {
+                if are_equal {
+                    text!("At the end all replicas are equal.", "结束时所有副本一致。")
+                } else {
+                    divergence_text()
+                }
             }));
         }
         facts
@@ -205,7 +214,9 @@ impl Sim<'_> {
         let lags = staleness::lags(&history, VERDICT_WORK_MAX).ok().flatten().unwrap_or_default();
         let stale: Vec<_> = lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
         if let Some(behind) = stale.iter().max() {
-            let (count, reads, behind) = (stale.len(), lags.len(), Duration(behind.div_ceil(100) * 100));
+            let count = stale.len();
+            let reads = lags.len();
+            let behind = Duration(behind.div_ceil(100) * 100);
             facts.push(text!(
                 "Stale reads: {count} of {reads}, up to {behind} behind.",
                 "{reads} 次读取中有 {count} 次读到旧值，最多落后 {behind}。",
@@ -227,7 +238,9 @@ impl Sim<'_> {
     }
 
     fn recipe_facts(&self) -> Vec<Text> {
-        let (grants, most, refused) = (self.journal.grants, self.journal.holders_max, self.journal.refused_writes);
+        let grants = self.journal.grants;
+        let most = self.journal.holders_max;
+        let refused = self.journal.refused_writes;
         let recipe = self.recipe();
         match recipe.kind {
             Kind::Lock => vec![text!(

@@ -86,7 +86,8 @@ impl Sim<'_> {
         self.node_mut(lane).applied = index;
         self.compare_with_chosen(lane, index, proposal);
         let Some(Proposal { ticket, at, command }) = proposal.map(|proposal| &**proposal) else { return };
-        let (machine, mut woken) = (Arc::make_mut(&mut self.node_mut(lane).machine), Vec::new());
+        let machine = Arc::make_mut(&mut self.node_mut(lane).machine);
+        let mut woken = Vec::new();
         machine.closed_timestamp = machine.closed_timestamp.max(*at);
         let reply = machine.apply(command, &mut woken);
         // A create looks through the directory, like a list.

@@ -166,7 +166,8 @@ impl Default for Network {
 
 impl Default for Clients {
     fn default() -> Self {
-        let (start, timeout) = (Duration::ZERO, Duration::from_millis(500));
+        let start = Duration::ZERO;
+        let timeout = Duration::from_millis(500);
         Self { count: 3, operations: 0, mix: Mix::default(), keys: ONE_KEY, start, think: THINK, timeout }
     }
 }

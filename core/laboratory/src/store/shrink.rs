@@ -51,7 +51,8 @@ impl Shrinker {
         self.cost_spent += sim.cost();
         let holds = sim.holds(self.condition);
         if holds {
-            (self.store, self.seed) = (candidate.clone(), seed);
+            self.store = candidate.clone();
+            self.seed = seed;
         }
         holds
     }
@@ -85,7 +86,8 @@ impl Shrinker {
     }
 
     fn remove_with_another_seed(&mut self) -> bool {
-        let (steps, mut faultless) = (self.store.script.len(), self.store.clone());
+        let steps = self.store.script.len();
+        let mut faultless = self.store.clone();
         faultless.script.retain(|step| step.client.is_some());
         // Quorums have no timer that a fault must outlast, so slow messages can nearly always stand for it.
         let budget = if self.store.quorum.is_some() { BUDGET } else { FAULTS_BUDGET };
@@ -124,7 +126,8 @@ impl Shrinker {
 /// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4 … 2,048 ms; an odd
 /// one scatters the steps over at most 128 ms, in any order and among any clients.
 fn close_gaps(store: &Store, seed: u64) -> Store {
-    let (mut close_gaps, mut rng) = (store.clone(), Rng::stream(seed, "gaps"));
+    let mut close_gaps = store.clone();
+    let mut rng = Rng::stream(seed, "gaps");
     let start = store.script.first().map_or(0, |step| step.at.0);
     if seed.is_multiple_of(2) {
         for (place, pair) in store.script.windows(2).enumerate() {

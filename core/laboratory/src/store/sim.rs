@@ -136,7 +136,8 @@ impl<'a> Sim<'a> {
 
     fn with(store: &'a Store, seed: u64, journal: Journal) -> Self {
         let lane_names: Arc<[String]> = store.lane_names().into();
-        let (count, clients) = (lane_names.len(), store.clients.count as usize);
+        let count = lane_names.len();
+        let clients = store.clients.count as usize;
         let sampler = |distribution| Sampler::new(distribution).expect("the store has passed its check");
         let scripted = store.script.iter().filter_map(|step| step.op()?.writes().iter().map(|write| write.1).max());
         let fences = store.recipe.as_ref().is_some_and(|recipe| recipe.fencing);

@@ -34,9 +34,11 @@ impl Sim<'_> {
     }
 
     pub fn on_lock_reply(&mut self, call: Call, reply: Option<Reply>) {
-        let (client, ttl) = (call.client, self.recipe().ttl);
+        let client = call.client;
+        let ttl = self.recipe().ttl;
         let member = &mut self.recipe_clients[client];
-        let (session, phase) = (member.session, member.phase);
+        let session = member.session;
+        let phase = member.phase;
         match (&call.command, reply) {
             (Command::CloseSession(_) | Command::Unlock(_), reply) => {
                 let answer = |reply: Reply| if reply.succeeded { Value::Nil } else { Value::Flag(false) };
@@ -68,7 +70,9 @@ impl Sim<'_> {
 
     pub fn on_lock_timer(&mut self, client: usize, cue: ClientTimer) {
         let member = &self.recipe_clients[client];
-        let (session, lease, token) = (member.session, member.lease_expiry, member.value);
+        let session = member.session;
+        let lease = member.lease_expiry;
+        let token = member.value;
         match (cue, member.phase) {
             (ClientTimer::Renew, Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing) => {
                 self.schedule_after(
@@ -102,7 +106,8 @@ impl Sim<'_> {
 
     /// A write reaches the resource.
     pub fn on_resource_write(&mut self, (client, lane): (usize, usize), op: usize, token: u64) {
-        let (is_accepted, name) = (self.resource.write(token), self.lane_names[client].clone());
+        let is_accepted = self.resource.write(token);
+        let name = self.lane_names[client].clone();
         let newer = self.journal.newest_writer.filter(|(highest, _)| *highest > token);
         if !is_accepted {
             self.journal.refused_writes += 1;
@@ -135,10 +140,11 @@ impl Sim<'_> {
 
     /// Ends the span in which the client took itself for a holder.
     pub fn end_holding(&mut self, client: usize) {
-        let (kind, member) = (self.recipe().kind, &self.recipe_clients[client]);
+        let kind = self.recipe().kind;
+        let member = &self.recipe_clients[client];
         if matches!(member.phase, Phase::Holding | Phase::Writing) {
-            let (token, end) =
-                (member.value, if self.steps_down() { member.lease_expiry.min(self.now) } else { self.now });
+            let token = member.value;
+            let end = if self.steps_down() { member.lease_expiry.min(self.now) } else { self.now };
             self.span(client, member.since..end, Severity::Good, || match kind {
                 Kind::Election => text!("leader", "领导者"),
                 Kind::Semaphore => text!("has a permit", "持有许可"),
@@ -176,9 +182,13 @@ impl Sim<'_> {
     }
 
     fn hold(&mut self, client: usize, token: u32) {
-        let (kind, member) = (self.recipe().kind, &mut self.recipe_clients[client]);
-        (member.phase, member.since, member.value) = (Phase::Holding, self.now, token);
-        let (session, lease) = (member.session, member.lease_expiry);
+        let kind = self.recipe().kind;
+        let member = &mut self.recipe_clients[client];
+        member.phase = Phase::Holding;
+        member.since = self.now;
+        member.value = token;
+        let session = member.session;
+        let lease = member.lease_expiry;
         self.close_op(client, Outcome::Ok(int(token)));
         self.journal.grants += 1;
         self.schedule_after(self.recipe().hold, client, Event::ClientTimer(ClientTimer::WorkDone, session));
@@ -192,7 +202,9 @@ impl Sim<'_> {
                 && (!ends_with_lease || self.now < member.lease_expiry)
         });
         let names: Vec<_> = holders.map(|(_, name)| name.as_str()).collect();
-        let (count, en, zh) = (names.len(), names.join(" and "), names.join("、"));
+        let count = names.len();
+        let en = names.join(" and ");
+        let zh = names.join("、");
         self.journal.holders_max = self.journal.holders_max.max(count);
         let tone = if count > self.permits() { Severity::Bad } else { Severity::Good };
         self.mark(client, tone, || match kind {

@@ -92,7 +92,8 @@ impl Sim<'_> {
     pub fn crash_client(&mut self, client: usize) {
         self.calls.retain(|_, call| call.client != client);
         let own = &mut self.clients[client];
-        (own.open_operation, own.is_thinking) = (None, false);
+        own.open_operation = None;
+        own.is_thinking = false;
         own.backlog.clear();
     }
 
@@ -133,7 +134,8 @@ impl Sim<'_> {
 
     fn draw(&mut self, client: usize, rng: &mut Rng) -> Op {
         let [read, write, cas, transaction] = self.store.clients.mix.weights();
-        let (kind, key) = (rng.below(read + write + cas + transaction), key_name(self.keys.sample(rng)));
+        let kind = rng.below(read + write + cas + transaction);
+        let key = key_name(self.keys.sample(rng));
         if kind < read {
             return Op::Read(key);
         }

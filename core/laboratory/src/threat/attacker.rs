@@ -87,7 +87,8 @@ impl Sim<'_> {
         match &self.threat.attacker.script[place].tries {
             Attack::Replay(name) => self.replay(self.lane(name)),
             Attack::Forge { of, command } => {
-                let (client, serial) = (self.lane(of), FORGED_SERIALS + self.events.next_number());
+                let client = self.lane(of);
+                let serial = FORGED_SERIALS + self.events.next_number();
                 self.forge([client, self.leader()], Body::Command(Command { client, serial, action: command.clone() }));
             }
             Attack::Alter { of, command } => _ = self.attacker_state.intercepts.insert(self.lane(of), command.clone()),
@@ -95,12 +96,14 @@ impl Sim<'_> {
             Attack::Drop { between, lasting } => self.attacker_state.cuts.push((between.clone(), self.now + lasting.0)),
             Attack::VoteTwice(name) => _ = self.attacker_state.impersonated.insert(self.lane(name)),
             Attack::Erase { of, entry } => {
-                let (lane, what) =
-                    (self.lane(of), text!("erases entry {entry} of the log of {of}", "删除 {of} 日志的第 {entry} 条"));
-                let outcome = match self.is_captured(lane) {
-                    true if self.node_mut(lane).audit_log.erase(*entry as usize) => AttackOutcome::Succeeded,
-                    true => AttackOutcome::MissingInput,
-                    false => AttackOutcome::NotCapable,
+                let lane = self.lane(of);
+                let what = text!("erases entry {entry} of the log of {of}", "删除 {of} 日志的第 {entry} 条");
+                let outcome = if !self.is_captured(lane) {
+                    AttackOutcome::NotCapable
+                } else if self.node_mut(lane).audit_log.erase(*entry as usize) {
+                    AttackOutcome::Succeeded
+                } else {
+                    AttackOutcome::MissingInput
                 };
                 if outcome == AttackOutcome::Succeeded {
                     self.mark(self.attacker_lane(), Severity::Fault, what.clone());
@@ -177,7 +180,8 @@ impl Sim<'_> {
 
     /// What the attacker wants to send in place of a packet that it can read, and between which ends.
     fn substitute(&self, packet: &Packet) -> Option<([usize; 2], Body)> {
-        let (from, to) = (packet.from, packet.to);
+        let from = packet.from;
+        let to = packet.to;
         match self.decrypt(packet).filter(|_| self.can(Power::Read, [from, to]))? {
             Body::Command(command) => Some((
                 [from, to],
@@ -216,7 +220,8 @@ impl Sim<'_> {
     }
 
     fn forge(&mut self, ends: [usize; 2], body: Body) {
-        let (name, label) = (self.name(ends[0]), body.label());
+        let name = self.name(ends[0]);
+        let label = body.label();
         let outcome = if self.can(Power::Forge, ends) { AttackOutcome::Open } else { AttackOutcome::NotCapable };
         let attack_step = self.record_step(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), outcome);
         if outcome == AttackOutcome::Open {

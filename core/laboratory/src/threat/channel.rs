@@ -67,7 +67,8 @@ impl Sim<'_> {
     }
 
     fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
-        let (now, key) = (self.now, Key::Ephemeral(self.events.next_number()));
+        let now = self.now;
+        let key = Key::Ephemeral(self.events.next_number());
         let opening = self.endpoints[from].pending_handshakes.entry(to).or_insert(PendingHandshake {
             key,
             hello_sent: None,
@@ -104,9 +105,10 @@ impl Sim<'_> {
         let lifetime = if is_client { self.threat.token_lifetime.0 } else { self.threat.certificate_lifetime.0 };
         let period = lifetime * 2 / 3;
         let generation = if is_client || self.threat.has_defence(Defence::Rotation) { self.now / period } else { 0 };
-        let subject = match is_client {
-            true => Term::Nonce(Nonce::Token { client: lane, generation }),
-            false => Term::PublicKey(Key::Identity { lane, generation }),
+        let subject = if is_client {
+            Term::Nonce(Nonce::Token { client: lane, generation })
+        } else {
+            Term::PublicKey(Key::Identity { lane, generation })
         };
         Credential { lane, subject, expiry: generation * period + lifetime }
     }
@@ -169,9 +171,12 @@ impl Sim<'_> {
             let credential = Credential::of(&letter.credential, from).ok_or(missing)?;
             if self.now < credential.expiry { Ok(credential) } else { Err(expired) }
         };
-        let signed_by = |key| match letter.signature == SignedMessage::signature(key, to, &letter.content) {
-            true => Ok(()),
-            false => Err(Refusal::NoSignature),
+        let signed_by = |key| {
+            if letter.signature == SignedMessage::signature(key, to, &letter.content) {
+                Ok(())
+            } else {
+                Err(Refusal::NoSignature)
+            }
         };
         if from >= self.threat.clients.len() && self.threat.has_defence(Defence::Certificates) {
             signed_by(valid(Refusal::NoCertificate, Refusal::CertificateExpired)?.key())?;

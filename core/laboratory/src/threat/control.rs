@@ -37,8 +37,8 @@ impl Sim<'_> {
         for lane in lanes.clone() {
             let mut out = Outbox::without_notes();
             let boot = Boot { id: self.replica_id(lane), params, membership, storage: raft::Storage::default() };
-            let (raft, audit_log) =
-                (Replica::start(boot, &mut out), AuditLog::new(self.threat.has_defence(Defence::AuditChain)));
+            let raft = Replica::start(boot, &mut out);
+            let audit_log = AuditLog::new(self.threat.has_defence(Defence::AuditChain));
             let node = Node { raft, scheduler: Scheduler::default(), audit_log, last_heartbeats: BTreeMap::new() };
             self.nodes.insert(lane, node);
             self.perform(lane, Origin::Honest, out);
@@ -62,8 +62,8 @@ impl Sim<'_> {
     }
 
     pub fn on_body(&mut self, &Packet { from, to: lane, origin, .. }: &Packet, body: &Body) -> Result<(), Refusal> {
-        let (now, attack_step) =
-            (self.now, if let Origin::AttackStep(attack_step) = origin { Some(attack_step) } else { None });
+        let now = self.now;
+        let attack_step = if let Origin::AttackStep(attack_step) = origin { Some(attack_step) } else { None };
         match body {
             Body::Command(_) | Body::Heartbeat | Body::Done(_) if !self.is_leader(lane) => {
                 return Err(Refusal::NotLeader);
@@ -84,8 +84,8 @@ impl Sim<'_> {
             Body::Assign(task, command) => self.on_assign(lane, *task, command),
             Body::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
             Body::Raft(message) if self.check_commits_kept(lane, message) => {
-                let (from, answer) =
-                    (self.replica_id(from), if origin == Origin::Idle { origin } else { Origin::Honest });
+                let from = self.replica_id(from);
+                let answer = if origin == Origin::Idle { origin } else { Origin::Honest };
                 self.call_handler(lane, answer, |raft, out| raft.on_message(from, message.clone(), out));
             }
             _ => {}
@@ -112,7 +112,8 @@ impl Sim<'_> {
         answer: Origin,
         handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>),
     ) {
-        let (mut out, led) = (Outbox::without_notes(), self.is_leader(lane));
+        let mut out = Outbox::without_notes();
+        let led = self.is_leader(lane);
         handler(&mut self.node_mut(lane).raft, &mut out);
         if !led && self.is_leader(lane) {
             self.node_mut(lane).last_heartbeats = self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
@@ -140,7 +141,8 @@ impl Sim<'_> {
                     self.send(lane, self.threat.clients.len() + to.index(), Body::Raft(message), origin);
                 }
                 Effect::SetTimer { timer, min, max } => {
-                    let (now, rng) = (Time(self.now), self.timer_rng(lane));
+                    let now = Time(self.now);
+                    let rng = self.timer_rng(lane);
                     self.events.set_timer(now, (lane, timer), [min, max], rng, |timer, _| Event::Timer(timer));
                 }
                 Effect::CancelTimer(timer) => self.events.cancel_timer(lane, timer),
@@ -164,7 +166,8 @@ impl Sim<'_> {
 
     /// Every replica applies an order; the first to do so is a leader, and acts on it.
     fn apply(&mut self, lane: usize, index: Index, order: &LogEntry) {
-        let (threat, is_first) = (self.threat, index > self.checker.applied);
+        let threat = self.threat;
+        let is_first = index > self.checker.applied;
         self.checker.applied = self.checker.applied.max(index);
         let scheduler = &mut self.node_mut(lane).scheduler;
         match *order {
@@ -188,7 +191,8 @@ impl Sim<'_> {
     }
 
     fn apply_command(&mut self, lane: usize, command: &Command, attack_step: Option<usize>, is_first: bool) {
-        let (threat, node) = (self.threat, self.node_mut(lane));
+        let threat = self.threat;
+        let node = self.node_mut(lane);
         let outcome = node.scheduler.authorize(threat, command).map(|()| {
             node.audit_log.append(Body::Command(command.clone()).content_with([]));
             node.scheduler.execute(threat, command)

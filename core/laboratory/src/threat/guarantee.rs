@@ -72,7 +72,8 @@ impl Sim<'_> {
         let Some(other) = self.checker.leaders.insert(term, lane).filter(|other| *other != lane) else {
             return self.mark(lane, Severity::Good, text!("leads in term {term}", "成为任期 {term} 的领导者"));
         };
-        let (first, second) = (self.name(other.min(lane)), self.name(other.max(lane)));
+        let first = self.name(other.min(lane));
+        let second = self.name(other.max(lane));
         let sentence =
             text!("{first} and {second} both lead in term {term}.", "{first} 和 {second} 都是任期 {term} 的领导者。");
         self.record_violation(
@@ -109,7 +110,8 @@ impl Sim<'_> {
     }
 
     pub fn on_executed(&mut self, lane: usize, command: &Command) {
-        let (client, label) = (self.name(command.client), command.action.label());
+        let client = self.name(command.client);
+        let label = command.action.label();
         if !self.checker.issued_commands.contains(command) {
             let sentence = text!(
                 "“{label}” takes effect in the name of {client}, who never sent it.",
@@ -154,7 +156,9 @@ impl Sim<'_> {
         if self.checker.settled_commands.contains(command) {
             return;
         }
-        let (client, patience, leader) = (self.name(command.client), self.threat.patience, self.leader());
+        let client = self.name(command.client);
+        let patience = self.threat.patience;
+        let leader = self.leader();
         let Text { en, zh } = if self.refusals.iter().any(|(_, refusal)| *refusal == Refusal::CertificateExpired) {
             text!(": certificates have expired", "：证书已经过期")
         } else if !self.is_leader(leader) {
@@ -175,7 +179,8 @@ impl Sim<'_> {
     pub fn on_heartbeat(&mut self, lane: usize, worker: usize) {
         let is_long_dead = self.crash_times.get(&worker).is_some_and(|crash| self.now > crash + SUSPICION_TIMEOUT);
         if is_long_dead && !self.checker.violations.contains_key(&Guarantee::Detection) {
-            let (leader, worker) = (self.name(lane), self.name(worker));
+            let leader = self.name(lane);
+            let worker = self.name(worker);
             let sentence = text!(
                 "{worker} is dead, and {leader} believes it is alive.",
                 "{worker} 已经崩溃，{leader} 却以为它还活着。"
@@ -191,7 +196,8 @@ impl Sim<'_> {
 
     pub fn audit(&mut self) {
         for lane in self.threat.control_lanes() {
-            let (log, node) = (&self.nodes[&lane].audit_log, self.name(lane));
+            let log = &self.nodes[&lane].audit_log;
+            let node = self.name(lane);
             if !log.verify() {
                 self.checker.failed_audits.push(lane);
                 self.mark(lane, Severity::Good, text!("the audit finds the edit", "审计发现日志被改动"));

@@ -23,7 +23,8 @@ pub(super) struct Knowledge {
 impl Knowledge {
     /// Adds a term and all that follows from it, and returns what is new.
     pub fn learn(&mut self, term: Term) -> &[Term] {
-        let (before, mut open) = (self.terms.len(), vec![Rc::new(term)]);
+        let before = self.terms.len();
+        let mut open = vec![Rc::new(term)];
         while !open.is_empty() {
             while let Some(term) = open.pop() {
                 self.analyse(&term, &mut open);

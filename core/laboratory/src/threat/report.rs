@@ -15,7 +15,8 @@ pub(super) fn compare_defences(threat: &Threat, seed: u64) -> Recording {
     let mut facts = vec![sim.knowledge_text()];
     facts.extend(sim.attack_facts());
     facts.extend(sim.checker.violations.values().skip(1).map(|broken| broken.text.clone()));
-    let (mut cost, mut idle) = (sim.handshake_cost, Vec::new());
+    let mut cost = sim.handshake_cost;
+    let mut idle = Vec::new();
     for defence in Defence::ALL {
         let switched = threat.with_toggled(defence);
         let other = Sim::run(&switched, seed);
@@ -68,7 +69,8 @@ impl Sim<'_> {
     }
 
     fn attack_facts(&self) -> Vec<Text> {
-        let (read, dropped) = (self.attacker_state.read_count, self.attacker_state.dropped_count);
+        let read = self.attacker_state.read_count;
+        let dropped = self.attacker_state.dropped_count;
         let traffic = text!(
             "Of the cluster's messages it reads {read} and drops {dropped}.",
             "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
@@ -85,7 +87,8 @@ impl Sim<'_> {
 
     /// The properties that only one of two runs keeps; none if they agree.
     fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
-        let (here, there) = (&self.checker.violations, &other.checker.violations);
+        let here = &self.checker.violations;
+        let there = &other.checker.violations;
         let kept = here.keys().filter(|promise| !there.contains_key(promise)).map(|promise| promise.claim());
         let lost = there.keys().filter(|promise| !here.contains_key(promise)).map(|promise| promise.claim());
         let lost = lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
@@ -93,10 +96,12 @@ impl Sim<'_> {
         if changes.is_empty() {
             return None;
         }
-        let (Text { en: name, zh: name_zh }, Text { en, zh }) = (defence.title(), join_texts(changes, ["; ", "；"]));
-        Some(match other.threat.has_defence(defence) {
-            true => text!("With {name} on, {en}.", "开启{name_zh}后，{zh}。"),
-            false => text!("With {name} off, {en}.", "关闭{name_zh}后，{zh}。"),
+        let Text { en: name, zh: name_zh } = defence.title();
+        let Text { en, zh } = join_texts(changes, ["; ", "；"]);
+        Some(if other.threat.has_defence(defence) {
+            text!("With {name} on, {en}.", "开启{name_zh}后，{zh}。")
+        } else {
+            text!("With {name} off, {en}.", "关闭{name_zh}后，{zh}。")
         })
     }
 }
@@ -113,9 +118,10 @@ fn outcome_text(outcome: AttackOutcome) -> Text {
 
 fn encryption_cost(HandshakeCost { handshakes, held_messages, longest_wait }: HandshakeCost, threat: &Threat) -> Text {
     let wait = longest_wait.div_ceil(1000);
-    let Text { en, zh } = match threat.has_defence(Defence::Encryption) {
-        true => text!("costs", "的代价是"),
-        false => text!("would cost", "如果开启，代价是"),
+    let Text { en, zh } = if threat.has_defence(Defence::Encryption) {
+        text!("costs", "的代价是")
+    } else {
+        text!("would cost", "如果开启，代价是")
     };
     let plural = if handshakes == 1 { "" } else { "s" };
     text!(

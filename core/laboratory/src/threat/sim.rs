@@ -101,9 +101,11 @@ impl<'a> Sim<'a> {
         sim.begin();
         let mut count = 0;
         while let Some((Time(at), lane, event)) = sim.events.pop().filter(|(at, ..)| at.0 <= sim.end) {
-            (sim.now, count) = (at, count + 1);
+            sim.now = at;
+            count += 1;
             if count > EVENTS_MAX {
-                (sim.end, sim.is_cut_short) = (at, true);
+                sim.end = at;
+                sim.is_cut_short = true;
                 break;
             }
             if !sim.crash_times.contains_key(&lane) {
@@ -140,9 +142,10 @@ impl<'a> Sim<'a> {
             }
             Event::Tick => {
                 self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
-                match self.nodes.contains_key(&lane) {
-                    true => self.detect_failures(lane),
-                    false => self.send(lane, self.leader(), Body::Heartbeat, Origin::Idle),
+                if self.nodes.contains_key(&lane) {
+                    self.detect_failures(lane)
+                } else {
+                    self.send(lane, self.leader(), Body::Heartbeat, Origin::Idle)
                 }
             }
             Event::Timer(timer) => self.call_handler(lane, Origin::Honest, |raft, out| raft.on_timer(timer, out)),
@@ -183,13 +186,12 @@ impl<'a> Sim<'a> {
         self.stop_task(worker);
         self.running.insert(worker, (task, self.recording.spans.len()));
         self.schedule_after(work, worker, Event::Finish(task));
-        let (at, client) = (self.now as i64, self.name(command.client));
+        let at = self.now as i64;
+        let client = self.name(command.client);
         let is_wanted =
             self.checker.issued_commands.contains(command) && !self.checker.settled_commands.contains(command);
-        let (text, tone) = (
-            text!("t{task} of {client}", "{client} 的 t{task}"),
-            if is_wanted { Severity::Good } else { Severity::Fault },
-        );
+        let text = text!("t{task} of {client}", "{client} 的 t{task}");
+        let tone = if is_wanted { Severity::Good } else { Severity::Fault };
         self.recording.spans.push(Span { lane: worker, from: at, to: at, text, tone });
         self.checker.settled_commands.push(command.clone());
     }
@@ -208,7 +210,8 @@ impl<'a> Sim<'a> {
     pub fn transmit(&mut self, [from, to]: [usize; 2], packet: Packet) {
         let drawn = (packet.origin != Origin::Idle).then_some(self.recording.messages.len());
         if drawn.is_some() {
-            let (sent, label) = (self.now as i64, packet.label.clone());
+            let sent = self.now as i64;
+            let label = packet.label.clone();
             self.recording.messages.push(Message { from, to, sent, arrived: None, label });
         }
         // A link's delay is drawn once: it keeps its order, and it is the same under every switch.

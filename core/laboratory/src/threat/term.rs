@@ -79,7 +79,8 @@ impl Term {
 
     /// The items of a list; none of any other term.
     pub fn items(&self) -> Vec<&Self> {
-        let (mut items, mut rest) = (Vec::new(), self);
+        let mut items = Vec::new();
+        let mut rest = self;
         while let Self::Pair(item, next) = rest {
             items.push(&**item);
             rest = next;

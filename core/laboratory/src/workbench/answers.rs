@@ -57,7 +57,9 @@ pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result
 
 /// A line of JSON in which integers beyond 64 bits have become strings. They would be parsed as floats, which many ids share.
 pub(super) fn quote_long_integers(line: &str) -> String {
-    let (mut quoted, mut is_in_string, mut is_escaped) = (String::new(), false, false);
+    let mut quoted = String::new();
+    let mut is_in_string = false;
+    let mut is_escaped = false;
     let ends_word = |letter: char| !letter.is_ascii_alphanumeric() && !"+-.".contains(letter);
     for piece in line.split_inclusive(ends_word) {
         let (word, end) = piece.split_at(piece.trim_end_matches(ends_word).len());

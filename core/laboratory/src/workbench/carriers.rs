@@ -25,16 +25,21 @@ pub(super) struct LostValue {
 impl Run {
     /// None where the journal shows no reason.
     pub(super) fn trace_lost_value(&self, missing: &Missing) -> Option<LostValue> {
-        let (call, Missing { node: name, value, .. }) = (self.history.get(missing.invoked)?, missing);
+        let call = self.history.get(missing.invoked)?;
+        let Missing { node: name, value, .. } = missing;
         let place = |name: &str| self.test.nodes.iter().position(|known| known == name);
-        let (origin, node, since) = (place(&call.node)?, place(name)?, Time(call.time / 1_000));
-        let (messages, text) = (&self.journal.messages, value.to_string());
+        let origin = place(&call.node)?;
+        let node = place(name)?;
+        let since = Time(call.time / 1_000);
+        let messages = &self.journal.messages;
+        let text = value.to_string();
         let later = || messages.iter().enumerate().filter(|(_, sent)| sent.at >= since && sent.is_between_servers);
         if later().any(|(_, sent)| sent.line.is_none()) {
             return None;
         }
         // The nodes that have the value. A message of another node cannot carry it, whatever its body has.
-        let (mut informed, mut carriers) = (BTreeSet::from([origin]), Vec::new());
+        let mut informed = BTreeSet::from([origin]);
+        let mut carriers = Vec::new();
         let mut learned = (origin == node).then_some(since);
         for (id, sent) in later().filter(|(_, sent)| sent.line.as_ref().is_some_and(|line| line.contains(&text))) {
             let may_know = !matches!(sent.from, Address::Node(from) if !informed.contains(&from));
@@ -51,7 +56,8 @@ impl Run {
             Some(learned) => {
                 let is_killed = |fault: usize| self.script.faults[fault].effect == Effect::Kill(node);
                 let (_, down) = self.outages.iter().find(|(fault, time)| is_killed(*fault) && time.start >= learned)?;
-                let (got, killed) = (format_seconds(learned), format_seconds(down.start));
+                let got = format_seconds(learned);
+                let killed = format_seconds(down.start);
                 (down.start, format!("{name} forgot {value}: it got it at {got}, and was killed at {killed}"))
             }
             // The nodes talk, and spell their values in some other way.
@@ -85,7 +91,8 @@ fn occurs(value: &Value, within: &Value) -> bool {
 
 /// Such as "both messages that carried it there were cut at 4.2 s".
 fn deliveries(failed: &[&SentMessage], whither: &str) -> Option<String> {
-    let (first, last) = (format_seconds(failed.first()?.at), format_seconds(failed.last()?.at));
+    let first = format_seconds(failed.first()?.at);
+    let last = format_seconds(failed.last()?.at);
     let (subject, verb) = match failed.len() {
         1 => ("the only message".to_owned(), "was"),
         2 => ("both messages".to_owned(), "were"),

@@ -59,7 +59,8 @@ impl Challenge {
 }
 
 fn base_test(workload: Workload, nodes: usize, rate: u32) -> Test {
-    let (time_limit, rate) = (Duration::from_secs(20), rate.into());
+    let time_limit = Duration::from_secs(20);
+    let rate = rate.into();
     Test { nodes: Test::node_names(nodes), concurrency: nodes, time_limit, rate, ..Test::new(workload) }
 }
 

@@ -47,8 +47,11 @@ pub(super) struct KeyGroup {
 impl Worker {
     /// The first `nodes` workers initialise the nodes, and have no process.
     pub fn new(worker: usize, nodes: usize) -> Self {
-        let (process, queue, next_offsets) = (worker.saturating_sub(nodes) as u64, VecDeque::new(), BTreeMap::new());
-        let (node, client) = (worker % nodes, worker);
+        let process = worker.saturating_sub(nodes) as u64;
+        let queue = VecDeque::new();
+        let next_offsets = BTreeMap::new();
+        let node = worker % nodes;
+        let client = worker;
         Self {
             node,
             client,
@@ -153,8 +156,10 @@ impl Host<'_> {
 
     /// The key of a worker of `lin-kv`, and whether it is one of those that read.
     fn register_key(&mut self, worker: usize) -> (u64, bool) {
-        let (nodes, process) = (self.hosted_nodes.len(), self.workers[worker].process);
-        let (place, fresh) = (worker - nodes, self.key_groups.iter().map(|group| group.key + 1).fold(0, u64::max));
+        let nodes = self.hosted_nodes.len();
+        let process = self.workers[worker].process;
+        let place = worker - nodes;
+        let fresh = self.key_groups.iter().map(|group| group.key + 1).fold(0, u64::max);
         let group = &mut self.key_groups[place / (2 * nodes)];
         if group.processes.insert(process) && group.processes.len() > PROCESSES_MAX.max(2 * nodes) {
             *group = KeyGroup { key: fresh, processes: [process].into() };
@@ -163,7 +168,8 @@ impl Host<'_> {
     }
 
     pub fn invoke(&mut self, worker: usize, f: &'static str, value: Value) {
-        let (time, worker) = (self.nanoseconds(), &mut self.workers[worker]);
+        let time = self.nanoseconds();
+        let worker = &mut self.workers[worker];
         let mut entry = Entry::invoke(time, worker.process, &self.test.nodes[worker.node], f, value);
         entry.is_final = matches!(self.phase, Phase::Final(_));
         worker.open = Some(self.run.history.len());
@@ -175,9 +181,11 @@ impl Host<'_> {
         let client_timeout =
             if worker < self.hosted_nodes.len() { self.test.init_timeout } else { self.test.client_timeout() };
         let worker = &mut self.workers[worker];
-        (worker.awaited, worker.msg_id) = (Some(request), worker.msg_id + 1);
+        worker.awaited = Some(request);
+        worker.msg_id += 1;
         let Worker { node, client, msg_id, .. } = *worker;
-        (body["type"], body["msg_id"]) = (request.into(), msg_id.into());
+        body["type"] = request.into();
+        body["msg_id"] = msg_id.into();
         self.post(Address::Client(client), Address::Node(node), &body);
         self.schedule(self.now + client_timeout, LAST_RANK, Event::Timeout(client, msg_id));
     }
@@ -221,7 +229,8 @@ impl Host<'_> {
         let Some(open) = self.workers[worker].open else {
             return self.on_setup_answer(worker, request, outcome.err(), line);
         };
-        let (Entry { f, value: asked, .. }, workload) = (&self.run.history[open], self.test.workload);
+        let Entry { f, value: asked, .. } = &self.run.history[open];
+        let workload = self.test.workload;
         let is_poll = *f == "poll";
         match (outcome, *f) {
             (Ok(answer), _) if workload == Workload::Kafka => {
@@ -260,7 +269,8 @@ impl Host<'_> {
         worker.process += self.test.concurrency as u64;
         let keeps_client = [Workload::UniqueIds, Workload::LinKv, Workload::TxnRwRegister, Workload::TxnListAppend];
         if !keeps_client.contains(&self.test.workload) {
-            (worker.client, worker.msg_id) = (self.worker_of_client.len(), 0);
+            worker.client = self.worker_of_client.len();
+            worker.msg_id = 0;
             worker.next_offsets.clear();
             self.worker_of_client.push(place);
         }

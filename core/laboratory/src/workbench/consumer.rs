@@ -50,7 +50,8 @@ impl Host<'_> {
     pub fn on_kafka_answer(&mut self, worker: usize, request: &str, asked: Value, answer: Value) {
         let value = match request {
             "send" => {
-                let (key, message) = (&asked[0][1], &asked[0][2]);
+                let key = &asked[0][1];
+                let message = &asked[0][2];
                 let log = self.kafka_offsets.0.entry(key.as_str().unwrap_or_default().to_owned()).or_default();
                 log.sent = log.sent.max(answer.as_i64());
                 Some(json!([["send", key, [answer, message]]]))

@@ -38,7 +38,8 @@ pub(super) enum Health {
 impl Host<'_> {
     pub fn start_node(&mut self, node: usize) -> Result<(), Abort> {
         let member = &mut self.hosted_nodes[node];
-        (member.health, member.start_count) = (Health::Starting, member.start_count + 1);
+        member.health = Health::Starting;
+        member.start_count += 1;
         member.init_id = self.run.journal.messages.len();
         let seed = Rng::at(self.script.seed, [u64::MAX - member.start_count, node as u64]).bits();
         self.nodes.send_input(self.now, node, Input::Start(seed))?;
@@ -85,7 +86,8 @@ impl Host<'_> {
     }
 
     fn topology(&self) -> Map<String, Value> {
-        let (names, topology) = (&self.test.nodes, self.test.topology);
+        let names = &self.test.nodes;
+        let topology = self.test.topology;
         let neighbours = |node| topology.neighbours(node, names.len()).into_iter().map(|it| names[it].as_str());
         let listed = if topology == Topology::Line && names.len() == 1 { 0 } else { names.len() };
         (0..listed).map(|node| (names[node].clone(), neighbours(node).collect())).collect()

@@ -92,7 +92,8 @@ pub(super) fn draw_calls(test: &Test, seed: u64) -> Vec<Call> {
 
 /// Gaps are uniform from 0 to twice their mean.
 fn arrival_times(test: &Test, rate: f64, mut rng: Rng) -> impl Iterator<Item = Time> {
-    let (limit, mut seconds) = (test.time_limit.as_secs_f64(), 0.0);
+    let limit = test.time_limit.as_secs_f64();
+    let mut seconds = 0.0;
     std::iter::from_fn(move || {
         seconds += rng.unit() * 2.0 / rate;
         (seconds < limit).then_some(Time((seconds * 1e6) as u64))

@@ -61,12 +61,14 @@ impl Run {
         let mut appended = BTreeMap::<String, Vec<(&Value, &Entry)>>::new();
         for (call, outcome) in self.committed().filter(|_| self.test.workload == Workload::TxnListAppend) {
             for step in steps(outcome) {
-                let (key, earlier) = (&step[1], appended.entry(step[1].to_string()).or_default());
+                let key = &step[1];
+                let earlier = appended.entry(step[1].to_string()).or_default();
                 let has = |item| step[2].as_array().is_some_and(|list| list.contains(item));
                 if step[0] != "r" {
                     earlier.push((&step[2], outcome));
                 } else if let Some((item, by)) = earlier.iter().find(|(item, by)| by.time < call.time && !has(*item)) {
-                    let (writer, reader) = (&by.node, &call.node);
+                    let writer = &by.node;
+                    let reader = &call.node;
                     return Some(format!(
                         "{writer} acknowledged the append of {item} to key {key}, and a later read of {reader} lacks it."
                     ));

@@ -98,7 +98,8 @@ impl<'a> Host<'a> {
     fn new(test: &'a Test, script: &'a Script, nodes: &'a mut dyn Nodes) -> Self {
         let count = test.nodes.len();
         let mut played = script.clone();
-        (played.calls, played.has_slots) = (Vec::new(), false);
+        played.calls = Vec::new();
+        played.has_slots = false;
         Self {
             test,
             script,
@@ -190,7 +191,8 @@ impl<'a> Host<'a> {
     fn on_call(&mut self, place: usize) {
         self.schedule_call(place + 1);
         let Call { at, worker, operation } = &self.script.calls[place];
-        let (first, count) = (self.hosted_nodes.len(), self.test.concurrency);
+        let first = self.hosted_nodes.len();
+        let count = self.test.concurrency;
         let start = Rng::at(self.script.seed, [u64::MAX, place as u64]).below(count as u64) as usize;
         let free = || (0..count).map(|it| (start + it) % count).find(|it| self.workers[first + it].is_free());
         let Some(worker) = worker.or_else(free) else { return };
@@ -233,7 +235,8 @@ impl<'a> Host<'a> {
     }
 
     fn start_operations(&mut self) {
-        (self.phase, self.run.initialised_at) = (Phase::Operating, Some(self.now));
+        self.phase = Phase::Operating;
+        self.run.initialised_at = Some(self.now);
         for (place, fault) in self.script.faults.iter().enumerate() {
             self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(place));
             // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.

@@ -108,8 +108,8 @@ impl Journal {
         let part = |is_counted: fn(&SentMessage) -> bool, operations: usize| {
             let counted = || self.messages.iter().filter(|sent| is_counted(sent));
             let twice = self.duplicates.iter().filter(|(id, _)| is_counted(&self.messages[*id])).count();
-            let (sent, received) =
-                (counted().count(), counted().filter(|it| matches!(it.delivery, Delivery::Arrived(_))));
+            let sent = counted().count();
+            let received = counted().filter(|it| matches!(it.delivery, Delivery::Arrived(_)));
             let counts = [("send-count", sent), ("recv-count", received.count() + twice), ("msg-count", sent)];
             let ratio = (operations > 0).then(|| ("msgs-per-op", (sent as f64 / operations as f64).into()));
             Edn::map(counts.into_iter().map(|(name, count)| (name, count.into())).chain(ratio))

@@ -58,7 +58,8 @@ impl Nemesis {
     /// The first partition comes at once, as in Maelstrom. The other faults wait, so that there is something to lose.
     fn faults(self, test: &Test, mut rng: Rng) -> Vec<Fault> {
         let gap = |rng: &mut Rng| Duration::from_millis(1 + rng.below(2 * test.nemesis_interval.0 / 1_000));
-        let (end, mut faults) = (Time(test.time_limit.0), Vec::new());
+        let end = Time(test.time_limit.0);
+        let mut faults = Vec::new();
         let mut from = if self == Self::Partition { Time::ZERO } else { Time::ZERO + gap(&mut rng) };
         while from < end {
             let until = (from + gap(&mut rng)).min(end);

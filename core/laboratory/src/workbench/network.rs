@@ -32,7 +32,8 @@ const IN_FLIGHT_MAX: usize = 256_000_000;
 impl Host<'_> {
     pub fn on_line(&mut self, node: usize, line: &str) -> Result<(), Abort> {
         let abort = |what: &str| Abort::by(node, what).with_line(line);
-        let (second, member) = (self.now.0 / SECOND, &mut self.hosted_nodes[node]);
+        let second = self.now.0 / SECOND;
+        let member = &mut self.hosted_nodes[node];
         member.sent_in_second =
             (second, if member.sent_in_second.0 == second { member.sent_in_second.1 + 1 } else { 1 });
         if member.sent_in_second.1 > MESSAGE_RATE_MAX {
@@ -66,7 +67,9 @@ impl Host<'_> {
 
     /// A request that makes up a twentieth of a node's latest messages, and far more than the clients have asked meanwhile.
     fn storm(&self, node: usize) -> Option<String> {
-        let (mut repeats, mut own, mut asked) = (BTreeMap::<_, usize>::new(), 0, 0);
+        let mut repeats = BTreeMap::<_, usize>::new();
+        let mut own = 0;
+        let mut asked = 0;
         for sent in self.run.journal.messages.iter().rev() {
             asked += usize::from(sent.from.is_client());
             let (true, Address::Node(to)) = (sent.from == Address::Node(node), sent.to) else { continue };
@@ -80,7 +83,9 @@ impl Host<'_> {
             }
         }
         let ((to, body), count) = repeats.into_iter().max_by_key(|(_, count)| *count)?;
-        let (names, at, body) = (&self.test.nodes, format_seconds(self.now), cut(&body, 200));
+        let names = &self.test.nodes;
+        let at = format_seconds(self.now);
+        let body = cut(&body, 200);
         (count >= (STORM_SAMPLE / 20).max(20 * asked)).then(|| {
             format!(
                 "A message storm: by {at}, {count} of the latest {own} messages of {} were {body}, to {}. A node should pass a \
@@ -116,14 +121,18 @@ impl Host<'_> {
 
     /// Sends a message of a client or a service.
     pub fn post(&mut self, from: Address, to: Address, body: &Value) {
-        let (id, src, dest) = (self.run.journal.messages.len(), from.name(self.test), to.name(self.test));
+        let id = self.run.journal.messages.len();
+        let src = from.name(self.test);
+        let dest = to.name(self.test);
         self.send(from, [from, to], format!(r#"{{"id":{id},"src":"{src}","dest":"{dest}","body":{body}}}"#).into());
     }
 
     fn send(&mut self, from: Address, [src, to]: [Address; 2], line: Arc<str>) {
-        let (id, is_between_servers) = (self.run.journal.messages.len(), !src.is_client() && !to.is_client());
+        let id = self.run.journal.messages.len();
+        let is_between_servers = !src.is_client() && !to.is_client();
         let mut rng = self.rng_for(src, to);
-        let (mut delivery, mut is_duplicated) = (Delivery::Pending, false);
+        let mut delivery = Delivery::Pending;
+        let mut is_duplicated = false;
         if let (Address::Node(src), Address::Node(to)) = (src, to) {
             for fault in self.active_faults.iter().filter(|_| src != to) {
                 let mut is_hit = || rng.unit() < self.test.nemesis_probability;
@@ -148,7 +157,8 @@ impl Host<'_> {
         }
         let lane = if let Address::Node(node) = to { node } else { self.hosted_nodes.len() };
         let copy = is_duplicated.then(|| Event::Duplicate(id, line.clone()));
-        let (mut arrival, length) = (self.now, line.len());
+        let mut arrival = self.now;
+        let length = line.len();
         for event in [Event::Deliver(id, line)].into_iter().chain(copy) {
             if is_between_servers {
                 arrival = arrival + Duration::from_millis(self.latency.sample(&mut rng).0 / 1_000).max(LATENCY_MIN);
@@ -203,16 +213,19 @@ impl Host<'_> {
     }
 
     fn on_request(&mut self, service: usize, message: &Value) {
-        let (src, request) = (message["src"].as_str().unwrap_or_default(), &message["body"]);
+        let src = message["src"].as_str().unwrap_or_default();
+        let request = &message["body"];
         let Some(mut answer) = self.services.answer(self.now, service, src, request) else {
-            let (name, kind) = (SERVICES[service], short(&request["type"].to_string()));
+            let name = SERVICES[service];
+            let kind = short(&request["type"].to_string());
             let known = if name == "lin-tso" { "only ts" } else { "read, write and cas" };
             return self.run.note_symptom(Symptom::UnknownRequest, |_| {
                 format!("{name} does not answer the request {kind} of {src}: it has {known}.")
             });
         };
         if let Some(newest) = self.services.take_missed_value().filter(|_| matches!(self.phase, Phase::Final(_))) {
-            let (key, newest) = (short(&request["key"].to_string()), short(&newest.to_string()));
+            let key = short(&request["key"].to_string());
+            let newest = short(&newest.to_string());
             self.run.note_symptom(Symptom::StaleRead, |_| {
                 format!(
                     "During the final reads, seq-kv gave {src} an old state of {key}, whose value was {newest} by then. It may \

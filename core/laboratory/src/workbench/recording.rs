@@ -44,8 +44,8 @@ impl Run {
         };
         let mut operations = operations(&self.history);
         operations.retain(|(call, _)| *call == missing.invoked || self.history[*call].is_final);
-        let (mut recording, value) =
-            (self.recording_of(window_around(carriers, |_| false), &operations, reason), &missing.value);
+        let mut recording = self.recording_of(window_around(carriers, |_| false), &operations, reason);
+        let value = &missing.value;
         recording.facts.push(text!(
             "Only messages that carried {value} to a node without it are shown.",
             "图中只画出把 {value} 带给尚无此值的节点的消息。"
@@ -84,7 +84,8 @@ impl Run {
     fn mark(&self, (call, outcome): (usize, Option<usize>), reason: Option<&FailureReason>) -> Mark {
         let is_cited =
             reason.is_some_and(|it| it.entries.iter().any(|index| *index == call || Some(*index) == outcome));
-        let (call, outcome) = (&self.history[call], outcome.map(|index| &self.history[index]));
+        let call = &self.history[call];
+        let outcome = outcome.map(|index| &self.history[index]);
         let lost = reason.and_then(|it| it.lost_value.as_ref()).map(|loss| &loss.missing.value);
         let finally_read = outcome.filter(|it| it.is_final).and_then(|it| it.value.as_array());
         let at = format_seconds(Time(call.time / 1_000));
@@ -101,7 +102,9 @@ impl Run {
     }
 
     fn draw_fault(&self, effect: &Effect, time: &Range<Time>, recording: &mut Recording) {
-        let (names, from, to) = (&self.test.nodes, time.start.0 as i64, time.end.min(self.ended_at).0 as i64);
+        let names = &self.test.nodes;
+        let from = time.start.0 as i64;
+        let to = time.end.min(self.ended_at).0 as i64;
         let mut span = |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Severity::Fault });
         match effect {
             Effect::Kill(node) => span(*node, text!("down", "宕机")),
@@ -116,9 +119,10 @@ impl Run {
                     let unreached: Vec<_> =
                         links.iter().filter(|it| it.0 == node).map(|it| names[it.1].clone()).collect();
                     let [en, zh] = [Language::En, Language::Zh].map(|language| cut(&language.list(&unreached), 60));
-                    match unreached.is_empty() {
-                        true => span(node, text!("hears no other node", "收不到其他节点的消息")),
-                        false => span(node, text!("cannot reach {en}", "到 {zh} 的链路中断")),
+                    if unreached.is_empty() {
+                        span(node, text!("hears no other node", "收不到其他节点的消息"))
+                    } else {
+                        span(node, text!("cannot reach {en}", "到 {zh} 的链路中断"))
                     }
                 }
             }

@@ -27,7 +27,8 @@ pub struct Script {
 impl Script {
     /// The script of a seed, for a test that has passed [`Test::check`].
     pub fn draw(test: &Test, seed: u64) -> Self {
-        let (faults, calls) = (nemesis::faults(test, seed), generator::draw_calls(test, seed));
+        let faults = nemesis::faults(test, seed);
+        let calls = generator::draw_calls(test, seed);
         Self { version: VERSION, seed, faults, calls, has_slots: true }
     }
 
@@ -38,13 +39,15 @@ impl Script {
     pub fn parse(text: &str, test: &Test) -> Result<Self, String> {
         let script: Self =
             serde_json::from_str(text).map_err(|error| switchyard_base::hint::cut(&error.to_string(), 300))?;
-        let (nodes, end) = (test.nodes.len(), test.time_limit.0);
+        let nodes = test.nodes.len();
+        let end = test.time_limit.0;
         let has_nodes = |fault: &Fault| match &fault.effect {
             Effect::Cut(links) => links.iter().all(|&(from, to)| from.max(to) < nodes),
             Effect::Kill(node) | Effect::Pause(node) => *node < nodes,
             Effect::Loss | Effect::Duplicate => true,
         };
-        let (faults, calls) = (|| script.faults.iter(), || script.calls.iter());
+        let faults = || script.faults.iter();
+        let calls = || script.calls.iter();
         let rules = [
             (script.version == VERSION, "version 1"),
             (calls().len() + faults().len() <= 2 * OPERATIONS_MAX, "fewer calls and faults"),
@@ -67,7 +70,9 @@ impl Script {
             let line = |item| format!("\n  {}", serde_json::to_string(item).expect("a script has no map"));
             items.iter().map(line).collect::<Vec<_>>().join(",")
         }
-        let (seed, faults, calls) = (self.seed, json_lines(&self.faults), json_lines(&self.calls));
+        let seed = self.seed;
+        let faults = json_lines(&self.faults);
+        let calls = json_lines(&self.calls);
         format!("{{\"version\":{VERSION},\"seed\":{seed},\"faults\":[{faults}\n],\"calls\":[{calls}\n]}}\n")
     }
 

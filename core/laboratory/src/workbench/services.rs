@@ -184,7 +184,8 @@ mod tests {
         let first = (1..500).filter_map(|node| read(&mut services, Time::ZERO, 1, &format!("n{node}")));
         assert_eq!(first.collect::<BTreeSet<_>>(), (69..=100).collect());
         let reads: Vec<_> = (0..40).map(|_| read(&mut services, Time::ZERO, 1, "a")).collect();
-        assert!(reads.is_sorted() && reads[0] < reads[39], "{reads:?}");
+        assert!(reads.is_sorted(), "{reads:?}");
+        assert!(reads[0] < reads[39], "{reads:?}");
         write(&mut services, 1, "b", "other", 1);
         assert_eq!(read(&mut services, Time::ZERO, 1, "b"), Some(100));
     }

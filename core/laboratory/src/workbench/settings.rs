@@ -141,9 +141,8 @@ impl Test {
     /// # Errors
     /// The first flag whose value is out of bounds, and what was expected.
     pub fn check(&self) -> Result<(), String> {
-        let expect = |holds: bool, flag: &str, expected: &str| match holds {
-            true => Ok(()),
-            false => Err(format!("--{flag}: expected {expected}")),
+        let expect = |holds: bool, flag: &str, expected: &str| {
+            if holds { Ok(()) } else { Err(format!("--{flag}: expected {expected}")) }
         };
         let is_share = |share: f64| (0.0..=1.0).contains(&share);
         expect((1..=NODES_MAX).contains(&self.nodes.len()), "node-count", &format!("1 to {NODES_MAX} nodes"))?;

@@ -44,7 +44,8 @@ impl Shrinker<'_> {
         };
         let cited: Vec<_> = operations(&self.run.history).into_iter().filter(is_cited).map(|(call, _)| call).collect();
         let with = |is_kept: &dyn Fn(&usize) -> bool| {
-            let (mut script, mut invocations) = (self.run.script.clone(), self.run.invocations.iter());
+            let mut script = self.run.script.clone();
+            let mut invocations = self.run.invocations.iter();
             script.calls.retain(|_| invocations.next().is_some_and(is_kept));
             script
         };
@@ -55,7 +56,8 @@ impl Shrinker<'_> {
 
     fn remove<T: Clone>(&mut self, list: fn(&mut Script) -> &mut Vec<T>) {
         let mut candidate = self.run.script.clone();
-        let (whole, mut tried) = (list(&mut candidate).clone(), Vec::new());
+        let whole = list(&mut candidate).clone();
+        let mut tried = Vec::new();
         delta_debug((0..whole.len()).collect(), &mut |kept: &[usize]| {
             if self.is_budget_spent() || tried.iter().any(|known| known == kept) {
                 return false;
@@ -73,14 +75,16 @@ impl Shrinker<'_> {
     /// Takes the candidate if it fails for the same kind of reason.
     fn attempt(&mut self, candidate: &Script) -> bool {
         let run = (self.trial)(candidate);
-        (self.trials, self.messages) = (self.trials + 1, self.messages + run.journal.messages.len());
+        self.trials += 1;
+        self.messages += run.journal.messages.len();
         if run.abort.is_some() {
             return false;
         }
         let verdict = run.judge();
         let is_same = verdict.reason(self.rules).is_some_and(|it| it.holds == Holds::No && it.name == self.reason.name);
         if is_same {
-            (self.run, self.verdict) = (run, verdict);
+            self.run = run;
+            self.verdict = verdict;
         }
         is_same
     }

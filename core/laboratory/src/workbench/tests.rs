@@ -22,8 +22,11 @@ impl Nodes for Flood {
         }
         let Input::Line(line) = input else { return Ok(()) };
         let message: Value = serde_json::from_str(line).unwrap();
-        let (src, name, body) = (&message["src"], message["dest"].as_str().unwrap(), &message["body"]);
-        let ((neighbours, seen), kind) = (self.nodes.entry(node).or_default(), body["type"].as_str().unwrap());
+        let src = &message["src"];
+        let name = message["dest"].as_str().unwrap();
+        let body = &message["body"];
+        let (neighbours, seen) = self.nodes.entry(node).or_default();
+        let kind = body["type"].as_str().unwrap();
         let mut send = |dest: &Value, body: Value| {
             self.outputs.push_back((
                 now,
@@ -82,7 +85,8 @@ fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
         (Nemesis::Kill, "was killed at"),
     ] {
         let test = Test { nemeses: vec![nemesis], nemesis_interval: Duration::from_secs(2), ..challenge("3b") };
-        let (large, mut trial) = (run(&test), |script: &Script| test.run(script, &mut Flood::default()));
+        let large = run(&test);
+        let mut trial = |script: &Script| test.run(script, &mut Flood::default());
         let (small, verdict) = shrink(large.clone(), large.judge(), Rules::Strict, &mut trial);
         assert!(verdict.sentence(Rules::Strict).contains(words), "{nemesis:?}: {:?}", verdict.strict_failure);
         assert_eq!(small.script.size_text(), "1 fault and 1 operation");

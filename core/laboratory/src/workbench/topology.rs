@@ -31,7 +31,8 @@ impl Topology {
         let candidates = match self {
             Self::Grid => {
                 let side = count.saturating_sub(1).isqrt() + 1;
-                let (right, left) = (node % side + 1 < side, !node.is_multiple_of(side));
+                let right = node % side + 1 < side;
+                let left = !node.is_multiple_of(side);
                 vec![Some(node + side), node.checked_sub(side), right.then_some(node + 1), left.then(|| node - 1)]
             }
             Self::Line => vec![node.checked_sub(1), Some(node + 1)],

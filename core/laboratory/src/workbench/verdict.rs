@@ -97,7 +97,8 @@ impl Run {
             });
         [report.verdict, report.strict] =
             [&lenient_failure, &strict_failure].map(|it| it.as_ref().map_or(Holds::Yes, |it| it.holds));
-        let (facts, results) = (self.facts(&report, operations, messages_per_operation), report.results(parts));
+        let facts = self.facts(&report, operations, messages_per_operation);
+        let results = report.results(parts);
         Verdict {
             hints: self.hints(strict_failure.is_some()),
             lenient_failure,
@@ -126,13 +127,14 @@ impl Run {
     fn facts(&self, report: &Report, operations: usize, ratio: f64) -> Vec<String> {
         let [ok, failed, open] =
             [Kind::Ok, Kind::Fail, Kind::Info].map(|kind| self.outcomes().filter(|it| it.kind == kind).count());
-        let (operations, messages) =
-            (count(operations, "operation"), count(self.journal.server_message_count(), "message"));
+        let operations = count(operations, "operation");
+        let messages = count(self.journal.server_message_count(), "message");
         let mut facts = vec![
             format!("{operations}: {ok} ok, {failed} failed, {open} unknown."),
             format!("{messages} between servers, {ratio:.2} per operation."),
         ];
-        let (made, planned) = (self.script.calls.len(), self.planned_count);
+        let made = self.script.calls.len();
+        let planned = self.planned_count;
         facts.extend((10 * made < 9 * planned).then(|| {
             format!("Only {made} of {planned} planned operations were made: the others found no free client.")
         }));

@@ -72,9 +72,11 @@ fn the_mistakes_that_only_have_keys_in_paxos_are_found_from_the_defaults_and_nam
         let subject = open(&format!("{{version: 1, schedule: {{control: {{{protocol}: {{mistake: {mistake}}}}}}}}}"));
         let found = hunt(&subject, "", 3_000).unwrap();
         let verdict = &found.storyboard.last().unwrap().en;
-        assert!(verdict.starts_with("Safety violated: ") && verdict.contains(mistake), "{found:?}");
+        assert!(verdict.starts_with("Safety violated: "), "{found:?}");
+        assert!(verdict.contains(mistake), "{found:?}");
         assert!(found.storyboard.iter().any(|line| line.en.contains(state)), "{found:?}");
-        assert!(breach(&found.text).is_some() && breach(&found.text.replace(mistake, "none")).is_none(), "{found:?}");
+        assert!(breach(&found.text).is_some(), "{found:?}");
+        assert!(breach(&found.text.replace(mistake, "none")).is_none(), "{found:?}");
     }
 }
 
@@ -129,7 +131,8 @@ fn later_seeds_vary_the_parameters_that_are_not_named_and_the_storyboard_says_wh
     let later = |subject: LabInput, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
     let catch = later(with(&[]), 4_000).unwrap();
     let verdict = &catch.storyboard.last().unwrap().en;
-    assert!(verdict.contains("vote_counted_twice (What if") && verdict.contains("has set nodes: "), "{catch:?}");
+    assert!(verdict.contains("vote_counted_twice (What if"), "{catch:?}");
+    assert!(verdict.contains("has set nodes: "), "{catch:?}");
     assert!(catch.storyboard.iter().any(|line| line.en.contains(": leader, term 1, log ")), "{catch:?}");
     assert_eq!(later(with(&[]).as_given(), catch.seed + 1), None);
     assert_eq!(later(with(&[("schedule.control.raft.nodes", "3")]), catch.seed + 1), None);
@@ -142,7 +145,8 @@ fn a_storm_keeps_clocks_within_the_allowance_and_a_script_that_does_not_is_told(
     };
     let drift = "{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2, n3]]}";
     let verdict = hunt(&with(drift), "", 20).unwrap().storyboard.pop().unwrap().en;
-    assert!(verdict.contains("two leaders hold a lease") && verdict.contains("leaves the protocol's"), "{verdict}");
+    assert!(verdict.contains("two leaders hold a lease"), "{verdict}");
+    assert!(verdict.contains("leaves the protocol's"), "{verdict}");
     assert_eq!(hunt(&with("{at: 1s, partition: [[n1], [n2, n3]]}"), "", 40), None);
 }
 
@@ -152,7 +156,8 @@ fn eventual_consistency_is_judged_on_replicas_that_have_settled() {
         let recording = LabInput::open_with("eventual", sets).unwrap().recording().unwrap().unwrap();
         Judged::new(recording, None).unwrap().story(Language::En)
     };
-    assert_eq!((story(&[]).holds, &*story(&[]).headline), (Some(true), "Eventually consistent."));
+    assert_eq!(story(&[]).holds, Some(true));
+    assert_eq!(&*story(&[]).headline, "Eventually consistent.");
     assert_eq!(story(&[("store.script", "[{at: 60ms, isolate: n3}]"), ("until", "1s")]).holds, None);
 }
 
@@ -165,7 +170,8 @@ fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_
     for (name, remedy) in remedies {
         let condition = open(name).about().conditions.remove(0).en;
         let catch = hunt(&open(name), &condition, 100).unwrap();
-        assert!(catch.steps <= 3 && catch.on_playground, "{name}: {catch:?}");
+        assert!(catch.steps <= 3, "{name}: {catch:?}");
+        assert!(catch.on_playground, "{name}: {catch:?}");
         assert_eq!(hunt(&LabInput::open_with(name, remedy).unwrap(), &condition, catch.seed + 10), None, "{name}");
     }
 }
@@ -173,7 +179,9 @@ fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_
 #[test]
 fn quorums_that_meet_are_not_linearizable_without_the_write_back() {
     let catch = hunt(&open("dynamo"), "not linearizable", 2_000).unwrap();
-    assert_eq!((catch.steps, breach(&catch.link), breach("dynamo")), (3, Some("linearizability"), None));
+    assert_eq!(catch.steps, 3);
+    assert_eq!(breach(&catch.link), Some("linearizability"));
+    assert_eq!(breach("dynamo"), None);
     assert_eq!(hunt(&open("dynamo-write-back"), "not linearizable", 300), None);
 }
 
@@ -182,7 +190,8 @@ fn a_sentence_about_a_figure_is_hunted_in_the_scheduler() {
     let calm = "{version: 1, until: 20s, nodes: [{count: 2}], policies: {balance: round_robin},
         workload: [{arrivals: {deterministic: {every: 200ms}}, service: {fixed: 100ms}}]}";
     let catch = hunt(&open(calm), "p99 above 2 s", 200).unwrap();
-    assert!(catch.steps >= 1 && catch.steps < catch.steps_before, "{catch:?}");
+    assert!(catch.steps >= 1, "{catch:?}");
+    assert!(catch.steps < catch.steps_before, "{catch:?}");
     let mut world =
         switchyard_world::world::World::new(&switchyard_session::link::decode(&catch.link).unwrap().scenario).unwrap();
     world.run(switchyard_session::link::decode(&catch.link).unwrap().at, &mut ());
@@ -203,9 +212,11 @@ fn the_textbooks_models_have_the_states_that_other_checkers_count() {
         assert_eq!(explore(&subject.unwrap()).states, states);
     }
     let paxos = explore(&open("paxos-two-clients"));
-    assert!(paxos.states == 16_668 && paxos.properties.iter().all(|it| it.holds == Some(true)), "{paxos:?}");
+    assert!(paxos.states == 16_668, "{paxos:?}");
+    assert!(paxos.properties.iter().all(|it| it.holds == Some(true)), "{paxos:?}");
     let hasty = explore(&open("two-phase-commit-hasty")).properties.remove(0);
-    assert_eq!((hasty.holds, breach(&hasty.text.unwrap())), (Some(false), Some("consistent")));
+    assert_eq!(hasty.holds, Some(false));
+    assert_eq!(breach(&hasty.text.unwrap()), Some("consistent"));
 }
 
 #[test]
@@ -215,7 +226,9 @@ fn every_order_of_one_campaign_is_visited_in_each_protocol() {
         let text = if key == "primary_backup" { text.replace("nodes: 2", "") } else { text };
         let found = explore(&open(&text));
         let mut promises = found.properties.iter().filter(|outcome| outcome.expect == "always");
-        assert!(found.complete && found.states > 2 && promises.all(|it| it.holds == Some(true)), "{key}: {found:?}");
+        assert!(found.complete, "{key}: {found:?}");
+        assert!(found.states > 2, "{key}: {found:?}");
+        assert!(promises.all(|it| it.holds == Some(true)), "{key}: {found:?}");
     }
 }
 
@@ -224,7 +237,8 @@ fn the_shortest_counterexample_opens_as_a_run() {
     let sets = [("schedule.control.raft.mistake", "vote_twice")];
     let safety = explore(&LabInput::open_with("raft-two-campaigns", &sets).unwrap()).properties.remove(0);
     // Two campaigns, and a request and a vote for each.
-    assert_eq!((safety.holds, safety.steps), (Some(false), 6));
+    assert_eq!(safety.holds, Some(false));
+    assert_eq!(safety.steps, 6);
     assert_eq!(breach(&safety.text.unwrap()), Some("election_safety"));
 }
 
@@ -247,10 +261,14 @@ fn futures_are_open_before_the_fault_and_bound_after_it() {
     let text = "{version: 1, until: 5s, control: raft, nodes: [], script: [{at: 2s, crash: leader}]}";
     let (curve, _) = open(text).futures("time > 2s and on leader change", 10).unwrap();
     let (before, after): (Vec<_>, Vec<_>) = curve.iter().partition(|chance| chance.at < 2_000_000);
-    assert!(before.iter().all(|chance| chance.hits == 0) && before.len() > 10, "{curve:?}");
-    assert!(after[0].hits >= 8 && after[0].causes[0].en == "2s: leader crashes.", "{curve:?}");
+    assert!(before.iter().all(|chance| chance.hits == 0), "{curve:?}");
+    assert!(before.len() > 10, "{curve:?}");
+    assert!(after[0].hits >= 8, "{curve:?}");
+    assert!(after[0].causes[0].en == "2s: leader crashes.", "{curve:?}");
     let (curve, _) = open("zab-commit-ld-zxid").futures("", 200).unwrap();
-    assert!(curve[0].hits < 10 && curve[3].hits > curve[0].hits && curve[4].hits == 200, "{curve:?}");
+    assert!(curve[0].hits < 10, "{curve:?}");
+    assert!(curve[3].hits > curve[0].hits, "{curve:?}");
+    assert!(curve[4].hits == 200, "{curve:?}");
     assert!(open("raft-two-campaigns").futures("", 10).unwrap_err().contains("does not happen"));
 }
 
@@ -264,8 +282,10 @@ fn futures_of_one_past_differ() {
 #[test]
 fn every_built_in_opens_in_both_languages_and_comes_back_from_its_link() {
     for builtin in builtins() {
-        let (name, about) = (builtin.name, open(builtin.name).about());
-        assert!(!about.summary.en.is_empty() && !about.summary.zh.is_ascii(), "{name}");
+        let name = builtin.name;
+        let about = open(builtin.name).about();
+        assert!(!about.summary.en.is_empty(), "{name}");
+        assert!(!about.summary.zh.is_ascii(), "{name}");
         assert!(switchyard_session::builtin::scenario(name).is_none(), "the playground has a {name}, too");
         let Some(shown) = open(name).recording().unwrap() else { continue };
         assert!(shown.facts.iter().all(|fact| !fact.en.contains("cannot be taken")), "{name}: {:?}", shown.facts);

@@ -24,7 +24,8 @@ fn run(text: &str) -> World {
 }
 
 fn page(text: &str) -> String {
-    let (scenario, world) = (parse(text), run(text));
+    let scenario = parse(text);
+    let world = run(text);
     let view = world.view();
     let report = Report::new(&scenario, &view, &world, Fingerprint::default());
     summary::with_progress(&scenario, &view, &report, &world.progress())

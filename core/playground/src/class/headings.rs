@@ -60,15 +60,22 @@ pub fn field(heading: &str) -> (Field, usize) {
     let has = |word: &str| text.split(' ').any(|own| own == word);
     // Moodle repeats each question and its model answer in every row.
     let is_numbered = |start: &str| text.strip_prefix(start).is_some_and(|rest| rest.trim().parse::<u32>().is_ok());
-    let asked = match () {
-        () if ["question", "right answer", "题目", "正确答案"].into_iter().any(is_numbered) => Field::Skipped,
-        () if has("code") || has("script") || text.contains("完成码") => Field::Answer,
-        () if text.contains("学号") || has("student") && (has("id") || has("number")) => Field::Id,
-        () if text.contains("邮箱") || has("email") || has("mail") => Field::Mail,
-        () if has("name") && has("first") && !has("last") => Field::FirstName,
-        () if has("name") && has("last") && !has("first") => Field::LastName,
-        () if text.contains("姓名") || has("name") && (has("your") || has("full") || has("first")) => Field::Name,
-        () => Field::Answer,
+    let asked = if ["question", "right answer", "题目", "正确答案"].into_iter().any(is_numbered) {
+        Field::Skipped
+    } else if has("code") || has("script") || text.contains("完成码") {
+        Field::Answer
+    } else if text.contains("学号") || has("student") && (has("id") || has("number")) {
+        Field::Id
+    } else if text.contains("邮箱") || has("email") || has("mail") {
+        Field::Mail
+    } else if has("name") && has("first") && !has("last") {
+        Field::FirstName
+    } else if has("name") && has("last") && !has("first") {
+        Field::LastName
+    } else if text.contains("姓名") || has("name") && (has("your") || has("full") || has("first")) {
+        Field::Name
+    } else {
+        Field::Answer
     };
     exact_field(heading).unwrap_or((asked, usize::MAX))
 }

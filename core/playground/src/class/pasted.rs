@@ -30,7 +30,9 @@ pub struct PastedCode {
 pub fn read(text: &str) -> Vec<PastedCode> {
     let text = text.replace(INVISIBLE_CHARS, "").replace("\r\n", "\n");
     let lines: Vec<_> = text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
-    let (mut found, mut in_mail, mut next) = (Vec::<PastedCode>::new(), false, 0);
+    let mut found = Vec::<PastedCode>::new();
+    let mut in_mail = false;
+    let mut next = 0;
     // The student whom a code alone in its line belongs to.
     let mut above = String::new();
     // One more than is taken is enough to see that there are too many.
@@ -109,7 +111,9 @@ pub fn is_mail(text: &str) -> bool {
 
 /// The codes of a line, and the text before the first one or else after the last.
 fn split(line: &str) -> (Vec<String>, String) {
-    let (mut codes, mut before, mut rest) = (Vec::new(), None, line);
+    let mut codes = Vec::new();
+    let mut before = None;
+    let mut rest = line;
     while let Some(start) = rest.find(CODE_PREFIX) {
         before.get_or_insert(&rest[..start]);
         let exercise = start + CODE_PREFIX.len() + base64_prefix(&rest[start + CODE_PREFIX.len()..]).len();

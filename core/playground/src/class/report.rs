@@ -23,7 +23,8 @@ impl Class {
     pub fn summary(&self) -> String {
         let students = self.entries.iter().map(|entry| entry.student).gather::<BTreeSet<_>>().len();
         let count = |is: fn(&ClassEntry) -> bool| self.entries.iter().filter(|entry| is(entry)).count();
-        let (codes, solved) = (count(|entry| !entry.code.is_empty()), count(|entry| entry.verdict.is_solved()));
+        let codes = count(|entry| !entry.code.is_empty());
+        let solved = count(|entry| entry.verdict.is_solved());
         let identical = count(|entry| entry.identical.is_some());
         let counts = self.lang.pick(
             format!("Students: {students}. Valid codes: {solved} of {codes}. Identical to another's: {identical}."),
@@ -96,9 +97,8 @@ impl Class {
     /// The same rows as a table for a page, below the notes.
     pub fn table(&self) -> Markup {
         let rows = self.rows();
-        let marked = |(entry, cells): (&ClassEntry, &Vec<String>)| match entry.verdict.is_solved() {
-            true => row("tr.solved", cells),
-            false => row("tr.refused", cells),
+        let marked = |(entry, cells): (&ClassEntry, &Vec<String>)| {
+            if entry.verdict.is_solved() { row("tr.solved", cells) } else { row("tr.refused", cells) }
         };
         let head: Vec<_> = rows[0].iter().map(String::as_str).collect();
         let codes = table("table.codes", &head, self.entries.iter().zip(&rows[1..]).map(marked).collect());
@@ -115,7 +115,8 @@ impl Class {
         }
         let line = |(group, entries): (&usize, &Vec<&ClassEntry>)| {
             let names: Vec<_> = entries.iter().map(|entry| entry.name.as_str()).collect();
-            let (exercise, names) = (entries[0].label(), names.join(self.lang.pick(", ", "、")));
+            let exercise = entries[0].label();
+            let names = names.join(self.lang.pick(", ", "、"));
             let line = self.lang.pick(
                 format!("Group {group}, the same code for {exercise}: {names}"),
                 format!("第 {group} 组，{exercise} 的完成码相同：{names}"),
@@ -134,7 +135,8 @@ impl Class {
     /// be read, else 0; and the sum. An exercise that is not known has no column, since its codes were not checked.
     /// A cell is also empty, and not 0, if a row that may be the same student has solved the exercise.
     pub fn gradebook(&self) -> String {
-        let (mut exercises, mut students) = (Vec::<&ClassEntry>::new(), BTreeMap::<_, Vec<_>>::new());
+        let mut exercises = Vec::<&ClassEntry>::new();
+        let mut students = BTreeMap::<_, Vec<_>>::new();
         let mut solved_by_group = vec![BTreeSet::new(); self.duplicate_groups.len()];
         for entry in &self.entries {
             let has_unclear_owner = entry.verdict == CodeVerdict::NotRead && !entry.code.is_empty();

@@ -66,7 +66,8 @@ impl Difficulty {
 
 impl Part {
     fn of(method: Method, set: &JobSet) -> Option<Self> {
-        let (jobs, rules) = (&set.jobs, set.settings.rules);
+        let jobs = &set.jobs;
+        let rules = set.settings.rules;
         let solution = set.solve(method).ok()?.filter(|solution| solution.schedule.bars.len() <= BARS_MAX)?;
         let schedule = &solution.schedule;
         let is_idle = |pair: &&[Bar]| solution.idle_until(jobs, pair[0].end).min(pair[1].start) > pair[0].end;

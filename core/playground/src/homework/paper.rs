@@ -26,7 +26,8 @@ pub fn heading(column: Column, lang: Lang) -> &'static str {
 /// The page that a student gets.
 pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
     let lang = homework.lang;
-    let (task, formulas) = (instructions(lang, &sheet.set), formulas(lang, &sheet.set));
+    let task = instructions(lang, &sheet.set);
+    let formulas = formulas(lang, &sheet.set);
     let part = |method: &Method| {
         let blank = |name: &str| [name, "", "", "", ""].map(str::to_owned);
         let mut rows: Vec<_> = sheet.set.jobs.iter().map(|job| row("tr", &blank(&job.name))).collect();
@@ -46,9 +47,11 @@ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
 
 /// The page that the teacher keeps.
 pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
-    let (lang, jobs) = (homework.lang, &sheet.set.jobs[..]);
+    let lang = homework.lang;
+    let jobs = &sheet.set.jobs[..];
     let part = |(method, solution): (&Method, &Solution)| {
-        let (mut content, schedule) = (vec![gantt(lang, jobs, solution)], &solution.schedule);
+        let mut content = vec![gantt(lang, jobs, solution)];
+        let schedule = &solution.schedule;
         let is_plain = !sheet.set.has_io() && homework.settings.context_switch.is_zero();
         content.extend(choices(lang, *method, jobs, schedule).filter(|_| is_plain));
         content.push(results(lang, worked_solution(lang, &sheet.set, schedule)));
@@ -104,7 +107,9 @@ fn formulas(lang: Lang, set: &JobSet) -> String {
 }
 
 fn page(homework: &Homework, sheet: &Sheet, title: &str, words: &str, parts: Vec<Markup>) -> Markup {
-    let (lang, number, seed) = (homework.lang, sheet.number, homework.seed);
+    let lang = homework.lang;
+    let number = sheet.number;
+    let seed = homework.seed;
     let student = match &*sheet.student {
         "" => text("p.unnamed", lang.pick("Name", "姓名")),
         name => text("p.student", name),
@@ -127,7 +132,9 @@ fn jobs(lang: Lang, set: &JobSet) -> Markup {
 
 /// What stands under a policy's name, after the rule that textbooks settle differently.
 fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
-    let (lang, settings, rules) = (homework.lang, &homework.settings, homework.settings.rules);
+    let lang = homework.lang;
+    let settings = &homework.settings;
+    let rules = homework.settings.rules;
     let rule = match method {
         Method::Of(Discipline::RoundRobin) => {
             let quantum = number(rules.quantum.0);
@@ -152,14 +159,13 @@ fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
         ),
         Method::Feedback => {
             let levels = Level::format_all(&settings.levels).replace(' ', lang.pick(", ", "、"));
-            let [english, chinese] = match settings.preempted_to_back {
-                true => {
-                    ["goes to the back of its level, and gets a fresh quantum", "回到本级队尾，下次得到完整的时间片"]
-                }
-                false => [
+            let [english, chinese] = if settings.preempted_to_back {
+                ["goes to the back of its level, and gets a fresh quantum", "回到本级队尾，下次得到完整的时间片"]
+            } else {
+                [
                     "stays at the front of its level, and keeps the rest of its quantum",
                     "留在本级队首，下次用完剩余的时间片",
-                ],
+                ]
             };
             Some(lang.pick(
                 format!(
@@ -200,7 +206,8 @@ fn results(lang: Lang, rows: Vec<Markup>) -> Markup {
 fn gantt(lang: Lang, jobs: &[Job], solution: &Solution) -> Markup {
     let schedule = &solution.schedule;
     let longest = schedule.bars.iter().map(|bar| bar.end.since(bar.start).0).max().unwrap_or(1);
-    let (mut items, mut free) = (Vec::new(), 0);
+    let mut items = Vec::new();
+    let mut free = 0;
     let mut add = |name: Markup, start: u64, end: u64| {
         let width = ((end - start) * BARS.len() as u64).div_ceil(longest).clamp(1, BARS.len() as u64);
         let mut content = vec![text("span", &number(start)), name];
@@ -229,15 +236,18 @@ fn choices(lang: Lang, method: Method, jobs: &[Job], schedule: &Schedule) -> Opt
     };
     let figure = |&(job, [above, below]): &(usize, [u64; 2])| match method {
         Method::Hrrn => {
-            let (waited, burst, ratio) = (number(above - below), number(below), above as f64 / below as f64);
+            let waited = number(above - below);
+            let burst = number(below);
+            let ratio = above as f64 / below as f64;
             format!("{} ({waited} + {burst}) ÷ {burst} {}", jobs[job].name, format_result(ratio, HUNDREDTH))
         }
         _ => format!("{} = {}", jobs[job].name, number(above)),
     };
     let line = |choice: &Choice| {
         let figures: Vec<_> = choice.ready.iter().map(figure).collect();
-        let (at, figures, chosen) =
-            (number(choice.at.0), figures.join(lang.pick(", ", "，")), &jobs[choice.chosen].name);
+        let at = number(choice.at.0);
+        let figures = figures.join(lang.pick(", ", "，"));
+        let chosen = &jobs[choice.chosen].name;
         let line = lang.pick(
             format!("At {at}, {what}: {figures} → {chosen}"),
             format!("时刻 {at} 的{what}：{figures} → {chosen}"),

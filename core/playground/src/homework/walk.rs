@@ -45,8 +45,10 @@ struct Ranges {
 impl VariantSearch {
     /// `None` when the table has no difficulty: see [`Difficulty::of`].
     pub fn new(table: JobSet, methods: &[Method], seed: u32) -> Option<Self> {
-        let (difficulty, jobs) = (Difficulty::of(&table, methods)?, table.jobs.clone());
-        let (rng, solutions) = (Rng::stream(seed.into(), "homework"), difficulty.solutions());
+        let difficulty = Difficulty::of(&table, methods)?;
+        let jobs = table.jobs.clone();
+        let rng = Rng::stream(seed.into(), "homework");
+        let solutions = difficulty.solutions();
         Some(Self {
             rng,
             difficulty,
@@ -85,7 +87,8 @@ impl VariantSearch {
             && self.ranges.work.contains(&work)
             && let Some(solutions) = self.with_io(&jobs).and_then(|set| self.difficulty.matched_by(&set))
         {
-            (self.jobs, self.solutions) = (jobs, solutions);
+            self.jobs = jobs;
+            self.solutions = solutions;
         }
     }
 
@@ -110,18 +113,27 @@ impl VariantSearch {
         let mut draw =
             |range: &RangeInclusive<u64>| (range.start() + rng.below(range.end() - range.start() + 1)) * ranges.step;
         match kind {
-            0 => (jobs[a].burst, jobs[b].burst) = (before[b].burst, before[a].burst),
-            1 => (jobs[a].burst, jobs[b].burst) = (Duration(draw(&ranges.burst)), Duration(draw(&ranges.burst))),
+            0 => {
+                jobs[a].burst = before[b].burst;
+                jobs[b].burst = before[a].burst;
+            }
+            1 => {
+                jobs[a].burst = Duration(draw(&ranges.burst));
+                jobs[b].burst = Duration(draw(&ranges.burst));
+            }
             2 if before[a].priority.is_some() && before[b].priority.is_some() => {
-                (jobs[a].priority, jobs[b].priority) = (before[b].priority, before[a].priority);
+                jobs[a].priority = before[b].priority;
+                jobs[b].priority = before[a].priority;
             }
             3 if before[a].deadline.is_some() => {
                 jobs[a].deadline = Some(before[a].arrival + Duration(draw(&ranges.due)))
             }
             4 if before[a].arrival.0 / ranges.step > *ranges.arrival.start() => {
-                let (from, to) = (before[a].arrival, Time(draw(&ranges.between_neighbours(before, a))));
+                let from = before[a].arrival;
+                let to = Time(draw(&ranges.between_neighbours(before, a)));
                 for job in jobs.iter_mut().filter(|job| job.arrival == from) {
-                    (job.arrival, job.deadline) = (to, job.deadline.map(|deadline| to + deadline.since(from)));
+                    job.arrival = to;
+                    job.deadline = job.deadline.map(|deadline| to + deadline.since(from));
                 }
             }
             _ => jobs[a].burst = Duration(draw(&ranges.burst)),
@@ -132,7 +144,8 @@ impl VariantSearch {
 
 impl Ranges {
     fn of(table: &JobSet) -> Self {
-        let (jobs, step) = (&table.jobs, time_step(table));
+        let jobs = &table.jobs;
+        let step = time_step(table);
         let bounds = |of: fn(&Job) -> Option<u64>| {
             let all = jobs.iter().filter_map(of).map(|micros| micros / step);
             (all.clone().min().unwrap_or(1), all.max().unwrap_or(1))
@@ -151,7 +164,8 @@ impl Ranges {
 
     /// Where a job may arrive without passing or meeting another. Never empty: it holds the present arrival.
     fn between_neighbours(&self, jobs: &[Job], job: usize) -> RangeInclusive<u64> {
-        let (own, all) = (jobs[job].arrival.0 / self.step, jobs.iter().map(|job| job.arrival.0 / self.step));
+        let own = jobs[job].arrival.0 / self.step;
+        let all = jobs.iter().map(|job| job.arrival.0 / self.step);
         let earliest = all.clone().filter(|other| *other < own).max().map_or(own, |before| before + 1);
         earliest..=all.filter(|other| *other > own).min().map_or(*self.arrival.end(), |after| after - 1)
     }

@@ -91,7 +91,8 @@ impl Settings {
 
     /// Reads the word; what is not understood is as by default.
     pub fn from_link_word(word: &str) -> Self {
-        let (usual, has) = (Self::from(table::rules_of(word)), |flag| word.split(';').any(|part| part == flag));
+        let usual = Self::from(table::rules_of(word));
+        let has = |flag| word.split(';').any(|part| part == flag);
         let levels = word.split(';').find_map(|part| Level::parse_all(part.strip_prefix("levels=")?));
         Self {
             next_burst: has("burst"),
@@ -105,7 +106,10 @@ impl Settings {
     pub(super) fn adopt_policy(&mut self, queue: &QueuePolicy) {
         let values = queue.values();
         match queue.key() {
-            "round_robin" => (self.rules.quantum, self.rules.arrival_first) = (values.duration(0), values.flag(2)),
+            "round_robin" => {
+                self.rules.quantum = values.duration(0);
+                self.rules.arrival_first = values.flag(2);
+            }
             "sjf" | "srtf" => self.next_burst = values.flag(0),
             "priority" if values.flag(0) => self.preempted_to_back = values.flag(5),
             "mlfq" => {
@@ -116,7 +120,8 @@ impl Settings {
                 };
                 let levels: Vec<_> = values.durations(1).iter().zip(0..LEVELS_MAX).map(level).collect();
                 if !levels.is_empty() {
-                    (self.levels, self.preempted_to_back) = (levels, values.flag(6));
+                    self.levels = levels;
+                    self.preempted_to_back = values.flag(6);
                 }
             }
             _ => {}

@@ -18,14 +18,18 @@ const SLOTS_MAX: u64 = 80;
 /// The table of a seed, with the columns that a method reads. Priorities differ, and the processor has work from the start until the last job arrives.
 pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
     let mut rng = Rng::stream(seed.into(), "practice");
-    let (mut priorities, mut arrival, mut work) = ((1..=JOB_COUNT).collect::<Vec<_>>(), 0, 0);
+    let mut priorities = (1..=JOB_COUNT).collect::<Vec<_>>();
+    let mut arrival = 0;
+    let mut work = 0;
     let row = |job: usize| {
         // The first job is long, so that others arrive while it runs.
         let burst = if job == 0 { 4 + rng.below(3) } else { 1 + rng.below(5) };
-        let (first, length) = (1 + rng.below(burst.max(2) - 1), 2 + rng.below(3));
-        let bursts = match has_io && job < JOB_COUNT - 1 && first < burst {
-            true => format!("{first} (disk {length}) {}", burst - first),
-            false => burst.to_string(),
+        let first = 1 + rng.below(burst.max(2) - 1);
+        let length = 2 + rng.below(3);
+        let bursts = if has_io && job < JOB_COUNT - 1 && first < burst {
+            format!("{first} (disk {length}) {}", burst - first)
+        } else {
+            burst.to_string()
         };
         let priority = priorities.swap_remove(rng.below(priorities.len() as u64) as usize);
         let deadline = arrival + burst + 1 + rng.below(10);
@@ -90,7 +94,8 @@ impl QueueSnapshot {
     pub fn of(set: &JobSet, method: Method, at: Time) -> Option<Self> {
         let mut session = Session::from_config(set.config(method)).ok()?;
         session.seek(at);
-        let (view, order) = (session.view(), set.by_task());
+        let view = session.view();
+        let order = set.by_task();
         let worker = view.workers.first()?;
         let key = |task| session.world().queue_keys(NodeId(0), &[task]).pop().flatten();
         let ranked = |task: TaskId, key: Option<i64>| {
@@ -102,9 +107,8 @@ impl QueueSnapshot {
             ready.order_by_key(|entry| *entry);
         }
         // Without preemption a job's number counts only at the moment when it is chosen.
-        let running = worker.running.first().map(|task| match method.preempts() {
-            true => ranked(task.id, key(task.id)),
-            false => ranked(task.id, chosen_key(&session, at)),
+        let running = worker.running.first().map(|task| {
+            if method.preempts() { ranked(task.id, key(task.id)) } else { ranked(task.id, chosen_key(&session, at)) }
         });
         Some(Self {
             running,

@@ -115,7 +115,9 @@ impl JobSet {
         if !session.advance(Time::NEVER, STEPS_MAX) {
             return Ok(None);
         }
-        let (order, mut bars, mut io) = (self.by_task(), Vec::<Bar>::new(), Vec::new());
+        let order = self.by_task();
+        let mut bars = Vec::<Bar>::new();
+        let mut io = Vec::new();
         for span in session.spans() {
             let (Some(&job), Some(end)) = (order.get(span.task.index()), span.end) else { continue };
             let bar = Bar { job, start: span.start, end };
@@ -130,8 +132,8 @@ impl JobSet {
             let [runs, ios] = [&bars, &io].map(|bars| bars.iter().filter(move |bar| bar.job == index));
             let start = runs.clone().next().map_or(job.arrival, |bar| bar.start);
             let end = runs.chain(ios.clone()).map(|bar| bar.end).max().unwrap_or(job.arrival);
-            let (turnaround, in_io): (_, Duration) =
-                (end.since(job.arrival), ios.map(|it| it.end.since(it.start)).sum());
+            let turnaround = end.since(job.arrival);
+            let in_io: Duration = ios.map(|it| it.end.since(it.start)).sum();
             let waiting = turnaround.saturating_sub(job.burst + in_io);
             Times { end, waiting, turnaround, response: start.since(job.arrival) }
         });

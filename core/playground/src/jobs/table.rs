@@ -75,7 +75,9 @@ pub fn read_with_io(rows: &[Row]) -> (Reading, Vec<Vec<IoBurst>>) {
 }
 
 fn read_rows(rows: &[Row], listed: fn(&str) -> Option<Bursts>) -> (Reading, Vec<Vec<IoBurst>>) {
-    let (mut jobs, mut faults, mut io) = (Vec::new(), Vec::new(), Vec::new());
+    let mut jobs = Vec::new();
+    let mut faults = Vec::new();
+    let mut io = Vec::new();
     for (place, row) in rows.iter().enumerate() {
         let text = |column: Column| row[column.place()].trim();
         let mut fault = |column, fault| faults.push((place, column, fault));
@@ -87,7 +89,8 @@ fn read_rows(rows: &[Row], listed: fn(&str) -> Option<Bursts>) -> (Reading, Vec<
                 None
             }
         };
-        let (arrival, bursts) = (time(Column::Arrival), listed(text(Column::Burst)));
+        let arrival = time(Column::Arrival);
+        let bursts = listed(text(Column::Burst));
         let burst = bursts.as_ref().map_or_else(|| time(Column::Burst), |bursts| Some(bursts.work.0));
         let deadline = time(Column::Deadline);
         let arrival = Time(arrival.unwrap_or(0));
@@ -138,7 +141,8 @@ fn row(job: &Job, io: &[IoBurst]) -> Row {
 
 /// A time as the table spells it: without a unit, without needless digits.
 pub fn number(micros: u64) -> String {
-    let (whole, rest) = (micros / 1_000_000, micros % 1_000_000);
+    let whole = micros / 1_000_000;
+    let rest = micros % 1_000_000;
     match rest {
         0 => whole.to_string(),
         _ => format!("{whole}.{rest:06}").trim_end_matches('0').to_owned(),

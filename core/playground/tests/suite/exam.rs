@@ -60,12 +60,15 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
     let mut options = HomeworkOptions::default();
     options.table = "P1 0 3 (disk 2) 4\nP2 1 2 (disk 4) 3\nP3 2 5\nP4 4 2 (disk 1)".to_owned();
     options.policies = vec!["srtf".to_owned(), "mlfq".to_owned()];
-    (options.sheets, options.context_switch, options.preempted_to_back) = (3, 1.0, true);
+    options.sheets = 3;
+    options.context_switch = 1.0;
+    options.preempted_to_back = true;
     let homework = Homework::new(&options).unwrap();
     for sheet in homework.json().as_array().unwrap() {
         let line = |job: &serde_json::Value| format!("{}\t{}\t{}\n", job["name"], job["arrival"], job["bursts"]);
         let rows = table::pasted(&sheet["jobs"].as_array().unwrap().iter().map(line).collect::<String>());
-        assert!(rows[3][2].ends_with("(disk 1)") && !rows[0][2].ends_with(')'), "{rows:?}");
+        assert!(rows[3][2].ends_with("(disk 1)"), "{rows:?}");
+        assert!(!rows[0][2].ends_with(')'), "{rows:?}");
         let mut set = job_set(&rows, "1;back");
         set.settings.context_switch = Duration::SECOND;
         let wait = set.solve(Method::Feedback).unwrap().unwrap().schedule.mean(|it| it.waiting);

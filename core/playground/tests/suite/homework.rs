@@ -8,7 +8,9 @@ const TABLE: &str = "P1 0 8 3 20\nP2 1 4 1 9\nP3 2 9 4 30\nP4 4 5 2 14\nP5 7 2 5
 
 fn options(table: &str, policies: &str, sheets: usize) -> HomeworkOptions {
     let mut options = HomeworkOptions::default();
-    (options.table, options.sheets, options.quantum) = (table.to_owned(), sheets, 3.0);
+    options.table = table.to_owned();
+    options.sheets = sheets;
+    options.quantum = 3.0;
     options.policies = policies.split_whitespace().map(str::to_owned).collect();
     options
 }
@@ -48,10 +50,14 @@ fn every_sheet_has_the_tables_preemptions_ranges_and_no_tie() {
         for (answer, count) in [(0, 4), (1, 5)] {
             let bars = sheet["answers"][answer]["gantt"].as_array().unwrap();
             let gaps = bars.windows(2).filter(|pair| pair[0][1] != pair[1][0]).count();
-            assert_eq!((bars.len(), gaps), (count, 1), "{sheet}");
+            assert_eq!(bars.len(), count, "{sheet}");
+            assert_eq!(gaps, 1, "{sheet}");
         }
-        let (arrivals, bursts) = (column(&sheet, "arrival"), column(&sheet, "burst"));
-        assert!(arrivals[0] == 0.0 && arrivals.is_sorted_by(|a, b| a < b) && arrivals[3] <= 30.0, "{sheet}");
+        let arrivals = column(&sheet, "arrival");
+        let bursts = column(&sheet, "burst");
+        assert!(arrivals[0] == 0.0, "{sheet}");
+        assert!(arrivals.is_sorted_by(|a, b| a < b), "{sheet}");
+        assert!(arrivals[3] <= 30.0, "{sheet}");
         assert!(bursts.iter().all(|burst| (3.0..=12.0).contains(burst) && burst.fract() == 0.0), "{sheet}");
         assert!((20.0..=32.0).contains(&bursts.iter().sum::<f64>()), "{sheet}");
     }
@@ -67,8 +73,11 @@ fn answers_show_their_working_and_sheets_do_not() {
     let mut options = options("A 0 3, B 2 6, C 4 4, D 6 5, E 8 2", "hrrn", 1);
     options.students = "<b>Student 1</b>\n".to_owned();
     let homework = Homework::new(&options).unwrap();
-    let (sheet, answers) = (homework.sheets()[0].to_string(), homework.answers()[0].to_string());
-    assert!(sheet.contains("&lt;b&gt;Student 1") && !sheet.contains('≈') && !sheet.contains("gantt"), "{sheet}");
+    let sheet = homework.sheets()[0].to_string();
+    let answers = homework.answers()[0].to_string();
+    assert!(sheet.contains("&lt;b&gt;Student 1"), "{sheet}");
+    assert!(!sheet.contains('≈'), "{sheet}");
+    assert!(!sheet.contains("gantt"), "{sheet}");
     // The sheet is A 0 2, B 2 4, C 5 8, D 7 6, E 8 3.
     for working in [
         "At 14, response ratios: D (7 + 6) ÷ 6 ≈ 2.17, E (6 + 3) ÷ 3 = 3 → E",

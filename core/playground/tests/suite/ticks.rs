@@ -99,7 +99,8 @@ impl Model<'_> {
         let Some((job, 0)) = self.running else { return };
         let is_expired = self.level(job) == Level::Quantum(Duration(self.jobs[job].used * SECOND));
         let is_over = matches!(self.jobs[job].bursts[0], Burst::Cpu(0));
-        let (is_feedback, own) = (self.method == Method::Feedback, &mut self.jobs[job]);
+        let is_feedback = self.method == Method::Feedback;
+        let own = &mut self.jobs[job];
         if is_expired {
             own.level = (own.level + 1).min(self.settings.levels.len() - 1);
         }
@@ -169,7 +170,8 @@ impl Model<'_> {
 }
 
 fn draw_job(rng: &mut Rng) -> (Job, Row) {
-    let (first, count) = (u64::from(rng.below(5) > 0), 1 + rng.below(5));
+    let first = u64::from(rng.below(5) > 0);
+    let count = 1 + rng.below(5);
     let burst = |index: u64| match index % 2 {
         1 => Burst::Cpu(1 + rng.below(6)),
         _ => Burst::Io(1 + rng.below(5), rng.below(3) as usize),
@@ -180,7 +182,8 @@ fn draw_job(rng: &mut Rng) -> (Job, Row) {
         Burst::Io(ticks, device) => format!("({} {ticks})", ["", "disk", "tape"][*device]),
     };
     let work = bursts.iter().map(|burst| if let Burst::Cpu(ticks) = burst { *ticks } else { 0 }).sum();
-    let (arrival, priority) = (rng.below(10), rng.below(3) as i64);
+    let arrival = rng.below(10);
+    let priority = rng.below(3) as i64;
     let row =
         [String::new(), arrival.to_string(), bursts.iter().map(word).collect(), priority.to_string(), String::new()];
     (Job { arrival, priority, bursts, work, ..Job::default() }, row)
@@ -204,7 +207,9 @@ fn a_thousand_random_tables_with_bursts_devices_and_switches_equal_the_model() {
         let method = methods[seed as usize % methods.len()];
         let schedule = set.solve(method).unwrap().unwrap().schedule;
 
-        let (ready, io, settings) = (Vec::new(), Vec::new(), &set.settings);
+        let ready = Vec::new();
+        let io = Vec::new();
+        let settings = &set.settings;
         let mut model = Model { method, settings, jobs, ready, running: None, last: None, io, devices: [0; 3], now: 0 };
         let ticks = 0..=schedule.end().0 / SECOND;
         let ran = |tick| {

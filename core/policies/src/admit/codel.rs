@@ -55,7 +55,8 @@ impl Admitter for Codel {
         let above = head.sojourn >= self.target && head.behind > 1;
         state.first_above = above.then(|| state.first_above.unwrap_or(head.now + self.interval));
         let standing = state.first_above.is_some_and(|due| head.now >= due);
-        let (now, interval) = (head.now.0 as f64, self.interval.0 as f64);
+        let now = head.now.0 as f64;
+        let interval = self.interval.0 as f64;
         let gap = |count: u32| interval / f64::from(count).sqrt();
         state.phase = match state.phase {
             Phase::Entered => Phase::Dropping,
@@ -63,7 +64,8 @@ impl Admitter for Codel {
             Phase::Idle => {
                 let resumes = now - state.drop_next < 16.0 * interval;
                 state.count = if resumes { (state.count - state.last_count).max(1) } else { 1 };
-                (state.last_count, state.drop_next) = (state.count, now + gap(state.count));
+                state.last_count = state.count;
+                state.drop_next = now + gap(state.count);
                 Phase::Entered
             }
             Phase::Dropping | Phase::Dropped => {

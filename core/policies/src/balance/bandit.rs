@@ -150,16 +150,18 @@ impl Arms {
 
     fn thompson(&self, rng: &mut Rng) -> usize {
         self.argmax(|arm| {
-            let (won, missed) = (self.sums[arm], self.plays[arm] - self.sums[arm]);
+            let won = self.sums[arm];
+            let missed = self.plays[arm] - self.sums[arm];
             let [a, b] = [won, missed].map(|count| gamma(1.0 + count.max(0.0), rng));
             a / (a + b)
         })
     }
 
     fn epsilon_greedy(&self, epsilon: f64, rng: &mut Rng) -> usize {
-        match rng.unit() < epsilon {
-            true => rng.below(self.plays.len() as u64) as usize,
-            false => self.argmax(|arm| self.mean(arm)),
+        if rng.unit() < epsilon {
+            rng.below(self.plays.len() as u64) as usize
+        } else {
+            self.argmax(|arm| self.mean(arm))
         }
     }
 }
@@ -182,7 +184,8 @@ fn gamma(shape: f64, rng: &mut Rng) -> f64 {
 /// A draw from the standard normal distribution, by Marsaglia's polar method.
 fn normal(rng: &mut Rng) -> f64 {
     loop {
-        let (x, y) = (2.0 * rng.unit() - 1.0, 2.0 * rng.unit() - 1.0);
+        let x = 2.0 * rng.unit() - 1.0;
+        let y = 2.0 * rng.unit() - 1.0;
         let s = x * x + y * y;
         if s > 0.0 && s < 1.0 {
             return x * (-2.0 * libm::log(s) / s).sqrt();
@@ -287,7 +290,8 @@ mod tests {
     #[test]
     fn with_a_discount_an_arm_that_became_better_is_noticed_sooner() {
         let asked = |discount| {
-            let (mut arms, mut rng) = (Arms::new(2), Rng::stream(4, "bandit"));
+            let mut arms = Arms::new(2);
+            let mut rng = Rng::stream(4, "bandit");
             let mut late = 0;
             for round in 0..4_500 {
                 let arm = arms.epsilon_greedy(0.1, &mut rng);
@@ -297,7 +301,8 @@ mod tests {
             }
             late
         };
-        assert!(asked(0.98) > 300 && asked(1.0) < 150, "{} {}", asked(0.98), asked(1.0));
+        assert!(asked(0.98) > 300, "{} {}", asked(0.98), asked(1.0));
+        assert!(asked(1.0) < 150, "{} {}", asked(0.98), asked(1.0));
     }
 
     #[test]
@@ -307,10 +312,8 @@ mod tests {
             let draws: Vec<f64> = (0..40_000).map(|_| gamma(shape, &mut rng)).collect();
             let mean = draws.iter().sum::<f64>() / 40_000.0;
             let spread = draws.iter().map(|draw| (draw - mean) * (draw - mean)).sum::<f64>() / 40_000.0;
-            assert!(
-                (mean / shape - 1.0).abs() < 0.03 && (spread / shape - 1.0).abs() < 0.06,
-                "{shape}: {mean} {spread}"
-            );
+            assert!((mean / shape - 1.0).abs() < 0.03, "{shape}: {mean} {spread}");
+            assert!((spread / shape - 1.0).abs() < 0.06, "{shape}: {mean} {spread}");
         }
     }
 

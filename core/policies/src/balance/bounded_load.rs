@@ -120,7 +120,8 @@ mod tests {
 
     #[test]
     fn while_nobody_is_full_it_is_ring_hash() {
-        let (mut bounded, mut plain) = (Driver::new("bounded_load: {load_factor: 1000}"), Driver::new("ring_hash"));
+        let mut bounded = Driver::new("bounded_load: {load_factor: 1000}");
+        let mut plain = Driver::new("ring_hash");
         let mut nodes = nodes(&[1, 2, 3]);
         for key in (0..300).map(|key| format!("key-{key}")) {
             let chosen = bounded.pick(&keyed_request(&key), &nodes);

@@ -23,7 +23,8 @@ impl Circle {
             return Some(Self { ring: ketama::ring(&members), hash: None });
         }
         let first = policy.entry().params.iter().position(|param| param.key == ring_hash::HASH.key)?;
-        let (hash, minimum) = (RingHash::from_index(policy.values().choice(first)), policy.values().integer(first + 1));
+        let hash = RingHash::from_index(policy.values().choice(first));
+        let minimum = policy.values().integer(first + 1);
         let hosts: Vec<_> = members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
         Some(Self { ring: ring_hash::ring(hash, &hosts, minimum as u64, POINTS_MAX), hash: Some(hash) })
     }

@@ -25,7 +25,8 @@ impl Busy {
     }
 
     fn arrive(&mut self) {
-        let (task, now) = (TaskId(self.next), self.now());
+        let task = TaskId(self.next);
+        let now = self.now();
         self.next += 1;
         let mut cx =
             Context { now, rng: &mut self.rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
@@ -48,7 +49,8 @@ impl Busy {
 fn decides() {
     for entry in Balance::TABLE {
         let balancer = BalancePolicy::new(entry.key).expect("it is in the table").build();
-        let (nodes, rng) = (nodes(&[1, 2, 3]), Rng::stream(1, "growth"));
+        let nodes = nodes(&[1, 2, 3]);
+        let rng = Rng::stream(1, "growth");
         let mut busy = Busy { balancer, nodes, assigned: VecDeque::new(), rng, next: 0 };
         for &size in sizes() {
             (busy.assigned.len()..size as usize).for_each(|_| busy.arrive());

@@ -97,9 +97,11 @@ mod tests {
             before.iter().zip(after).filter(|(a, b)| **a != node && *a != b).count()
         };
         let mut without = |node: usize, nodes: &mut Vec<NodeState>, removed: bool| {
-            (nodes[node].removed, nodes[node].eligible) = (removed, false);
+            nodes[node].removed = removed;
+            nodes[node].eligible = false;
             let after = picks(nodes);
-            (nodes[node].removed, nodes[node].eligible) = (false, true);
+            nodes[node].removed = false;
+            nodes[node].eligible = true;
             after
         };
         assert_eq!(others_moved(4, without(4, &mut nodes, true)), 0);

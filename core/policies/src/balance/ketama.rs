@@ -110,9 +110,11 @@ mod tests {
         assert_eq!(letters, "aabcacaccbacbcbaabbbabbaacacba");
         let four = picks(&servers(4));
         let moved: Vec<_> = four.iter().zip(picks(&servers(3))).filter(|(a, b)| *a != b).collect();
-        assert_eq!((moved.len(), moved.iter().all(|(from, _)| **from == 3)), (40, true));
+        assert_eq!(moved.len(), 40);
+        assert!(moved.iter().all(|(from, _)| **from == 3));
         let moved: Vec<_> = four.iter().zip(picks(&servers(5))).filter(|(a, b)| *a != b).collect();
-        assert_eq!((moved.len(), moved.iter().all(|(_, to)| *to == 4)), (37, true));
+        assert_eq!(moved.len(), 37);
+        assert!(moved.iter().all(|(_, to)| *to == 4));
     }
 
     #[test]
@@ -146,6 +148,7 @@ mod tests {
         let ring = ring(&nodes(&[1_000_000, 1_000_000, 1]).iter().collect::<Vec<_>>());
         let of = |node| ring.points().iter().filter(|point| point.node.0 == node).count() as u64;
         assert!(ring.points().len() as u64 <= POINTS_MAX + 1);
-        assert!((POINTS_MAX / 2 - 1_000..=POINTS_MAX / 2).contains(&of(0)) && of(2) == 1, "{} {}", of(0), of(2));
+        assert!((POINTS_MAX / 2 - 1_000..=POINTS_MAX / 2).contains(&of(0)), "{} {}", of(0), of(2));
+        assert!(of(2) == 1, "{} {}", of(0), of(2));
     }
 }

@@ -42,7 +42,10 @@ impl LeastConnections {
         for node in nodes.iter().filter(|node| node.eligible) {
             note_load(cx, node);
             match best.map_or(Ordering::Less, |best| compare(node, best)) {
-                Ordering::Less => (best, tied) = (Some(node), false),
+                Ordering::Less => {
+                    best = Some(node);
+                    tied = false;
+                }
                 Ordering::Equal => tied = true,
                 Ordering::Greater => {}
             }

@@ -37,7 +37,8 @@ struct LocalityWeighted {
 impl LocalityWeighted {
     fn panics(&self, localities: &[Locality]) -> bool {
         let sum = |count: fn(&Locality) -> u64| localities.iter().map(count).sum::<u64>();
-        let (up, nodes) = (sum(|locality| locality.up_count), sum(|locality| locality.node_count));
+        let up = sum(|locality| locality.up_count);
+        let nodes = sum(|locality| locality.node_count);
         health(up, nodes, self.factor) < 100 && 100 * up < self.threshold * nodes
     }
 
@@ -84,7 +85,8 @@ mod tests {
         let mut nodes = nodes(&[[1; 100], [2; 100]].concat());
         nodes[100..].iter_mut().for_each(|node| node.region = RegionId(1));
         for node in &mut nodes[up..100] {
-            (node.up, node.eligible) = (false, false);
+            node.up = false;
+            node.eligible = false;
         }
         nodes
     }
@@ -106,7 +108,8 @@ mod tests {
     fn in_panic_regions_do_not_matter() {
         let mut few = two_regions(1);
         for node in &mut few[103..] {
-            (node.up, node.eligible) = (false, false);
+            node.up = false;
+            node.eligible = false;
         }
         few.iter_mut().for_each(|node| node.weight = 1);
         // 1 node in X and 3 in Y, good for 1 and 4 percent; all idle, so the first of all is the least loaded.

@@ -151,12 +151,15 @@ mod tests {
         let lopsided: Vec<_> = ports.iter().enumerate().map(|(place, name)| (name.as_str(), lopsided(place))).collect();
         let table = filled(&lopsided, 65_537);
         let count = |host| table.iter().filter(|slot| **slot == host).count();
-        assert_eq!((count(0), count(1), count(1_023)), (65_537 - 1_023, 1, 1));
+        assert_eq!(count(0), 65_537 - 1_023);
+        assert_eq!(count(1), 1);
+        assert_eq!(count(1_023), 1);
     }
 
     #[test]
     fn a_table_without_hosts_is_empty_and_one_host_has_all_of_it() {
-        assert!(filled(&[], 7).is_empty() && filled(&[("a", 0)], 7).is_empty());
+        assert!(filled(&[], 7).is_empty());
+        assert!(filled(&[("a", 0)], 7).is_empty());
         assert_eq!(filled(&[("a", 9)], 2), [0, 0]);
     }
 
@@ -164,7 +167,9 @@ mod tests {
     fn sizes_are_rounded_up_to_primes() {
         let primes = (0..30).filter(|number| is_prime(*number)).collect::<Vec<_>>();
         assert_eq!(primes, [2, 3, 5, 7, 11, 13, 17, 19, 23, 29]);
-        assert!(is_prime(65_537) && is_prime(655_373) && !is_prime(65_535));
+        assert!(is_prime(65_537));
+        assert!(is_prime(655_373));
+        assert!(!is_prime(65_535));
     }
 
     #[test]
@@ -182,6 +187,7 @@ mod tests {
         nodes[2].up = false;
         let down = picks(&nodes);
         let moved = before.iter().zip(&down).filter(|(a, b)| **a != 2 && a != b).count();
-        assert!(!down.contains(&2) && (1..50).contains(&moved), "{moved}");
+        assert!(!down.contains(&2), "{moved}");
+        assert!((1..50).contains(&moved), "{moved}");
     }
 }

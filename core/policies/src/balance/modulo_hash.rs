@@ -113,6 +113,7 @@ mod tests {
         let mut many = nodes(&[1_000_000, 1, 1]);
         many[0].eligible = false;
         let seen = picks(&many);
-        assert!(seen.matches('b').count().abs_diff(100) < 20 && !seen.contains('a'), "{seen}");
+        assert!(seen.matches('b').count().abs_diff(100) < 20, "{seen}");
+        assert!(!seen.contains('a'), "{seen}");
     }
 }

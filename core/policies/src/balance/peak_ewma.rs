@@ -77,9 +77,10 @@ struct Average {
 impl Average {
     fn observe(&mut self, now: Time, micros: f64, decay: Duration, peak: bool) {
         let kept = libm::exp(-(now.since(self.at).0 as f64) / decay.0 as f64);
-        self.micros = match peak && micros > self.micros || self.micros == 0.0 {
-            true => micros,
-            false => self.micros * kept + micros * (1.0 - kept),
+        self.micros = if peak && micros > self.micros || self.micros == 0.0 {
+            micros
+        } else {
+            self.micros * kept + micros * (1.0 - kept)
         };
         self.at = now;
     }
@@ -95,14 +96,16 @@ impl PeakEwma {
 
     /// What a task more would cost on a node, in microseconds.
     fn cost(&mut self, now: Time, node: &NodeState) -> f64 {
-        let (decay, peak) = (self.decay, self.peak);
+        let decay = self.decay;
+        let peak = self.peak;
         let average = self.average(node.id);
         if peak {
             average.observe(now, 0.0, decay, peak);
         }
-        match average.micros == 0.0 && node.active > 0 {
-            true => PENALTY + f64::from(node.active) * 1e6,
-            false => average.micros * (f64::from(node.active) + 1.0),
+        if average.micros == 0.0 && node.active > 0 {
+            PENALTY + f64::from(node.active) * 1e6
+        } else {
+            average.micros * (f64::from(node.active) + 1.0)
         }
     }
 }
@@ -127,7 +130,8 @@ impl Balancer for PeakEwma {
 
     fn finished(&mut self, now: Time, node: NodeId, _task: TaskId, response: Option<Duration>) {
         if let Some(response) = response {
-            let (decay, peak) = (self.decay, self.peak);
+            let decay = self.decay;
+            let peak = self.peak;
             self.average(node).observe(now, response.0 as f64, decay, peak);
         }
     }
@@ -186,7 +190,9 @@ mod tests {
     fn a_node_with_work_and_no_answer_yet_is_the_last_to_be_chosen() {
         let mut driver = Driver::new("peak_ewma: {choices: 0}");
         let mut nodes = nodes(&[1, 1, 1]);
-        (nodes[0].active, nodes[1].active, nodes[2].active) = (1, 2, 1);
+        nodes[0].active = 1;
+        nodes[1].active = 2;
+        nodes[2].active = 1;
         driver.finished(NodeId(2), Some(Duration::from_secs(3_600)));
         assert_eq!(driver.picks(&nodes, 1), "c");
         nodes[2].eligible = false;

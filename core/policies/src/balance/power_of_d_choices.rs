@@ -45,9 +45,10 @@ struct PowerOfDChoices {
 
 impl Balancer for PowerOfDChoices {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        let drawn = match self.replacement {
-            true => sample_with_replacement(cx.rng, nodes, self.choices),
-            false => sample_distinct(cx.rng, nodes, self.choices),
+        let drawn = if self.replacement {
+            sample_with_replacement(cx.rng, nodes, self.choices)
+        } else {
+            sample_distinct(cx.rng, nodes, self.choices)
         };
         let mut best: Option<&NodeState> = None;
         for (turn, place) in drawn.iter().enumerate() {

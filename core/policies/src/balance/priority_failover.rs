@@ -41,9 +41,10 @@ impl PriorityFailover {
         let healths: Vec<_> =
             levels.iter().map(|level| health(level.up_count, level.node_count, self.factor)).collect();
         let panics = |level: &Locality| 100 * level.up_count < self.threshold * level.node_count;
-        match healths.iter().sum::<u64>() < 100 && levels.iter().all(panics) {
-            true => percents(&levels.iter().map(|level| level.node_count).collect::<Vec<_>>()),
-            false => loads(&healths),
+        if healths.iter().sum::<u64>() < 100 && levels.iter().all(panics) {
+            percents(&levels.iter().map(|level| level.node_count).collect::<Vec<_>>())
+        } else {
+            loads(&healths)
         }
     }
 }

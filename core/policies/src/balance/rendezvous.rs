@@ -80,7 +80,8 @@ mod tests {
         let moved = |a: usize, b: usize| {
             picks(&numbered(a), &keys).iter().zip(picks(&numbered(b), &keys)).filter(|(a, b)| *a != b).count()
         };
-        assert_eq!((moved(10, 20), moved(10, 9)), (531, 101));
+        assert_eq!(moved(10, 20), 531);
+        assert_eq!(moved(10, 9), 101);
     }
 
     #[test]

@@ -27,7 +27,8 @@ impl Driver {
         let distance = |a: RegionId, b: RegionId| Duration(a.0.abs_diff(b.0).into());
         let known = |region: RegionId| (region.0 < 5).then(|| f64::from(region.0) * 100.0);
         let kilometres = |a, b| Some((known(a)? - known(b)?).abs());
-        let (rng, why_too) = (&mut self.rng, Some(&mut why));
+        let rng = &mut self.rng;
+        let why_too = Some(&mut why);
         let mut cx = Context { now: Time::ZERO, rng, distance: &distance, kilometres: &kilometres, why: why_too };
         let chosen = self.balancer.pick(&mut cx, request, nodes);
         assert!(chosen.is_none_or(|chosen| nodes[chosen.index()].eligible), "only eligible nodes are chosen");
@@ -76,7 +77,8 @@ pub(crate) fn shares(policy: &str, nodes: &[NodeState], picks: usize) -> Vec<f64
 }
 
 pub(crate) fn request(work: u64) -> Request<'static> {
-    let (task, demand) = (TaskId(0), Resources::default());
+    let task = TaskId(0);
+    let demand = Resources::default();
     Request { task, work: Duration(work), key: Key::Task(task), region: RegionId(0), demand, vertex: None, weight: 1 }
 }
 

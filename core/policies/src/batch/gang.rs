@@ -32,8 +32,10 @@ pub enum Admission<'a> {
 
 /// When each gang starts; `None` for never.
 pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
-    let (mut starts, mut held) = (vec![None; gangs.len()], vec![0; gangs.len()]);
-    let (mut now, mut free) = (Time::ZERO, slots);
+    let mut starts = vec![None; gangs.len()];
+    let mut held = vec![0; gangs.len()];
+    let mut now = Time::ZERO;
+    let mut free = slots;
     // Every round but the first is at an arrival or frees a gang's slots.
     loop {
         for (place, gang) in gangs.iter().enumerate() {
@@ -43,7 +45,9 @@ pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Optio
         }
         if let Admission::Members(order) = &mut admission {
             while let Some((&place, rest)) = order.split_first().filter(|it| free > 0 && gangs[*it.0].arrives <= now) {
-                (*order, free, held[place]) = (rest, free - 1, held[place] + 1);
+                *order = rest;
+                free -= 1;
+                held[place] += 1;
                 starts[place] = (held[place] == gangs[place].members).then_some(now);
             }
         } else {
@@ -51,7 +55,9 @@ pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Optio
                 match starts[place] {
                     Some(_) => {}
                     None if gang.members <= free => {
-                        (starts[place], held[place], free) = (Some(now), gang.members, free - gang.members);
+                        starts[place] = Some(now);
+                        held[place] = gang.members;
+                        free -= gang.members;
                     }
                     None if admission == Admission::Strict => break,
                     None => {}

@@ -128,7 +128,8 @@ impl Usage<'_> {
     /// The queues without parts, in the order in which they are served; ties go to the earlier one.
     pub fn order(&self) -> Vec<usize> {
         let root = self.held.len();
-        let (mut leaves, mut open) = (Vec::new(), vec![root]);
+        let mut leaves = Vec::new();
+        let mut open = vec![root];
         while let Some(queue) = open.pop() {
             let mut children = self.tree.children[queue].clone();
             if children.is_empty() && queue != root {
@@ -167,8 +168,11 @@ mod tests {
         let mut usage = holding(&tree, [0, 10, 20]);
         usage.add(2, [0, 40, 0], 1);
         assert_eq!([0, 2, 3].map(|queue| usage.share(queue)), [0.4, 0.4, 0.2]);
-        assert!(usage.admits(3, [10, 0, 0]) && !usage.admits(3, [11, 0, 0]) && usage.admits(2, [200, 0, 0]));
-        assert!(usage.could_admit(3, [30, 0, 0]) && !usage.could_admit(3, [31, 0, 0]));
+        assert!(usage.admits(3, [10, 0, 0]));
+        assert!(!usage.admits(3, [11, 0, 0]));
+        assert!(usage.admits(2, [200, 0, 0]));
+        assert!(usage.could_admit(3, [30, 0, 0]));
+        assert!(!usage.could_admit(3, [31, 0, 0]));
     }
 
     #[test]

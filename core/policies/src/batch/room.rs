@@ -139,7 +139,8 @@ mod tests {
         let ending = vec![(Time(20), NodeId(1), cpu(1)), (Time(10), NodeId(0), cpu(2))];
         let mut reservation = Reservation::new(room.clone(), ending.clone(), cpu(2), 3).unwrap();
         assert_eq!(reservation.at, Time(10));
-        assert!(reservation.allows(NodeId(0), &cpu(2), Time(10)) && !reservation.allows(NodeId(0), &cpu(1), Time(11)));
+        assert!(reservation.allows(NodeId(0), &cpu(2), Time(10)));
+        assert!(!reservation.allows(NodeId(0), &cpu(1), Time(11)));
         assert!(reservation.allows(NodeId(1), &cpu(1), Time(99)));
         reservation.pass(NodeId(1), &cpu(1), Time(99));
         assert!(!reservation.allows(NodeId(1), &cpu(1), Time(99)));

@@ -57,6 +57,7 @@ mod tests {
         let mut chen = Chen { timeout: 110.0, delays: Window::new(9), sent: None };
         let taken =
             [(0, 0), (100, 100), (300, 360), (200, 370)].map(|(sent, now)| chen.on_heartbeat(Time(sent), Time(now)));
-        assert_eq!((taken, chen.deadline()), ([true, true, true, false], 430.0));
+        assert_eq!(taken, [true, true, true, false]);
+        assert_eq!(chen.deadline(), 430.0);
     }
 }

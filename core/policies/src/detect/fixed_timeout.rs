@@ -49,6 +49,7 @@ mod tests {
     fn the_silence_counts_from_the_arrival() {
         let mut monitor = Timeout { timeout: 30.0, last: Time::ZERO };
         monitor.on_heartbeat(Time(10), Time(15));
-        assert_eq!((monitor.deadline(), monitor.suspicion(Time(30))), (45.0, 0.5));
+        assert_eq!(monitor.deadline(), 45.0);
+        assert_eq!(monitor.suspicion(Time(30)), 0.5);
     }
 }

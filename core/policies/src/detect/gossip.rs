@@ -66,7 +66,8 @@ impl Gossip {
 
 impl Membership for Gossip {
     fn on_period(&mut self, cx: &mut Context) {
-        let (fail, target) = (self.fail_timeout, cx.random_peer());
+        let fail = self.fail_timeout;
+        let target = cx.random_peer();
         let table = self.table(cx);
         table[cx.me] = Row { counter: table[cx.me].counter + 1, renewed_at: cx.now };
         let alive = table.iter().enumerate().filter(|(_, row)| row.is_alive(cx.now, fail));
@@ -78,7 +79,8 @@ impl Membership for Gossip {
         let forget = self.fail_timeout + self.fail_timeout;
         self.table(cx);
         self.status_logs.resize_with(cx.members, StatusLog::default);
-        let (table, status_log) = (&mut self.tables[cx.me], &mut self.status_logs[cx.me]);
+        let table = &mut self.tables[cx.me];
+        let status_log = &mut self.status_logs[cx.me];
         for &(member, counter) in message.news.iter().filter(|news| news.0 != cx.me) {
             let old = table[member];
             table[member].merge(counter, cx.now, forget);

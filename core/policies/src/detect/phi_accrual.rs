@@ -71,7 +71,9 @@ pub struct Accrual {
 
 impl Accrual {
     pub fn new(values: &Values) -> Self {
-        let (first, formula, threshold) = (values.duration(0).0 as i64, values.choice(1), values.real(2));
+        let first = values.duration(0).0 as i64;
+        let formula = values.choice(1);
+        let threshold = values.real(2);
         let mut gaps = Window::new(values.count(5));
         gaps.add(first - first / 4);
         gaps.add(first + first / 4);

@@ -174,7 +174,8 @@ impl Swim {
 
 impl Membership for Swim {
     fn on_period(&mut self, cx: &mut Context) {
-        let (period, timeout) = (self.period, self.timeout());
+        let period = self.period;
+        let timeout = self.timeout();
         let me = self.member(cx);
         if cx.now.since(std::mem::replace(&mut me.period_began, cx.now)) > period {
             me.forget_suspicions(cx.now);
@@ -267,7 +268,8 @@ mod tests {
     fn only_a_new_generation_outlives_a_confirmation() {
         let alive = Belief { generation: 2, incarnation: 9, status: Status::Alive };
         let confirmed = Belief { incarnation: 3, status: Status::Confirm, ..alive };
-        assert!(confirmed.overrides(alive) && !alive.overrides(confirmed));
+        assert!(confirmed.overrides(alive));
+        assert!(!alive.overrides(confirmed));
         assert!(alive.refutation(confirmed).unwrap().overrides(confirmed));
         assert_eq!(Belief::decode(confirmed.encode()), confirmed);
     }

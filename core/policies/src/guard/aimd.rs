@@ -42,9 +42,10 @@ impl Gate for Aimd {
     }
 
     fn on_ended(&mut self, ended: &Ended) {
-        let limit = match ended.ok && ended.now.since(ended.sent) <= self.slow_threshold {
-            true => self.limit + u32::from(2 * ended.in_flight >= self.limit),
-            false => floor(f64::from(self.limit) * self.backoff),
+        let limit = if ended.ok && ended.now.since(ended.sent) <= self.slow_threshold {
+            self.limit + u32::from(2 * ended.in_flight >= self.limit)
+        } else {
+            floor(f64::from(self.limit) * self.backoff)
         };
         self.limit = limit.max(self.min).min(self.max);
     }

@@ -60,7 +60,10 @@ struct Breaker {
 
 impl Breaker {
     fn enter(&mut self, state: Circuit, now: Time) {
-        (self.state, self.since, self.tried, self.sums) = (state, now, 0, [0; 3]);
+        self.state = state;
+        self.since = now;
+        self.tried = 0;
+        self.sums = [0; 3];
         self.window.clear();
     }
 

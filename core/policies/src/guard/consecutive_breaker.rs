@@ -53,7 +53,9 @@ pub struct Breaker {
 
 impl Breaker {
     pub fn new(values: &Values) -> Self {
-        let (failures, wait, trials) = (values.count(0), values.duration(1), values.count(2));
+        let failures = values.count(0);
+        let wait = values.duration(1);
+        let trials = values.count(2);
         Self { failures, wait, trials, interval: values.duration(3), ratio: values.real(4), ..Self::default() }
     }
 
@@ -68,14 +70,17 @@ impl Breaker {
     }
 
     fn enter(&mut self, state: Circuit, now: Time) {
-        (self.state, self.since, self.counts) = (state, now, Counts::default());
+        self.state = state;
+        self.since = now;
+        self.counts = Counts::default();
     }
 
     fn trips(&self) -> bool {
         let Counts { requests, failures, failures_in_a_row, .. } = self.counts;
-        match self.ratio > 0.0 {
-            true => requests > self.failures && f64::from(failures) / f64::from(requests) >= self.ratio,
-            false => failures_in_a_row > self.failures,
+        if self.ratio > 0.0 {
+            requests > self.failures && f64::from(failures) / f64::from(requests) >= self.ratio
+        } else {
+            failures_in_a_row > self.failures
         }
     }
 }
@@ -96,16 +101,19 @@ impl Gate for Breaker {
         if ended.sent < self.since || self.state == Circuit::Open {
             return;
         }
-        let (counts, is_trial) = (&mut self.counts, self.state == Circuit::HalfOpen);
+        let counts = &mut self.counts;
+        let is_trial = self.state == Circuit::HalfOpen;
         if ended.ok {
             counts.successes += 1;
-            (counts.successes_in_a_row, counts.failures_in_a_row) = (counts.successes_in_a_row + 1, 0);
+            counts.successes_in_a_row += 1;
+            counts.failures_in_a_row = 0;
             if is_trial && counts.successes_in_a_row >= self.trials {
                 self.enter(Circuit::Closed, ended.now);
             }
         } else {
             counts.failures += 1;
-            (counts.successes_in_a_row, counts.failures_in_a_row) = (0, counts.failures_in_a_row + 1);
+            counts.successes_in_a_row = 0;
+            counts.failures_in_a_row += 1;
             if is_trial || self.trips() {
                 self.enter(Circuit::Open, ended.now);
             }

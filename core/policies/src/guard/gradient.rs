@@ -69,7 +69,9 @@ impl Gate for Gradient {
         self.samples += 1.0;
         if ended.now >= self.since + self.window {
             self.adapt(self.sum / self.samples);
-            (self.since, self.sum, self.samples) = (ended.now, 0.0, 0.0);
+            self.since = ended.now;
+            self.sum = 0.0;
+            self.samples = 0.0;
         }
     }
 

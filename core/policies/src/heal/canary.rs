@@ -50,7 +50,8 @@ impl Healer for Canary {
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
             Signal::Change => {
-                (self.ends, self.sides) = (Some(cx.now + self.length), Default::default());
+                self.ends = Some(cx.now + self.length);
+                self.sides = Default::default();
                 cx.remedies.push(Remedy::Trial { percent: self.percent });
             }
             Signal::Answer { ok, took, canary, .. } => {
@@ -64,9 +65,10 @@ impl Healer for Canary {
                 // A side without answers has means that are no numbers, which fail every comparison.
                 let [old, new] = self.sides.map(|side| [side.micros / side.answers, side.errors / side.answers]);
                 let [baseline, canary] = [old, new].map(|means| Duration(means[0] as u64));
-                cx.remedies.push(match (0..2).all(|figure| new[figure] <= self.tolerance * old[figure]) {
-                    true => Remedy::Promote { canary, baseline },
-                    false => Remedy::RollBack { canary, baseline },
+                cx.remedies.push(if (0..2).all(|figure| new[figure] <= self.tolerance * old[figure]) {
+                    Remedy::Promote { canary, baseline }
+                } else {
+                    Remedy::RollBack { canary, baseline }
                 });
             }
             _ => {}

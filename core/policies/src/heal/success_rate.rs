@@ -39,7 +39,8 @@ pub struct SuccessRate {
 
 impl SuccessRate {
     pub fn new(values: &Values) -> Self {
-        let (volume, hosts) = (values.count(5).max(1), values.count(6).max(1) as usize);
+        let volume = values.count(5).max(1);
+        let hosts = values.count(6).max(1) as usize;
         Self { ejections: Ejections::new(values), volume, hosts, deviations: values.real(7) }
     }
 
@@ -62,7 +63,8 @@ impl Healer for SuccessRate {
             Signal::Answer { node, ok, took, .. } => {
                 let bad = !ok || took > self.ejections.slow_threshold;
                 if let Some(host) = self.ejections.host_unless_ejected(node) {
-                    (host.answers, host.errors) = (host.answers + 1, host.errors + u32::from(bad));
+                    host.answers += 1;
+                    host.errors += u32::from(bad);
                 }
             }
             Signal::Due => {

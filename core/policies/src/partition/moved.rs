@@ -8,7 +8,8 @@ pub fn consistent(from: u32, to: u32) -> f64 {
 
 /// A key stays when both remainders are equal: for the smaller count out of every least common multiple.
 pub fn modulo(from: u32, to: u32) -> f64 {
-    let (mut divisor, mut rest) = (from, to);
+    let mut divisor = from;
+    let mut rest = to;
     while rest > 0 {
         (divisor, rest) = (rest, divisor % rest);
     }
@@ -17,7 +18,8 @@ pub fn modulo(from: u32, to: u32) -> f64 {
 
 /// Equal ranges that are cut anew: a node keeps the overlap of its old and its new range.
 pub fn even_ranges(from: u32, to: u32) -> f64 {
-    let (few, many) = (u64::from(from.min(to)), u64::from(from.max(to)));
+    let few = u64::from(from.min(to));
+    let many = u64::from(from.max(to));
     let kept: u64 = (0..few).map(|node| ((node + 1) * few).saturating_sub(node * many)).sum();
     1.0 - kept as f64 / (few * many) as f64
 }

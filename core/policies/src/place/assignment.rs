@@ -40,9 +40,8 @@ impl Placer for Assignment {
         let open: Vec<&NodeState> =
             nodes.iter().filter(|node| waiting.iter().any(|task| node.can_take(task))).collect();
         let tasks = &waiting[..waiting.len().min(open.len())];
-        let cost = |task: &Request, node: &NodeState| match node.can_take(task) {
-            true => (run_time(task, node) as i64).min(FORBIDDEN / 1_024),
-            false => FORBIDDEN,
+        let cost = |task: &Request, node: &NodeState| {
+            if node.can_take(task) { (run_time(task, node) as i64).min(FORBIDDEN / 1_024) } else { FORBIDDEN }
         };
         let costs: Vec<Vec<i64>> =
             tasks.iter().map(|task| open.iter().map(|node| cost(task, node)).collect()).collect();

@@ -62,7 +62,8 @@ impl<'a> AssignmentProblem<'a> {
 
     /// How long a task would run on a node, if that has room for it.
     pub fn run_time(&self, task: usize, node: usize) -> Option<i64> {
-        let (request, node) = (&self.waiting[self.tasks[task]], self.nodes[node]);
+        let request = &self.waiting[self.tasks[task]];
+        let node = self.nodes[node];
         node.can_take(request).then(|| node.time_for(request.work).0.min(TIME_MAX) as i64)
     }
 

@@ -70,8 +70,10 @@ impl Batch {
         let next = known.or_else(|| {
             let plan = solve(waiting, nodes)?;
             self.remaining = plan.pairs.iter().map(|(place, node)| (waiting[*place].task, *node)).collect();
-            (self.at, self.value, self.bound, self.is_optimal) =
-                (Some(cx.now), plan.value, plan.bound, plan.is_optimal);
+            self.at = Some(cx.now);
+            self.value = plan.value;
+            self.bound = plan.bound;
+            self.is_optimal = plan.is_optimal;
             self.pop(waiting, nodes)
         })?;
         cx.note_search(next.node, self.value, self.bound, self.is_optimal);

@@ -28,7 +28,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 const BUDGET: Budget = Budget(500_000);
 
 fn plan(question: &AssignmentProblem) -> Option<Plan> {
-    let (tasks, nodes) = (question.task_count(), question.node_count());
+    let tasks = question.task_count();
+    let nodes = question.node_count();
     let load = |node: usize, task: usize| match question.run_time(task, node) {
         Some(_) => question.cpu_demand(task),
         None => question.free_cpu(node) + 1,
@@ -58,6 +59,8 @@ mod tests {
         let (plan, why) = decide("generalized_assignment", &waiting, &[fast, node(1, 6)]);
         assert_eq!(plan, [(0, 1), (1, 0), (2, 0)]);
         // A second for the first, half a second each for the others.
-        assert_eq!((why[1].score, why[0].score, why[0].verdict), (2_000_000, 2_000_000, Verdict::Proved));
+        assert_eq!(why[1].score, 2_000_000);
+        assert_eq!(why[0].score, 2_000_000);
+        assert_eq!(why[0].verdict, Verdict::Proved);
     }
 }

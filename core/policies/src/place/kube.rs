@@ -53,7 +53,9 @@ struct Kube {
 impl Kube {
     /// The weighted sum for a node that has room.
     fn score(self, node: &NodeState, request: &Request) -> i64 {
-        let (whole, free, asked) = (&node.capacity, &node.free, &request.demand);
+        let whole = &node.capacity;
+        let free = &node.free;
+        let asked = &request.demand;
         // What is there, and what would be taken.
         let cpu = (i64::from(whole.cpu), i64::from(whole.cpu - free.cpu + asked.cpu));
         let memory = (i64::from(whole.memory), i64::from(whole.memory - free.memory + asked.memory));
@@ -131,7 +133,8 @@ mod tests {
         let kube = Kube { packs: false, fit: 0, balanced: 1 };
         let task = Request { demand: of(1_000, 1_000), ..request(0, 1) };
         // 0.1 and 0.7 of the first would be taken, 0.8 and 0.8 of the second.
-        assert_eq!((kube.score(&lopsided, &task), kube.score(&even, &task)), (70, 100));
+        assert_eq!(kube.score(&lopsided, &task), 70);
+        assert_eq!(kube.score(&even, &task), 100);
     }
 
     fn quantities(of: &Resources) -> Quantities {

@@ -33,7 +33,8 @@ const BUDGET: Budget = Budget(100_000_000);
 const PARTS: u32 = 20;
 
 fn plan(question: &AssignmentProblem) -> Option<Plan> {
-    let (tasks, nodes) = (question.task_count(), question.node_count());
+    let tasks = question.task_count();
+    let nodes = question.node_count();
     let sizes: Vec<u64> = (0..tasks).map(|task| question.cpu_demand(task)).collect();
     let unit = |task: usize, cost: i64| (cost << PARTS) / sizes[task] as i64;
     // One sink more has room for all that waits.
@@ -79,11 +80,14 @@ mod tests {
         let (plan, why) = decide("linear_relaxation", &waiting, &[fast.clone(), node(1, 6)]);
         // The fast node saves most for each processor of the small ones.
         assert_eq!(plan, [(0, 1), (1, 0), (2, 0)]);
-        assert_eq!((why[1].score, why[0].score, why[0].verdict), (2_000_000, 2_000_000, Verdict::Proved));
+        assert_eq!(why[1].score, 2_000_000);
+        assert_eq!(why[0].score, 2_000_000);
+        assert_eq!(why[0].verdict, Verdict::Proved);
         // The second whole and five sixths of the first, whose last sixth waits: 0.5 + 5/6 * 0.5 + 1/6 * 1 s.
         let (plan, why) = decide("linear_relaxation", &[request(0, 6), request(1, 5)], &[fast]);
         assert_eq!(plan.len(), 1);
-        assert_eq!((why[0].score, why[0].verdict), (1_083_334, Verdict::Unproved));
+        assert_eq!(why[0].score, 1_083_334);
+        assert_eq!(why[0].verdict, Verdict::Unproved);
         assert_eq!(why[1].score, 1_500_000);
     }
 

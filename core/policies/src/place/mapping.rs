@@ -77,9 +77,10 @@ fn next_placement(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[No
 pub(super) fn run_time(task: &Request, node: &NodeState) -> u64 {
     // What a node without tasks lacks is held by containers, and is not worth waiting for.
     let is_idle = node.active == 0 && node.backlog.is_zero();
-    match if is_idle { node.free } else { node.capacity }.fits(&task.demand) {
-        true => node.time_for(task.work).0.min(NEVER / 2),
-        false => NEVER,
+    if if is_idle { node.free } else { node.capacity }.fits(&task.demand) {
+        node.time_for(task.work).0.min(NEVER / 2)
+    } else {
+        NEVER
     }
 }
 

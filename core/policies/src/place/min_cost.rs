@@ -36,7 +36,9 @@ mod tests {
         let waiting = [request(0, 5), request(1, 4), request(2, 3), request(3, 4)];
         let (plan, why) = decide("min_cost", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node != 0), "{plan:?}");
-        assert_eq!((why[1].score, why[0].score, why[0].verdict), (16_000, 16_000, Verdict::Proved));
+        assert_eq!(why[1].score, 16_000);
+        assert_eq!(why[0].score, 16_000);
+        assert_eq!(why[0].verdict, Verdict::Proved);
         let (plan, _) = decide("vector_packing", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node == 0), "{plan:?}");
     }

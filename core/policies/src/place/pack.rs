@@ -44,8 +44,10 @@ pub(crate) fn decide(
     nodes: &[NodeState],
 ) -> (Vec<(usize, usize)>, Vec<Candidate>) {
     let mut placer = PlacePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap()).build();
-    let (mut waiting, mut nodes) = (tasks.to_vec(), nodes.to_vec());
-    let (mut given, mut first) = (Vec::new(), Vec::new());
+    let mut waiting = tasks.to_vec();
+    let mut nodes = nodes.to_vec();
+    let mut given = Vec::new();
+    let mut first = Vec::new();
     let mut rng = Rng::stream(1, "place");
     loop {
         let mut why = Vec::new();

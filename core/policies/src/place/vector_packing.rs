@@ -31,19 +31,24 @@ mod tests {
     fn two_nodes_do_where_rules_of_thumb_open_three() {
         let nodes = |policy: &str| pack(policy, 10, "3 2 2 4 4 5").into_iter().max();
         let decreasing = r#"{"best_fit": {"decreasing": true}}"#;
-        assert_eq!((nodes("first_fit"), nodes("best_fit"), nodes(decreasing)), (Some(3), Some(3), Some(3)));
+        assert_eq!(nodes("first_fit"), Some(3));
+        assert_eq!(nodes("best_fit"), Some(3));
+        assert_eq!(nodes(decreasing), Some(3));
         assert_eq!(nodes("vector_packing"), Some(2));
     }
 
     #[test]
     fn what_has_tasks_already_is_used_first_and_the_plan_is_proved() {
         let mut busy = node(1, 10);
-        (busy.active, busy.free.cpu) = (1, 7_000);
+        busy.active = 1;
+        busy.free.cpu = 7_000;
         let nodes = [node(0, 10), busy, node(2, 10)];
         let waiting = [request(0, 4), request(1, 9), request(2, 3)];
         let (plan, why) = decide("vector_packing", &waiting, &nodes);
         assert_eq!(plan.iter().map(|(_, node)| *node).filter(|node| *node == 1).count(), 2);
-        assert_eq!((why[1].score, why[0].score, why[0].verdict), (1, 1, Verdict::Proved));
+        assert_eq!(why[1].score, 1);
+        assert_eq!(why[0].score, 1);
+        assert_eq!(why[0].verdict, Verdict::Proved);
     }
 
     #[test]

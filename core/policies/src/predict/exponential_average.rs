@@ -29,7 +29,8 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         PER,
     ],
     build: |values| {
-        let (alpha, initial) = (values.real(0), values.duration(1));
+        let alpha = values.real(0);
+        let initial = values.duration(1);
         Box::new(ExponentialAverage { alpha, initial, averages: PerScope::new(values.choice(2)) })
     },
 };

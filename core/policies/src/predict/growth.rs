@@ -13,7 +13,9 @@ const TURNS: u64 = 50;
 #[test]
 fn decides() {
     for entry in Predict::TABLE {
-        let (mut predictor, mut rng, mut learnt) = (read(entry.key), Rng::stream(1, "growth"), 0);
+        let mut predictor = read(entry.key);
+        let mut rng = Rng::stream(1, "growth");
+        let mut learnt = 0;
         let task = Features { estimate: Some(Duration::SECOND), ..features(0) };
         let mut work = || Duration(1 + rng.below(2_000_000));
         for &size in sizes() {

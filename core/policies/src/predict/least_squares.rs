@@ -34,7 +34,8 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         PER,
     ],
     build: |values| {
-        let (forgetting, initial) = (values.real(0), values.duration(1));
+        let forgetting = values.real(0);
+        let initial = values.duration(1);
         Box::new(LeastSquares { forgetting, initial, observations: PerScope::new(values.choice(2)) })
     },
 };
@@ -88,10 +89,12 @@ impl<const N: usize> LinearModel<N> {
             }
             let (a, b) = (self.r[row][row], x[row]);
             let length = (a * a + b * b).sqrt();
-            let (cosine, sine) = (a / length, b / length);
+            let cosine = a / length;
+            let sine = b / length;
             for (kept, new) in self.r[row].iter_mut().zip(&mut x).skip(row) {
                 let (a, b) = (*kept, *new);
-                (*kept, *new) = (cosine * a + sine * b, cosine * b - sine * a);
+                *kept = cosine * a + sine * b;
+                *new = cosine * b - sine * a;
             }
             (self.z[row], y) = (cosine * self.z[row] + sine * y, cosine * y - sine * self.z[row]);
         }
@@ -125,7 +128,8 @@ impl Predictor for LeastSquares {
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
-        let (seconds, forgetting) = (work.0 as f64 / 1e6, self.forgetting);
+        let seconds = work.0 as f64 / 1e6;
+        let forgetting = self.forgetting;
         let new = || Observations { line: LinearModel::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
         let past = self.observations.get_mut(task).get_or_insert_with(new);
         past.line.learn(feature_vector(task), seconds, forgetting);
@@ -217,7 +221,8 @@ mod tests {
             forgetful.learn(&features(0), Duration::from_secs(work));
         }
         let seconds = |predictor: &dyn Predictor| predictor.predict(&features(0)).unwrap().as_secs_f64();
-        assert!((seconds(&*steady) - 6.0).abs() < 0.01 && (seconds(&*forgetful) - 9.0).abs() < 0.01);
+        assert!((seconds(&*steady) - 6.0).abs() < 0.01);
+        assert!((seconds(&*forgetful) - 9.0).abs() < 0.01);
     }
 
     #[test]

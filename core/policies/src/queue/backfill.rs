@@ -94,7 +94,8 @@ impl Backfill {
         for (_, place) in std::mem::take(&mut self.starts) {
             self.set_slot(place, None);
         }
-        (self.reserved_count, self.front) = (0, 0);
+        self.reserved_count = 0;
+        self.front = 0;
         self.plan.reset();
     }
 
@@ -212,12 +213,11 @@ impl QueueDiscipline for Backfill {
     }
 
     fn watch(&mut self, now: Time, cluster: &Cluster) {
-        let kept = match self.plan.observe(now, cluster) {
-            true => {
-                self.postpone_overdue(now);
-                true
-            }
-            false => self.restore_reservations(now),
+        let kept = if self.plan.observe(now, cluster) {
+            self.postpone_overdue(now);
+            true
+        } else {
+            self.restore_reservations(now)
         };
         if !kept || self.plan.is_overdrawn() {
             self.clear_reservations();

@@ -35,7 +35,8 @@ impl Busy {
     fn new(policy: &str, waiting: u32) -> Self {
         let capacity = Resources { cpu: 16, memory: 0, disk: 0 };
         let machine = Machine { node: NodeId(0), up: true, capacity, free: capacity, speed: 1_000 };
-        let (queue, rng) = (parse_policy(policy).build(), Rng::stream(1, "growth"));
+        let queue = parse_policy(policy).build();
+        let rng = Rng::stream(1, "growth");
         let mut busy = Self { queue, machine, held: Vec::new(), rng, now: Time(0), next: 0 };
         (0..waiting).for_each(|_| busy.arrive());
         busy.fill();
@@ -87,9 +88,10 @@ impl Busy {
         self.now = self.now.max(now);
         let did = now.since(since);
         let item = Item { remaining: item.remaining - did, done: item.done + did, queued: self.now, ..item };
-        match item.remaining.is_zero() {
-            true => self.arrive(),
-            false => self.queue.enqueue(self.now, item, EnqueueReason::Expired),
+        if item.remaining.is_zero() {
+            self.arrive()
+        } else {
+            self.queue.enqueue(self.now, item, EnqueueReason::Expired)
         }
         self.fill();
     }

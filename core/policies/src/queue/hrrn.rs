@@ -42,7 +42,8 @@ impl KineticOrder for Ratio {
 /// (t − s) · length' = (t − s') · length, with s the moment from which on it waits, on.
 fn overtakes(now: Time, behind: &Item, ahead: &Item) -> Time {
     let waits_from = |item: &Item| item.arrival + item.done;
-    let (from, ahead_from) = (waits_from(behind), waits_from(ahead));
+    let from = waits_from(behind);
+    let ahead_from = waits_from(ahead);
     if now < from.max(ahead_from) {
         return now + Duration(1); // it did more than it had time for, on a fast worker
     }
@@ -99,7 +100,8 @@ impl QueueDiscipline for Hrrn {
 
     /// The ratio in thousandths, its sign turned so that the highest is the smallest.
     fn key(&self, now: Time, item: &Item) -> i64 {
-        let (waited, work) = (u128::from(waited(now, item)), u128::from(item.work.0.max(1)));
+        let waited = u128::from(waited(now, item));
+        let work = u128::from(item.work.0.max(1));
         -i64::try_from((waited + work) * 1_000 / work).unwrap_or(i64::MAX)
     }
 

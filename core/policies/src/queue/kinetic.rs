@@ -126,7 +126,8 @@ pub(super) mod tests {
         first: impl Fn(Time, &[Item]) -> K,
         shown: impl Fn(&Item) -> K,
     ) {
-        let (mut rng, mut now) = (Rng::stream(seed, "kinetic"), Time(0));
+        let mut rng = Rng::stream(seed, "kinetic");
+        let mut now = Time(0);
         for id in 0..4_000 {
             now.0 += if rng.below(3) == 0 { rng.below(400) } else { 0 };
             match rng.below(if id < 2_000 { 5 } else { 12 }) {

@@ -38,7 +38,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
-        let (tick, hysteresis) = (values.duration(0), values.duration(1));
+        let tick = values.duration(0);
+        let hysteresis = values.duration(1);
         Box::new(LeastLaxity { waiting: KineticTournament::new(Laxity { hysteresis }), tick })
     },
 };
@@ -69,9 +70,10 @@ impl Laxity {
             return i64::MAX;
         }
         let laxity = time_key(item.deadline).saturating_sub(time_key(now)).saturating_sub(item.remaining.0 as i64);
-        match item.mark == RUNS || item.mark == ran_until_mark(now) {
-            true => laxity.saturating_sub(self.hysteresis.0 as i64),
-            false => laxity,
+        if item.mark == RUNS || item.mark == ran_until_mark(now) {
+            laxity.saturating_sub(self.hysteresis.0 as i64)
+        } else {
+            laxity
         }
     }
 

@@ -92,7 +92,8 @@ impl Levels {
     pub fn put_back(&mut self, item: Item) {
         let LevelPosition { level, turn, .. } = LevelPosition::of(&item);
         let Level { waiting, head, tail } = &mut self.levels[level];
-        (*head, *tail) = ((*head).min(turn - 1), (*tail).max(turn));
+        *head = (*head).min(turn - 1);
+        *tail = (*tail).max(turn);
         let place = waiting.iter().position(|other| LevelPosition::of(other).turn > turn).unwrap_or(waiting.len());
         waiting.insert(place, item);
     }

@@ -154,9 +154,10 @@ struct Mlfq {
 impl Mlfq {
     /// Level and slices spent of a task that has used up one more slice.
     fn charged(&self, LevelPosition { level, slices_spent, .. }: LevelPosition) -> (usize, i64) {
-        match slices_spent + 1 >= self.allotment[level] {
-            true => ((level + 1).min(self.waiting.lowest()), 0),
-            false => (level, slices_spent + 1),
+        if slices_spent + 1 >= self.allotment[level] {
+            ((level + 1).min(self.waiting.lowest()), 0)
+        } else {
+            (level, slices_spent + 1)
         }
     }
 

@@ -102,7 +102,10 @@ fn read_job(id: u32, job: &str) -> Item {
             "m" => item.demand.memory = number,
             "u" => item.tenant = TenantId(number as u16),
             "w" => item.weight = number,
-            _ => (item.work, item.remaining) = (Duration(number.into()), Duration(number.into())),
+            _ => {
+                item.work = Duration(number.into());
+                item.remaining = Duration(number.into());
+            }
         }
     }
     item

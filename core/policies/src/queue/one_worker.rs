@@ -12,7 +12,8 @@ use switchyard_base::ids::{Resources, TaskId, TenantId};
 
 /// The chart of `jobs` under `policy`, written as in a scenario: the bars of one task that follow each other are one.
 pub(crate) fn gantt(policy: &str, jobs: &str) -> String {
-    let (mut items, mut ios) = (Vec::new(), Vec::new());
+    let mut items = Vec::new();
+    let mut ios = Vec::new();
     for (id, job) in jobs.split(' ').enumerate() {
         let mut words = job.split(',');
         let mut number = || words.next().unwrap().parse().unwrap();

@@ -64,7 +64,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
-        let (interval, step) = (values.duration(1), values.integer(2));
+        let interval = values.duration(1);
+        let step = values.integer(2);
         let ages = !interval.is_zero() && step > 0;
         Box::new(Priority {
             waiting: if ages {

@@ -83,6 +83,7 @@ mod tests {
         assert_eq!(queue.remove(TaskId(1)).map(|item| item.task.0), Some(1));
         let left = std::iter::from_fn(|| queue.dequeue(Time(0))).map(|item| item.task.0);
         assert_eq!(left.collect::<Vec<_>>(), [0, 2]);
-        assert!(queue.shares() && queue.slice(&item(0, 0, 1, 0)).is_none());
+        assert!(queue.shares());
+        assert!(queue.slice(&item(0, 0, 1, 0)).is_none());
     }
 }

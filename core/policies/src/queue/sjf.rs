@@ -15,9 +15,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
     measure: Measure::Duration,
     params: &[NEXT_BURST],
-    build: |values| match values.flag(0) {
-        true => KeyedQueue::by_next_burst(false),
-        false => KeyedQueue::boxed(|item| item.work.0 as i64, false),
+    build: |values| {
+        if values.flag(0) {
+            KeyedQueue::by_next_burst(false)
+        } else {
+            KeyedQueue::boxed(|item| item.work.0 as i64, false)
+        }
     },
 };
 

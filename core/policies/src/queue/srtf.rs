@@ -16,9 +16,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Schrage: A Proof of the Optimality of the Shortest Remaining Processing Time Discipline (1968)",
     measure: Measure::Duration,
     params: &[NEXT_BURST],
-    build: |values| match values.flag(0) {
-        true => KeyedQueue::by_next_burst(true),
-        false => KeyedQueue::boxed(|item| item.remaining.0 as i64, true),
+    build: |values| {
+        if values.flag(0) {
+            KeyedQueue::by_next_burst(true)
+        } else {
+            KeyedQueue::boxed(|item| item.remaining.0 as i64, true)
+        }
     },
 };
 

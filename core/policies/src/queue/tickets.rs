@@ -72,7 +72,8 @@ impl Tickets {
 
     /// Whose a ticket is, counted from 0. It is below the total.
     pub fn holder(&self, mut ticket: u64) -> TaskId {
-        let (mut at, mut holder) = (0, 0);
+        let mut at = 0;
+        let mut holder = 0;
         for _ in 0..DIGITS {
             let Branch { sums, next } = &self.branches[at];
             let mut digit = 0;
@@ -96,7 +97,8 @@ mod tests {
     #[test]
     fn the_holder_is_the_one_that_counting_finds() {
         let mut rng = Rng::stream(1, "tickets");
-        let (mut tickets, mut plain) = (Tickets::default(), BTreeMap::new());
+        let mut tickets = Tickets::default();
+        let mut plain = BTreeMap::new();
         for _ in 0..20_000 {
             let holder = TaskId(rng.below(300) as u32 * rng.below(3) as u32 * 4_000_000);
             match plain.remove(&holder) {

@@ -13,7 +13,8 @@ pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<I
         kept.truncate(count);
         kept.last().map(|(claim, _)| *claim)
     };
-    let (mut kept, mut last) = (Vec::new(), None);
+    let mut kept = Vec::new();
+    let mut last = None;
     any(&mut |item| {
         let claim = (key(item), item.arrival, item.task);
         if last.is_none_or(|last| claim < last) {
@@ -40,7 +41,8 @@ mod tests {
     #[test]
     fn the_first_of_every_discipline_are_those_of_the_sorted_queue() {
         for entry in Queue::TABLE {
-            let (mut queue, mut rng) = (parse_policy(entry.key).build(), Rng::stream(1, "window"));
+            let mut queue = parse_policy(entry.key).build();
+            let mut rng = Rng::stream(1, "window");
             for turn in 0..150_u32 {
                 let now = Time(10 + u64::from(turn / 4));
                 // Some tasks come back after they ran: they arrived before others that were queued at the same moment.

@@ -21,9 +21,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         help: "Whether a task with less remaining work per weight preempts a running task.",
         kind: ParamKind::Flag { default: false },
     }],
-    build: |values| match values.flag(0) {
-        true => KeyedQueue::boxed(|item| per_weight(item.remaining, item), true),
-        false => KeyedQueue::boxed(|item| per_weight(item.work, item), false),
+    build: |values| {
+        if values.flag(0) {
+            KeyedQueue::boxed(|item| per_weight(item.remaining, item), true)
+        } else {
+            KeyedQueue::boxed(|item| per_weight(item.work, item), false)
+        }
     },
 };
 

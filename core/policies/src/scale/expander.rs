@@ -57,7 +57,9 @@ impl Packing {
             }
             let taken = fitting(&self.free[node]).min(count);
             (0..3).for_each(|kind| self.free[node][kind] -= taken * pod[kind]);
-            (count, self.pods, node) = (count - taken, self.pods + taken, node + 1);
+            count -= taken;
+            self.pods += taken;
+            node += 1;
         }
         count
     }

@@ -38,10 +38,14 @@ impl Forecast {
     fn linear_forecast(&self) -> f64 {
         let latest = &self.samples[self.samples.len() - FIT_SAMPLES..];
         let middle = (FIT_SAMPLES - 1) as f64 / 2.0;
-        let (mut sum, mut moment, mut spread) = (0.0, 0.0, 0.0);
+        let mut sum = 0.0;
+        let mut moment = 0.0;
+        let mut spread = 0.0;
         for (place, load) in latest.iter().enumerate() {
             let offset = place as f64 - middle;
-            (sum, moment, spread) = (sum + load, moment + offset * load, spread + offset * offset);
+            sum += load;
+            moment += offset * load;
+            spread += offset * offset;
         }
         sum / FIT_SAMPLES as f64 + moment / spread * (middle + self.lead as f64)
     }

@@ -61,7 +61,8 @@ impl History {
         let bucket = (libm::log(f64::from(usage.max(1))) / libm::log(GROWTH)).ceil() as usize;
         self.weights.resize(self.weights.len().max(bucket + 1), 0.0);
         self.weights[bucket] += 1.0;
-        (self.span, self.samples) = (Some([first, now]), self.samples + 1);
+        self.span = Some([first, now]);
+        self.samples += 1;
     }
 
     /// With the default margin and minimum; `None` until samples of two moments are in.
@@ -73,7 +74,8 @@ impl History {
 
     /// The end of the bucket in which this share of the weight is reached.
     fn percentile(&self, share: f64) -> f64 {
-        let (mut left, mut end) = (share * self.weights.iter().sum::<f64>(), 1.0);
+        let mut left = share * self.weights.iter().sum::<f64>();
+        let mut end = 1.0;
         for weight in &self.weights {
             left -= weight;
             if left <= 0.0 {

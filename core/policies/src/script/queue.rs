@@ -49,7 +49,8 @@ fn total_order_bits(bits: i64) -> i64 {
 
 impl ScriptedQueue {
     fn new(script: &Script) -> Self {
-        let (runner, rng) = (Runner::new(Role::Queue, script), Rng::at(0, [0, 0]));
+        let runner = Runner::new(Role::Queue, script);
+        let rng = Rng::at(0, [0, 0]);
         Self {
             readers: (runner.has_function("enqueued") || runner.has_function("dequeued")).then(KeyReads::default),
             runner,

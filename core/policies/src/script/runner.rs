@@ -62,7 +62,8 @@ impl Runner {
         let mut outline = compile(role, script);
         let first = outline.as_mut().map(|outline| std::mem::take(&mut outline.state));
         let state = Some(State::new(first.unwrap_or_default()));
-        let (is_new, returned_at) = (Cell::new(true), Cell::new(0));
+        let is_new = Cell::new(true);
+        let returned_at = Cell::new(0);
         Self { role, script: script.clone(), outline: Arc::new(outline), state, is_new, returned_at }
     }
 

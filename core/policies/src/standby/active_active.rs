@@ -24,6 +24,8 @@ mod tests {
     #[test]
     fn spares_serve() {
         let spare = build_policy::<Standby>("active_active");
-        assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (0.0, 1.0, true));
+        assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 0.0);
+        assert_eq!(spare.wear, 1.0);
+        assert!(spare.serves);
     }
 }

@@ -36,6 +36,8 @@ mod tests {
     #[test]
     fn it_lacks_the_writes_since_the_full_hour() {
         let spare = build_policy::<Standby>("cold");
-        assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (400.0, 0.0, false));
+        assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 400.0);
+        assert_eq!(spare.wear, 0.0);
+        assert!(!spare.serves);
     }
 }

@@ -24,6 +24,8 @@ mod tests {
     #[test]
     fn it_lacks_nothing() {
         let spare = build_policy::<Standby>("hot");
-        assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (0.0, 1.0, false));
+        assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 0.0);
+        assert_eq!(spare.wear, 1.0);
+        assert!(!spare.serves);
     }
 }

@@ -30,7 +30,8 @@ impl Chain {
         }
         let max = self.spares + if self.fails_while_down { self.needed } else { 1 };
         // Both are shares of the states so far, so long chains do not overflow.
-        let (mut last, mut beyond) = (1.0, 0.0);
+        let mut last = 1.0;
+        let mut beyond = 0.0;
         for down in 1..=max {
             let next = last * self.failures(down - 1) / self.repairs(down);
             beyond = (beyond + if down > units { next } else { 0.0 }) / (1.0 + next);

@@ -37,6 +37,8 @@ mod tests {
     #[test]
     fn it_lacks_its_lag() {
         let spare = build_policy::<Standby>("warm");
-        assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (5.0, 0.2, false));
+        assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 5.0);
+        assert_eq!(spare.wear, 0.2);
+        assert!(!spare.serves);
     }
 }

@@ -76,18 +76,20 @@ fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> CheckResult 
     check_range("priority", job.priority.into(), -1e6, 1e6)?;
     check_range("stages", job.stages.len() as f64, 1.0, STAGES_MAX)?;
     let Some(name) = job.queue.as_deref() else {
-        return match batch.queues.is_empty() {
-            true => Ok(()),
-            false => Err(Problem::new("", "where there are queues, every job names its queue")),
+        return if batch.queues.is_empty() {
+            Ok(())
+        } else {
+            Err(Problem::new("", "where there are queues, every job names its queue"))
         };
     };
     if batch.queue(Some(name)).is_none() {
         let known: Vec<_> = batch.queues.iter().map(|queue| queue.name.as_str()).collect();
         return Err(Problem::new("queue", format!("there is no queue {name:?}{}", hint(name, &known))));
     }
-    match batch.queues.iter().any(|queue| queue.parent == job.queue) {
-        true => Err(Problem::new("queue", "this queue has child queues: name one of them")),
-        false => Ok(()),
+    if batch.queues.iter().any(|queue| queue.parent == job.queue) {
+        Err(Problem::new("queue", "this queue has child queues: name one of them"))
+    } else {
+        Ok(())
     }
 }
 
@@ -112,9 +114,11 @@ fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
         .nodes
         .iter()
         .map(|node| f64::from(node.count) * fit(node.cpu, stage.cpu).min(fit(node.memory, stage.memory)));
-    let (most, may_grow) = (on_nodes.sum::<f64>(), !(scenario.script.is_empty() && scenario.pools().is_empty()));
-    match f64::from(stage.gang) > most && !may_grow {
-        true => Err(Problem::new("gang", format!("all nodes together hold {most} of these tasks"))),
-        false => Ok(()),
+    let most = on_nodes.sum::<f64>();
+    let may_grow = !(scenario.script.is_empty() && scenario.pools().is_empty());
+    if f64::from(stage.gang) > most && !may_grow {
+        Err(Problem::new("gang", format!("all nodes together hold {most} of these tasks")))
+    } else {
+        Ok(())
     }
 }

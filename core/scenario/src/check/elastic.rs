@@ -93,12 +93,12 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
 
 /// A class whose tasks run only on some nodes.
 pub(super) fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
-    match () {
-        () if !scenario.classes().contains(&class) => Err(Problem::new("", format!("there is no class {class:?}"))),
-        () if scenario.policies.binding == Binding::Late => {
-            Err(Problem::new("", "tasks are routed to containers and shards only with binding: early"))
-        }
-        () => Ok(()),
+    if !scenario.classes().contains(&class) {
+        Err(Problem::new("", format!("there is no class {class:?}")))
+    } else if scenario.policies.binding == Binding::Late {
+        Err(Problem::new("", "tasks are routed to containers and shards only with binding: early"))
+    } else {
+        Ok(())
     }
 }
 

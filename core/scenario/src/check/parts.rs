@@ -17,26 +17,27 @@ const PRIORITY_MAX: i32 = 1_000_000;
 const WEIGHT_MAX: u32 = 1_000_000;
 
 pub(super) fn check_range(path: &str, value: f64, min: f64, max: f64) -> CheckResult {
-    match (min..=max).contains(&value) {
-        true => Ok(()),
-        false => Err(Problem::new(path, format!("{value} is out of range: expected {min} to {max}"))),
+    if (min..=max).contains(&value) {
+        Ok(())
+    } else {
+        Err(Problem::new(path, format!("{value} is out of range: expected {min} to {max}")))
     }
 }
 
 pub(super) fn check_positive(path: &str, value: Duration) -> CheckResult {
-    match (1..=LONGEST).contains(&value.0) {
-        true => Ok(()),
-        false => Err(Problem::new(path, format!("{value} is out of range: expected a length of time above 0"))),
+    if (1..=LONGEST).contains(&value.0) {
+        Ok(())
+    } else {
+        Err(Problem::new(path, format!("{value} is out of range: expected a length of time above 0")))
     }
 }
 
 pub(super) fn check_name(path: &str, name: Option<&str>) -> CheckResult {
     let Some(name) = name else { return Ok(()) };
-    match name.is_empty() || name.chars().nth(NAME_MAX).is_some() || name.chars().any(char::is_control) {
-        true => {
-            Err(Problem::new(path, format!("a name has 1 to {NAME_MAX} characters, none of them a control character")))
-        }
-        false => Ok(()),
+    if name.is_empty() || name.chars().nth(NAME_MAX).is_some() || name.chars().any(char::is_control) {
+        Err(Problem::new(path, format!("a name has 1 to {NAME_MAX} characters, none of them a control character")))
+    } else {
+        Ok(())
     }
 }
 
@@ -314,10 +315,7 @@ impl Regions {
 
     /// Whether something is in `region`, so that its latencies matter.
     pub fn check_used(&self, region: &str) -> CheckResult {
-        match self.used.contains(region) {
-            true => Ok(()),
-            false => Err(unknown("", region, &self.used)),
-        }
+        if self.used.contains(region) { Ok(()) } else { Err(unknown("", region, &self.used)) }
     }
 }
 

@@ -23,14 +23,12 @@ pub(super) fn check_node(node: &NodeSpec) -> CheckResult {
 pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
     let check = |(name, amount): (&String, &u64)| {
         check_name("", Some(name))?;
-        match () {
-            () if RESOURCES.contains(&name.as_str()) => {
-                Err(Problem::new(name, "this is no extended resource: it has a field of its own"))
-            }
-            () if *amount > EXTENDED_MAX => {
-                Err(Problem::new(name, format!("{amount} is out of range: expected 0 to {EXTENDED_MAX}")))
-            }
-            () => Ok(()),
+        if RESOURCES.contains(&name.as_str()) {
+            Err(Problem::new(name, "this is no extended resource: it has a field of its own"))
+        } else if *amount > EXTENDED_MAX {
+            Err(Problem::new(name, format!("{amount} is out of range: expected 0 to {EXTENDED_MAX}")))
+        } else {
+            Ok(())
         }
     };
     if amounts.len() > ENTRIES_MAX {

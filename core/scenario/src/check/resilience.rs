@@ -82,7 +82,8 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     let is_worker = |name: &str| {
         workers.iter().any(|worker| worker == name) || scenario.select_workers(workers, &[name.to_owned()]).is_ok()
     };
-    let (setting, policies) = (scenario.resilience_context(workers.len(), &is_worker), &scenario.policies);
+    let setting = scenario.resilience_context(workers.len(), &is_worker);
+    let policies = &scenario.policies;
     if scenario.is_supervised() && !setting.has_end {
         return Err(Problem::new("until", ENDLESS));
     }
@@ -144,9 +145,10 @@ fn check_alarm(alarm: &AlarmRule) -> CheckResult {
         (None, Some(below)) => check_range("below", below, 0.0, 1e12),
         _ => Err(Problem::new("", "expected either above or below")),
     }?;
-    match alarm.objective.is_some() == (alarm.metric == AlarmMetric::BurnRate) {
-        true => check_range("objective", alarm.objective.unwrap_or(0.0), 0.0, 0.999_999_999),
-        false => Err(Problem::new("objective", "burn_rate needs an objective, and no other metric takes one")),
+    if alarm.objective.is_some() == (alarm.metric == AlarmMetric::BurnRate) {
+        check_range("objective", alarm.objective.unwrap_or(0.0), 0.0, 0.999_999_999)
+    } else {
+        Err(Problem::new("objective", "burn_rate needs an objective, and no other metric takes one"))
     }
 }
 

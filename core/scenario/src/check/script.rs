@@ -243,9 +243,10 @@ impl<'a> Roster<'a> {
 
     /// Selectors at both ends would make a step for each pair of workers.
     fn check_ends(&self, from: &str, to: &str) -> CheckResult {
-        match [from, to].iter().all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some()) {
-            true => Err(Problem::new("to", "expected a label at one end only: a partition takes more")),
-            false => Ok(()),
+        if [from, to].iter().all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some()) {
+            Err(Problem::new("to", "expected a label at one end only: a partition takes more"))
+        } else {
+            Ok(())
         }
     }
 
@@ -289,17 +290,17 @@ impl<'a> Roster<'a> {
 
     fn check_voters(&self, voters: &[String]) -> CheckResult {
         let each = voters.iter().enumerate();
-        let checked = |(place, name): (usize, &String)| match voters[..place].contains(name) {
-            true => Err(Problem::new("", format!("{name} is listed twice"))),
-            false => self.check_control("", name),
+        let checked = |(place, name): (usize, &String)| {
+            if voters[..place].contains(name) {
+                Err(Problem::new("", format!("{name} is listed twice")))
+            } else {
+                self.check_control("", name)
+            }
         };
         for (place, name) in each {
             checked((place, name)).map_err(|problem| problem.within(place).within("voters"))?;
         }
-        match voters.is_empty() {
-            true => Err(Problem::new("voters", "expected at least one control node")),
-            false => Ok(()),
-        }
+        if voters.is_empty() { Err(Problem::new("voters", "expected at least one control node")) } else { Ok(()) }
     }
 
     /// Whether `name` is a control node, or the word for the one that leads.
@@ -321,13 +322,14 @@ impl<'a> Roster<'a> {
 
     /// Whether `name` is a control node, or a worker at that time.
     fn check_any(&self, path: &str, name: &str, at: Time) -> CheckResult {
-        match self.controls.iter().any(|known| known == name)
+        if self.controls.iter().any(|known| known == name)
             || name == LEADER && !self.controls.is_empty()
             || self.is_role(name, FOLLOWER)
             || self.controls_in(name).next().is_some()
         {
-            true => Ok(()),
-            false => self.check(path, name, at),
+            Ok(())
+        } else {
+            self.check(path, name, at)
         }
     }
 
@@ -417,9 +419,10 @@ impl<'a> Roster<'a> {
 /// A leader holds a lease only where reads are set to rely on it.
 fn check_lease(scenario: &Scenario, way: ReadWay) -> CheckResult {
     let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else { return Ok(()) };
-    match way == ReadWay::Lease && !abilities.leases {
-        true => Err(Problem::new("way", "there are no leases: set reads: lease on the control plane")),
-        false => Ok(()),
+    if way == ReadWay::Lease && !abilities.leases {
+        Err(Problem::new("way", "there are no leases: set reads: lease on the control plane"))
+    } else {
+        Ok(())
     }
 }
 

@@ -245,9 +245,10 @@ impl Restart {
         if self.first.is_some_and(|first| first.0 > LONGEST) {
             return Err(Problem::new("first", "a time beyond 285 years"));
         }
-        match self.max < self.backoff {
-            true => Err(Problem::new("max", format!("{} is less than the backoff of {}", self.max, self.backoff))),
-            false => check_positive("max", self.max),
+        if self.max < self.backoff {
+            Err(Problem::new("max", format!("{} is less than the backoff of {}", self.max, self.backoff)))
+        } else {
+            check_positive("max", self.max)
         }
     }
 }

@@ -109,7 +109,8 @@ pub(super) struct PolicyUse<'a> {
 
 impl<'a> PolicyUse<'a> {
     pub fn of<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
-        let (params, values) = (policy.entry().params, &policy.values().0);
+        let params = policy.entry().params;
+        let values = &policy.values().0;
         Self { path: path.to_owned(), family: F::NAME, key: policy.key(), params, values }
     }
 

@@ -5,7 +5,8 @@ use switchyard_base::clock::{Duration, SECOND};
 use switchyard_base::policy::Value;
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
-    let (queue, workload) = (&cx.policies.queue, &cx.scenario.workload);
+    let queue = &cx.policies.queue;
+    let workload = &cx.scenario.workload;
     let index = queue.entry().params.iter().position(|param| param.key == "quantum");
     let quantum = match index.and_then(|index| queue.values().0.get(index)) {
         Some(Value::Duration(quantum)) => *quantum,
@@ -19,7 +20,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     if lengths().all(|length| length < quantum)
         && lengths().any(|length| !length.is_zero() && length < Duration::SECOND)
     {
-        let (path, number) = (format!("policies.queue.{}.quantum", queue.key()), quantum.0 / SECOND);
+        let path = format!("policies.queue.{}.quantum", queue.key());
+        let number = quantum.0 / SECOND;
         let reason = format!(
             "{quantum} is longer than every task: a bare number is seconds, so write {number}ms for milliseconds"
         );

@@ -28,7 +28,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         let others = all.iter().filter(|(.., other)| other.source() == script.source()).map(|(_, role, _)| *role);
         let roles: Vec<_> = Role::ALL.into_iter().filter(|it| others.clone().any(|other| other == *it)).collect();
         for (unused, meant) in unused(&roles, script) {
-            let (name, line) = (short(&unused.name), unused.line);
+            let name = short(&unused.name);
+            let line = unused.line;
             let reason = match (meant, unused.is_function) {
                 (None, _) => format!("the function {name:?} in line {line} is never called"),
                 (Some(meant), true) => {

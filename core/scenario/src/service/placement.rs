@@ -280,10 +280,7 @@ pub enum NodeTaintsPolicy {
 
 impl fmt::Display for Taint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.value.is_empty() {
-            true => f.write_str(&self.key),
-            false => write!(f, "{}={}", self.key, self.value),
-        }
+        if self.value.is_empty() { f.write_str(&self.key) } else { write!(f, "{}={}", self.key, self.value) }
     }
 }
 
@@ -344,7 +341,8 @@ impl Default for PodPreference {
 
 impl Default for PodTerm {
     fn default() -> Self {
-        let (match_label_keys, mismatch_label_keys) = (Vec::new(), Vec::new());
+        let match_label_keys = Vec::new();
+        let mismatch_label_keys = Vec::new();
         Self { labels: Match::new(), topology: hostname(), match_label_keys, mismatch_label_keys }
     }
 }

@@ -140,7 +140,8 @@ impl Visitor<'_> for PortionVisitor {
     }
 
     fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
-        let (percent, max) = (text.strip_suffix('%').and_then(|number| number.parse().ok()), self.max);
+        let percent = text.strip_suffix('%').and_then(|number| number.parse().ok());
+        let max = self.max;
         let wrong = || {
             // The larger percentages of a scale-up never come here, because they are read as additions.
             E::custom(if max == u8::MAX {

@@ -26,7 +26,8 @@ fn wrong_after_node(rest: &str, expected: &str) {
 #[test]
 fn a_small_scenario_reads() {
     let scenario = Scenario::parse(&format!("{NODE}{TASK}")).unwrap();
-    assert_eq!((scenario.nodes.len(), scenario.workload[0].tasks.len()), (1, 1));
+    assert_eq!(scenario.nodes.len(), 1);
+    assert_eq!(scenario.workload[0].tasks.len(), 1);
     let json = serde_json::to_string(&scenario).unwrap();
     assert_eq!(Scenario::parse(&json).unwrap(), scenario, "JSON is taken too");
 }

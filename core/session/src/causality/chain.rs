@@ -154,12 +154,16 @@ impl<'a> CausalHistory<'a> {
             return None;
         }
         let did = |steps: &[Step]| steps.iter().any(|step| step.at == event.at && can_cause(&step.input, &event.kind));
-        match () {
-            () if did(self.user_inputs) => Some(Origin::Hand),
-            () if did(self.script) => Some(Origin::Script),
-            () if is_arrival(&event.kind) => Some(Origin::Workload),
-            () if is_fault(&event.kind) => Some(Origin::Fault),
-            () => None,
+        if did(self.user_inputs) {
+            Some(Origin::Hand)
+        } else if did(self.script) {
+            Some(Origin::Script)
+        } else if is_arrival(&event.kind) {
+            Some(Origin::Workload)
+        } else if is_fault(&event.kind) {
+            Some(Origin::Fault)
+        } else {
+            None
         }
     }
 
@@ -234,7 +238,8 @@ impl<'a> CausalHistory<'a> {
     fn previous_event(&self, event: &Event, subject: Entity) -> Option<Seq> {
         let about = |earlier: &&Event| self.subject(earlier) == Some(subject) && is_not_in_transit(earlier);
         let found = events_before(self.trace, event.seq).filter(about);
-        let (mut here, mut anywhere) = (None, None);
+        let mut here = None;
+        let mut anywhere = None;
         for earlier in found.take(16) {
             anywhere = anywhere.or(Some(earlier.seq));
             here = here.or_else(|| (earlier.site == event.site).then_some(earlier.seq));

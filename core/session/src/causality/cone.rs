@@ -151,7 +151,8 @@ mod tests {
         assert_eq!(named(&of_sending.future), [(0, 0)]);
         assert!(of_sending.has_future(trace.get(Seq(1)).unwrap(), &trace));
         let of_loss = cone(&trace, Seq(1), Seq(0)..Seq(5)).unwrap();
-        assert_eq!((named(&of_loss.past), named(&of_loss.future)), (vec![(0, 0)], vec![]));
+        assert_eq!(named(&of_loss.past), vec![(0, 0)]);
+        assert_eq!(named(&of_loss.future), vec![]);
         assert_eq!(named(&cone(&trace, Seq(4), Seq(0)..Seq(5)).unwrap().past), [(0, 4), (1, 3)]);
     }
 

@@ -71,11 +71,10 @@ pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
     if kind.milestone().is_none() {
         return is_arrival(kind) == matches!(input, Input::Submit(_));
     }
-    match is_candidacy(kind) {
-        true => {
-            matches!(input, Input::Timeout(_) | Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_))
-        }
-        false => !matches!(input, Input::Submit(_) | Input::Crash(_) | Input::Partition(_) | Input::Heal(_)),
+    if is_candidacy(kind) {
+        matches!(input, Input::Timeout(_) | Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_))
+    } else {
+        !matches!(input, Input::Submit(_) | Input::Crash(_) | Input::Partition(_) | Input::Heal(_))
     }
 }
 

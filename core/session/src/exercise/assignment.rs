@@ -59,13 +59,15 @@ impl Assignment {
     pub fn released(mut exercise: Exercise) -> Option<Self> {
         let mut file = Self::builtin(exercise.key)?.file;
         if let Some((own, student_seeds)) = super::released::find_version(exercise.key, exercise.version) {
-            (exercise.scenario.seed, file.student_seeds) = (own.scenario.seed, student_seeds);
+            exercise.scenario.seed = own.scenario.seed;
+            file.student_seeds = student_seeds;
         }
         Some(Self::of(exercise, file))
     }
 
     fn of(exercise: Exercise, file: ExerciseFile) -> Self {
-        let (name, seed) = (code::versioned_name(&exercise), exercise.scenario.seed);
+        let name = code::versioned_name(&exercise);
+        let seed = exercise.scenario.seed;
         Self {
             name,
             file,
@@ -139,7 +141,8 @@ impl Assignment {
             return Err("start, seeds and tests need write: queue, balance, place, retry or autoscaler".to_owned());
         }
         if let Some(name) = file.may.iter().find(|name| !INPUTS.contains(&name.as_str())) {
-            let (name, known) = (hint::short(name), INPUTS.join(", "));
+            let name = hint::short(name);
+            let known = INPUTS.join(", ");
             return Err(format!("may names {name:?}: expected {known}"));
         }
         let is_exercise = counts[0] > 0 && counts[1] == 0 && !file.may.is_empty() && file.inputs_max > 0;
@@ -170,9 +173,10 @@ impl Assignment {
         rules.sort_all_objects();
         let name = format!("{CUSTOM_KEY}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
         let assignment = Self { name, choices, coding, additions: config.additions, ..Self::of(exercise, file) };
-        match is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
-            true => Ok(assignment),
-            false => Err("no choice becomes true after the moment of the question".to_owned()),
+        if is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
+            Ok(assignment)
+        } else {
+            Err("no choice becomes true after the moment of the question".to_owned())
         }
     }
 
@@ -222,11 +226,10 @@ impl Assignment {
 
     /// What stands after `exercise=` in an address.
     pub fn link(&self) -> String {
-        match self.is_own() {
-            true => {
-                LINK_PREFIX.to_owned() + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
-            }
-            false => self.exercise.key.to_owned(),
+        if self.is_own() {
+            LINK_PREFIX.to_owned() + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
+        } else {
+            self.exercise.key.to_owned()
         }
     }
 

@@ -283,11 +283,13 @@ mod tests {
         session.seek(Time(9_000_000));
         let link = Link::of(&session).encode();
         let (same, departure) = decode(&link).unwrap().open().unwrap();
-        assert_eq!((same.fingerprint(), departure), (session.fingerprint(), None));
+        assert_eq!(same.fingerprint(), session.fingerprint());
+        assert_eq!(departure, None);
         let (other, departure) = in_another_program(|| decode(&link).unwrap().open()).unwrap();
         let departure = departure.expect("it says that it is another run");
         assert_eq!(other.now(), session.now());
-        assert!(other.fingerprint() != session.fingerprint() && departure.by.is_some(), "{departure}");
+        assert!(other.fingerprint() != session.fingerprint(), "{departure}");
+        assert!(departure.by.is_some(), "{departure}");
     }
 
     #[test]

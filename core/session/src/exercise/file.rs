@@ -244,7 +244,9 @@ impl ExerciseFile {
             return Err("an exercise ends, and replaces values by path=value".to_owned());
         }
         let [reach, never, end] = [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
-        let (version, may, inputs_max) = (self.version.unwrap_or(1), self.may.clone(), self.inputs_max);
+        let version = self.version.unwrap_or(1);
+        let may = self.may.clone();
+        let inputs_max = self.inputs_max;
         Ok((Exercise { key, version, may, inputs_max, reach: reach?, never: never?, end: end?, scenario }, additions))
     }
 }

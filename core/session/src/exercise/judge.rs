@@ -146,7 +146,8 @@ impl Judging {
 
 impl Trial {
     fn new(coding: &Coding, seed: u64) -> Self {
-        let (variant, mut runs) = (coding.variant(seed), Vec::<(&RunConfig, Option<Measurement>)>::new());
+        let variant = coding.variant(seed);
+        let mut runs = Vec::<(&RunConfig, Option<Measurement>)>::new();
         for config in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
             if runs.iter().all(|(known, _)| *known != config) {
                 let world =

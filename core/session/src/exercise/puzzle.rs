@@ -52,9 +52,10 @@ pub fn verify(text: &str) -> Result<&'static str, Refused> {
         SOLUTIONS.iter().find(|(key, _)| *key == name).ok_or_else(|| Refused::Unknown(short(name)))?;
     let bytes = URL_SAFE_NO_PAD.decode(content).unwrap_or_default();
     let checked = bytes.split_last_chunk::<4>().filter(|(choices, sum)| **sum == checksum(key, choices));
-    match solutions.contains(&checked.ok_or(Refused::Changed)?.0) {
-        true => Ok(key),
-        false => Err(Refused::Unsolved(Grade { reached: Vec::new(), broken: None, end: vec![false], fingerprint: 0 })),
+    if solutions.contains(&checked.ok_or(Refused::Changed)?.0) {
+        Ok(key)
+    } else {
+        Err(Refused::Unsolved(Grade { reached: Vec::new(), broken: None, end: vec![false], fingerprint: 0 }))
     }
 }
 

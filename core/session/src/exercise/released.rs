@@ -100,7 +100,8 @@ mod tests {
             let present = exercise(key).unwrap();
             let (released, seeds) = find_version(key, present.version).unwrap();
             assert_eq!(seeds, ExerciseFile::parse(text).unwrap().student_seeds, "{key}");
-            assert_eq!((released.key, released.version), (*key, present.version));
+            assert_eq!(released.key, *key);
+            assert_eq!(released.version, present.version);
             assert!(
                 describe(&released) == describe(&present),
                 "{key}: the exercise or its scenario is another than version {} as it was released: write `version: {}` \

@@ -20,7 +20,8 @@ const HEAD: &str = "\
 pub fn text(alarms: &[AlarmRule]) -> String {
     let group = |(place, alarm): (usize, &AlarmRule)| {
         let [name, expr] = [alarm.name.clone(), expression(alarm)].map(Value::String);
-        let (interval, lasting) = (format_duration(Duration(alarm.over.0 / 60)), format_duration(alarm.lasting));
+        let interval = format_duration(Duration(alarm.over.0 / 60));
+        let lasting = format_duration(alarm.lasting);
         format!(
             "  - name: switchyard-{place}\n    interval: {interval}\n    rules:\n      - alert: {name}\n        expr: {expr}\n        for: {lasting}\n"
         )
@@ -56,9 +57,10 @@ fn expression(alarm: &AlarmRule) -> String {
 /// `rate` has no value in a window with fewer than 2 samples, such as the 5 s of a burn rate under any usual scrape interval.
 fn rate_over(series: &str, window: Duration) -> String {
     let rate = format!("rate(switchyard_{series}[{}])", format_duration(window));
-    match window < LOOKBACK {
-        true => format!("sum({rate} or irate(switchyard_{series}[{}]))", format_duration(LOOKBACK)),
-        false => format!("sum({rate})"),
+    if window < LOOKBACK {
+        format!("sum({rate} or irate(switchyard_{series}[{}]))", format_duration(LOOKBACK))
+    } else {
+        format!("sum({rate})")
     }
 }
 

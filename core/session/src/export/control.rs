@@ -17,8 +17,10 @@ pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, 
     let length = out.len();
     if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
         let ControlTally { term, offices, entries, leaderless_us, .. } = view.control_tally;
-        let (protocol, leaderless) = (control.entry().name, format_seconds(leaderless_us as f64 / 1e6));
-        let (leaders, term) = (count(offices, "leader"), describe_term(control, Term(term)));
+        let protocol = control.entry().name;
+        let leaderless = format_seconds(leaderless_us as f64 / 1e6);
+        let leaders = count(offices, "leader");
+        let term = describe_term(control, Term(term));
         let noun = if entries == 1 { "entry" } else { "entries" };
         writeln!(out, "{protocol}: {leaders}, {term}, {leaderless} without a leader, {entries} {noun} committed")?;
         if progress.unavailable_us > leaderless_us {

@@ -60,7 +60,8 @@ impl<'a> MadeBy<'a> {
 impl<'a> Document<'a> {
     /// `is_early` says that the run was stopped before its end, where its claims say nothing.
     pub fn new(report: &'a Report<'a>, view: &'a View, made_by: &'a MadeBy<'a>, is_early: bool) -> Self {
-        let (claims_met, control) = ((!is_early).then(|| report.is_met()), view.protocol.map(|_| &view.control_tally));
+        let claims_met = (!is_early).then(|| report.is_met());
+        let control = view.protocol.map(|_| &view.control_tally);
         Self { report, claims_met, control, progress: None, notes: &[], made_by }
     }
 

@@ -37,7 +37,8 @@ impl<W: Write> Table<W> {
     fn rows(&mut self, name: &str, width: Duration, values: impl Iterator<Item = Option<f64>>) -> io::Result<()> {
         let edge = |place: usize| Time(width.0 * place as u64);
         for (place, value) in values.enumerate() {
-            let (from, to) = (edge(place), edge(place + 1).min(self.now));
+            let from = edge(place);
+            let to = edge(place + 1).min(self.now);
             let Some(value) = value.filter(|_| from < to) else { continue };
             let seconds = [from, to].map(|at| at.as_secs_f64().to_string());
             let row = [seconds[0].as_str(), &seconds[1], name, &format!("{value:.6}")];

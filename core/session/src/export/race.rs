@@ -55,7 +55,8 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table, percentiles: &[Lan
     for head in &heads {
         write!(out, "{head:>width$}  ")?;
     }
-    let (shortfalls, reserves) = (table.shortfalls(), has_tasks && scenario.reserves_cpu());
+    let shortfalls = table.shortfalls();
+    let reserves = has_tasks && scenario.reserves_cpu();
     for (place, figure) in metrics(&table.lanes) {
         if is_row_shown(table, place) && (has_tasks || figure.is_optional()) {
             write!(
@@ -152,7 +153,8 @@ fn write_shortfalls(out: &mut String, table: &Table, heads: &[String]) -> std::f
     let count = |mean: f64| format_cell(Unit::Count, Some(Estimate { mean, interval: None }));
     for ((lane, head), shortfall) in table.lanes.iter().zip(heads).zip(table.shortfalls()) {
         let Some(work) = shortfall else { continue };
-        let (undone, offered) = (count(work.undone), count(work.offered));
+        let undone = count(work.undone);
+        let offered = count(work.offered);
         let unit = if lane.mean("clients_failed").is_some() { "requests" } else { "tasks" };
         let stuck = if work.is_stuck() { format!(" ({} stuck)", count(work.stuck)) } else { String::new() };
         writeln!(

@@ -40,7 +40,8 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     }
     for blocked in view.protected.iter().take(LINES_MAX) {
         let container = view.containers.iter().find(|it| it.id == blocked.container).map_or("", |it| &it.name);
-        let (ready, must_stay) = (blocked.ready, blocked.must_stay);
+        let ready = blocked.ready;
+        let must_stay = blocked.must_stay;
         writeln!(out, "{container} cannot be evicted: ready replicas {ready}, disruption budget needs {must_stay}")?;
     }
     Ok(())

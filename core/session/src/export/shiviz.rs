@@ -186,7 +186,8 @@ workload: [{class: 'two words', arrivals: {poisson: {rate: 3}}, service: {fixed:
             assert_eq!(clock.get(host), Some(&*count), "{host}");
         }
         assert!(counts.keys().all(|host| !host.contains(char::is_whitespace)), "{counts:?}");
-        assert!(counts.contains_key("client:two_words") && counts.len() >= 6, "{counts:?}");
+        assert!(counts.contains_key("client:two_words"), "{counts:?}");
+        assert!(counts.len() >= 6, "{counts:?}");
     }
 
     #[test]

@@ -80,10 +80,7 @@ fn policy<F: Family>(policy: &PolicyView) -> String {
         _ => format!("{key} {}", format_value(value)),
     });
     let params: Vec<_> = shown.collect();
-    match params.is_empty() {
-        true => policy.key.to_owned(),
-        false => format!("{} ({})", policy.key, params.join(", ")),
-    }
+    if params.is_empty() { policy.key.to_owned() } else { format!("{} ({})", policy.key, params.join(", ")) }
 }
 
 fn format_value(value: &impl serde::Serialize) -> String {
@@ -138,7 +135,8 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
         }
     }
     let metrics = &view.metrics;
-    let (makespan, throughput) = (format_seconds(metrics.makespan), metrics.throughput);
+    let makespan = format_seconds(metrics.makespan);
+    let throughput = metrics.throughput;
     writeln!(
         out,
         "\nmakespan {makespan}, {throughput:.3} tasks per second, {:.2} tasks in the system on average",
@@ -147,7 +145,8 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
     let Summary { due, late, max_lateness, mean_tardiness, .. } = metrics.all;
     if due > 0 || metrics.missed > 0 {
         let early = if max_lateness < 0.0 { "-" } else { "" };
-        let (lateness, tardiness) = (format_seconds(max_lateness.abs()), format_seconds(mean_tardiness));
+        let lateness = format_seconds(max_lateness.abs());
+        let tardiness = format_seconds(mean_tardiness);
         let missed = count(metrics.missed, "deadline");
         // The lateness of an unfinished task is a lower bound.
         let (undone, least) = match metrics.missed - late {
@@ -222,9 +221,8 @@ fn queue(out: &mut String, series: &Series) -> std::fmt::Result {
         })
         .collect();
     let peak = means.iter().copied().fold(0.0, f32::max);
-    let level = |mean: &f32| match peak > 0.0 && *mean > 0.0 {
-        true => LEVELS[((mean / peak * 8.0).ceil() as usize).clamp(1, 8)],
-        false => LEVELS[0],
+    let level = |mean: &f32| {
+        if peak > 0.0 && *mean > 0.0 { LEVELS[((mean / peak * 8.0).ceil() as usize).clamp(1, 8)] } else { LEVELS[0] }
     };
     let line: String = means.iter().map(level).collect();
     writeln!(out, "\n{:<20}{line:<WIDTH$}  peak {peak:.1}", "tasks waiting")

@@ -76,7 +76,8 @@ fn crossings(curves: &Curves, measure: Measure, heads: &[String]) -> Vec<String>
             vec![format!("{} is best at every load", heads[*winner])]
         }
         (Some(winner), _) => {
-            let (won, loads) = (winners.len(), curves.points.len());
+            let won = winners.len();
+            let loads = curves.points.len();
             vec![format!(
                 "{} is best at {won} of {loads} loads; at the others no lane is significantly better",
                 heads[*winner]
@@ -87,15 +88,14 @@ fn crossings(curves: &Curves, measure: Measure, heads: &[String]) -> Vec<String>
 
 fn describe_crossing(crossing: &Crossing, seeds: u32, heads: &[String]) -> String {
     let Crossing { rho, between: [low, high], from, to, clear } = *crossing;
-    let (from, to) = (&heads[from], &heads[to]);
-    match clear {
-        true => format!("from rho {rho:.3} on {to} is better than {from} (between {low} and {high})"),
-        false if seeds == 1 => {
-            format!("the curves of {from} and {to} cross at rho {rho:.3}; 1 seed cannot show significance")
-        }
-        false => {
-            format!("the curves of {from} and {to} cross at rho {rho:.3}, where their difference is not significant")
-        }
+    let from = &heads[from];
+    let to = &heads[to];
+    if clear {
+        format!("from rho {rho:.3} on {to} is better than {from} (between {low} and {high})")
+    } else if seeds == 1 {
+        format!("the curves of {from} and {to} cross at rho {rho:.3}; 1 seed cannot show significance")
+    } else {
+        format!("the curves of {from} and {to} cross at rho {rho:.3}, where their difference is not significant")
     }
 }
 

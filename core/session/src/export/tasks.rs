@@ -67,8 +67,8 @@ impl Table {
     /// # Errors
     /// What `out` says.
     pub fn write(&self, world: &World, out: impl Write) -> io::Result<()> {
-        let (mut csv, mut cells) =
-            (csv::WriterBuilder::new().buffer_capacity(BUFFER).from_writer(out), Cells::default());
+        let mut csv = csv::WriterBuilder::new().buffer_capacity(BUFFER).from_writer(out);
+        let mut cells = Cells::default();
         csv.write_record(HEADER).map_err(io_error)?;
         let nodes: BTreeSet<_> = self.rows.iter().filter_map(|row| row.node).collect();
         let nodes: BTreeMap<_, _> = nodes.into_iter().map(|node| (node, world.node_name(node))).collect();

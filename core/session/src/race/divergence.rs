@@ -105,7 +105,8 @@ mod tests {
     use switchyard_trace::trace::{DecisionReason, Rule, Site};
 
     fn starts(at: u64, node: u16, task: u32) -> Event {
-        let (node, task) = (NodeId(node), TaskId(task));
+        let node = NodeId(node);
+        let task = TaskId(task);
         let why = DecisionReason { rule: Rule::Order, among: 1 };
         let kind = EventKind::TaskStarted { node, task, attempt: 1, remaining: Default::default(), why };
         Event { seq: Seq(0), at: Time(at), site: Site::Worker(node), cause: None, kind }

@@ -64,7 +64,8 @@ mod tests {
         assert_eq!(Estimate::of(&[3.0]), Some(Estimate { mean: 3.0, interval: None }));
         let equal = Estimate::of(&[3.0, 3.0]).unwrap();
         assert_eq!(equal.interval, Some([3.0, 3.0]));
-        assert!(equal.is_clear() && !Estimate::of(&[0.0, 0.0]).unwrap().is_clear());
+        assert!(equal.is_clear());
+        assert!(!Estimate::of(&[0.0, 0.0]).unwrap().is_clear());
     }
 
     #[test]
@@ -72,13 +73,15 @@ mod tests {
         // Mean 2, variance 1, three runs.
         let [low, high] = Estimate::of(&[1.0, 2.0, 3.0]).unwrap().interval.unwrap();
         let half = 4.3027 / 3.0_f64.sqrt();
-        assert!((low - (2.0 - half)).abs() < 1e-12 && (high - (2.0 + half)).abs() < 1e-12);
+        assert!((low - (2.0 - half)).abs() < 1e-12);
+        assert!((high - (2.0 + half)).abs() < 1e-12);
     }
 
     #[test]
     fn the_table_goes_on_where_the_expansion_begins() {
         assert!((1..200).all(|freedom| quantile(freedom) > quantile(freedom + 1)));
-        assert!((quantile(60) - 2.0003).abs() < 1e-4 && (quantile(120) - 1.9799).abs() < 1e-4);
+        assert!((quantile(60) - 2.0003).abs() < 1e-4);
+        assert!((quantile(120) - 1.9799).abs() < 1e-4);
         // With one and two degrees of freedom the quantile has a closed form.
         assert!((quantile(1) - libm::tan(0.475 * std::f64::consts::PI)).abs() < 1e-4);
         assert!((quantile(2) - 0.95 * (2.0_f64 / (0.975 * 0.025 * 4.0)).sqrt()).abs() < 1e-3);

@@ -128,7 +128,8 @@ pub struct FewestSearch {
 impl FewestSearch {
     /// A search at its start.
     pub fn new(plan: &FewestPlan) -> Self {
-        let (start, seeds) = (plan.start.max(1), plan.seeds.max(1));
+        let start = plan.start.max(1);
+        let seeds = plan.seeds.max(1);
         Self { start, seeds, trials: BTreeMap::new(), floor: 1, early: BTreeMap::new() }
     }
 
@@ -137,7 +138,8 @@ impl FewestSearch {
     pub fn due(&self) -> Vec<FewestTrial> {
         let failed = self.trials.iter().rfind(|(_, trials)| trials.met < trials.runs());
         let bar = failed.map_or(self.start, |(value, _)| self.start.max(*value));
-        let (mut guessed, mut due) = (self.clone(), Vec::new());
+        let mut guessed = self.clone();
+        let mut due = Vec::new();
         while let Some(trial) = guessed.next() {
             due.push(trial);
             let is_met = guessed.trials.get(&trial.value).map_or(trial.value > bar, |trials| trials.met > 0);

@@ -130,16 +130,16 @@ impl Heat {
 
     /// How much of it is over, 0 to 1.
     pub fn progress(&self, lanes: &[LaneConfig]) -> f64 {
-        let shares = self.runners.iter().zip(lanes).map(|(runner, lane)| match runner.is_finished {
-            true => 1.0,
-            false => progress_of(&runner.world, &lane.config.scenario),
+        let shares = self.runners.iter().zip(lanes).map(|(runner, lane)| {
+            if runner.is_finished { 1.0 } else { progress_of(&runner.world, &lane.config.scenario) }
         });
         shares.sum::<f64>() / lanes.len() as f64
     }
 
     pub fn outcome(&self, lanes: &[LaneConfig]) -> HeatOutcome {
         let figures = |(runner, lane): (&Runner, &LaneConfig)| {
-            let (metrics, tally) = (runner.world.metrics(), runner.world.tally());
+            let metrics = runner.world.metrics();
+            let tally = runner.world.tally();
             let Work { offered, undone, in_flight, stuck, .. } =
                 Work::at_end(&metrics, &tally, lane.config.scenario.until);
             let work = [offered, undone, in_flight, stuck].map(Some);

@@ -151,12 +151,16 @@ mod tests {
     }
 
     fn arrives(task: u32, work: u64) -> Event {
-        let (task, class, work) = (TaskId(task), ClassId(0), Duration(work));
+        let task = TaskId(task);
+        let class = ClassId(0);
+        let work = Duration(work);
         event(0, EventKind::TaskArrived { task, class, work, priority: 0 })
     }
 
     fn done(task: u32, turnaround: u64) -> Event {
-        let (task, node, turnaround) = (TaskId(task), NodeId(0), Duration(turnaround));
+        let task = TaskId(task);
+        let node = NodeId(0);
+        let turnaround = Duration(turnaround);
         event(turnaround.0, EventKind::TaskCompleted { task, node, attempt: 1, turnaround, late: false })
     }
 
@@ -171,7 +175,8 @@ mod tests {
         }
         let sum = PairedTotals { difference: 2 - 5, faster: 1, alike: 0, slower: 1 };
         assert_eq!(pairs.totals(), [PairedTotals { alike: 3, ..PairedTotals::default() }, sum]);
-        assert_eq!((pairs.first, pairs.open.len()), (2, 2), "what has ended everywhere is forgotten");
+        assert_eq!(pairs.first, 2, "what has ended everywhere is forgotten");
+        assert_eq!(pairs.open.len(), 2, "what has ended everywhere is forgotten");
         assert_eq!(pairs.final_mismatch(), None);
     }
 
@@ -183,6 +188,7 @@ mod tests {
         assert_eq!(pairs.mismatch(), Some((1, TaskId(0))));
         let mut pairs = PairedTasks::new(2);
         pairs.on_event(0, &arrives(0, 5));
-        assert_eq!((pairs.mismatch(), pairs.final_mismatch()), (None, Some((1, TaskId(0)))));
+        assert_eq!(pairs.mismatch(), None);
+        assert_eq!(pairs.final_mismatch(), Some((1, TaskId(0))));
     }
 }

@@ -13,7 +13,8 @@ pub(super) fn run_all<T: Send, E: Send>(
     run: impl Fn(usize, &dyn Fn(f64)) -> Result<T, E> + Sync,
     tell: &(dyn Fn(f64) + Sync),
 ) -> Result<Vec<T>, E> {
-    let (next, failed) = (AtomicUsize::new(0), AtomicBool::new(false));
+    let next = AtomicUsize::new(0);
+    let failed = AtomicBool::new(false);
     let shares = Mutex::new(vec![0.0; count]);
     let work = || {
         let mut done = Vec::new();
@@ -58,7 +59,9 @@ mod tests {
         let tell = |share: f64| told.lock().unwrap().push(share);
         assert_eq!(run_all(50, |place, _| Ok::<_, ()>(place * 2), &tell), Ok((0..50).map(|place| place * 2).collect()));
         let told = told.into_inner().unwrap();
-        assert!(told.len() == 50 && told.is_sorted() && (told[49] - 1.0).abs() < 1e-9, "{told:?}");
+        assert!(told.len() == 50, "{told:?}");
+        assert!(told.is_sorted(), "{told:?}");
+        assert!((told[49] - 1.0).abs() < 1e-9, "{told:?}");
         let run = |place: usize, _: &dyn Fn(f64)| if place % 7 == 3 { Err(place) } else { Ok(()) };
         assert_eq!(run_all(1_000, run, &|_| ()), Err(3));
     }

@@ -85,10 +85,7 @@ impl Refused {
 
 impl fmt::Display for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.lane.is_empty() {
-            true => self.problem.fmt(f),
-            false => write!(f, "lane {}: {}", self.lane, self.problem),
-        }
+        if self.lane.is_empty() { self.problem.fmt(f) } else { write!(f, "lane {}: {}", self.lane, self.problem) }
     }
 }
 
@@ -101,9 +98,12 @@ impl std::error::Error for Refused {}
 /// When there are too few or too many lanes, when a setting does not fit the scenario, and when it would give a lane
 /// other tasks or another end than the scenario has.
 pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused> {
-    let lane = |LaneConfig { setting, config }| match config.additions.is_empty() {
-        true => Ok(Lane { setting, scenario: config.scenario }),
-        false => Err(Refused::all("a lane sets a key that is not supported here")),
+    let lane = |LaneConfig { setting, config }| {
+        if config.additions.is_empty() {
+            Ok(Lane { setting, scenario: config.scenario })
+        } else {
+            Err(Refused::all("a lane sets a key that is not supported here"))
+        }
     };
     lane_configs(&base.clone().into(), settings)?.into_iter().map(lane).collect()
 }
@@ -114,21 +114,23 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused
 /// As for [`lanes`].
 pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneConfig>, Refused> {
     if !LANES.contains(&settings.len()) {
-        let (few, many) = (LANES.start(), LANES.end());
+        let few = LANES.start();
+        let many = LANES.end();
         return Err(Refused::all(format!("a race has {few} to {many} lanes, not {}", settings.len())));
     }
     let base = base.with_scenario(Scenario { expect: BTreeMap::new(), ..base.scenario.clone() });
     let lane = |setting: &Setting| {
         let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let problem = |problem| Refused { lane: setting.name.clone(), problem };
-        let config = match sets.is_empty() {
-            true => base.check().map(|()| base.clone()).map_err(problem)?,
-            false => base
-                .clone()
+        let config = if sets.is_empty() {
+            base.check().map(|()| base.clone()).map_err(problem)?
+        } else {
+            base.clone()
                 .changed(&sets)
-                .map_err(|error| problem(Problem { path: error.path, message: error.message }))?,
+                .map_err(|error| problem(Problem { path: error.path, message: error.message }))?
         };
-        let (own, common) = (&config.scenario, &base.scenario);
+        let own = &config.scenario;
+        let common = &base.scenario;
         let same = [
             ("workload", own.workload == common.workload && config.additions.workload == base.additions.workload),
             ("batch.jobs", jobs(own) == jobs(common)),
@@ -243,10 +245,12 @@ fn keep_policies(lanes: &mut [LaneConfig]) {
 }
 
 pub(super) fn check_seeds(seeds: u32) -> Result<(), Refused> {
-    let (few, many) = (SEEDS.start(), SEEDS.end());
-    match SEEDS.contains(&seeds) {
-        true => Ok(()),
-        false => Err(Refused::all(format!("a race has {few} to {many} seeds, not {seeds}"))),
+    let few = SEEDS.start();
+    let many = SEEDS.end();
+    if SEEDS.contains(&seeds) {
+        Ok(())
+    } else {
+        Err(Refused::all(format!("a race has {few} to {many} seeds, not {seeds}")))
     }
 }
 
@@ -266,9 +270,10 @@ pub fn axis(text: &str) -> Result<Axis, String> {
     let (path, values) = text.split_once('=').ok_or_else(wrong)?;
     let values: Vec<_> =
         split_commas(values).into_iter().flat_map(|value| expand_range(&value).unwrap_or(vec![value])).collect();
-    match path.trim().is_empty() || values.iter().any(String::is_empty) {
-        true => Err(wrong()),
-        false => Ok(Axis { path: path.trim().to_owned(), values }),
+    if path.trim().is_empty() || values.iter().any(String::is_empty) {
+        Err(wrong())
+    } else {
+        Ok(Axis { path: path.trim().to_owned(), values })
     }
 }
 
@@ -351,13 +356,15 @@ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
 
 /// The same for lanes that also set other things than policies, as paths and values by lane.
 pub fn of_link(lanes: &[Policies], others: &[Vec<(String, String)>]) -> Vec<Setting> {
-    let (mut settings, are_alike) = (of_policies(lanes), lanes.iter().all(|lane| *lane == lanes[0]));
+    let mut settings = of_policies(lanes);
+    let are_alike = lanes.iter().all(|lane| *lane == lanes[0]);
     for (setting, others) in settings.iter_mut().zip(others) {
         let own = named(others.clone());
-        match are_alike {
-            true => setting.name = own.name,
-            false if others.is_empty() => {}
-            false => setting.name = format!("{} {}", setting.name, own.name),
+        if are_alike {
+            setting.name = own.name;
+        } else if others.is_empty() {
+        } else {
+            setting.name = format!("{} {}", setting.name, own.name);
         }
         setting.sets.extend(own.sets);
     }
@@ -382,9 +389,10 @@ const AS_IS: &str = "as-is";
 fn named(sets: Vec<(String, String)>) -> Setting {
     let name = |(path, value): &(String, String)| {
         let value: String = value.chars().filter(|c| !"{}\"'".contains(*c)).collect();
-        match PLAIN.contains(&path.strip_prefix("policies.").unwrap_or(path)) {
-            true => value,
-            false => format!("{}={value}", path.rsplit('.').next().unwrap_or(path)),
+        if PLAIN.contains(&path.strip_prefix("policies.").unwrap_or(path)) {
+            value
+        } else {
+            format!("{}={value}", path.rsplit('.').next().unwrap_or(path))
         }
     };
     let names: Vec<_> = sets.iter().map(name).collect();
@@ -396,16 +404,18 @@ fn named(sets: Vec<(String, String)>) -> Setting {
 
 /// The path as a scenario has it: `policies.queue` for `queue`. One that begins with no policy stays as it is.
 pub fn full_path(path: &str) -> String {
-    match POLICIES.contains(&path.split(['.', '[']).next().unwrap_or(path)) {
-        true => format!("policies.{path}"),
-        false => path.to_owned(),
+    if POLICIES.contains(&path.split(['.', '[']).next().unwrap_or(path)) {
+        format!("policies.{path}")
+    } else {
+        path.to_owned()
     }
 }
 
 /// What stands between the commas that are not within brackets or quotes.
 fn split_commas(text: &str) -> Vec<String> {
     let mut parts = vec![String::new()];
-    let (mut depth, mut quote) = (0_u32, None);
+    let mut depth = 0_u32;
+    let mut quote = None;
     for c in text.chars() {
         match (c, quote) {
             (',', None) if depth == 0 => {
@@ -477,7 +487,8 @@ mod tests {
         };
         assert_eq!(names(&["{queue: sjf}", "{queue: {round_robin: {quantum: 2s}}}"]), ["sjf", "round_robin"]);
         let quanta = names(&["{queue: {round_robin: {quantum: 2s}}}", "{queue: {round_robin: {quantum: 3s}}}"]);
-        assert!(quanta[0].contains("quantum:2s") && quanta[1].contains("quantum:3s"), "{quanta:?}");
+        assert!(quanta[0].contains("quantum:2s"), "{quanta:?}");
+        assert!(quanta[1].contains("quantum:3s"), "{quanta:?}");
         assert_eq!(names(&["{queue: sjf, balance: geo}", "{queue: fcfs, balance: geo}"]), ["sjf", "fcfs"]);
         assert_eq!(names(&["{binding: late, place: best_fit}", "{binding: late}"]), ["best_fit", "default"]);
         assert_eq!(names(&["{queue: sjf}", "{queue: sjf}"]), ["A as-is", "B as-is"]);

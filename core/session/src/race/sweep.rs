@@ -146,16 +146,16 @@ pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, Stri
 }
 
 fn check(rhos: Vec<f64>) -> Result<Vec<f64>, Refused> {
-    let (low, high) = (LOADS.start(), LOADS.end());
-    match () {
-        () if rhos.is_empty() || rhos.len() > POINTS_MAX => {
-            Err(Refused::all(format!("a sweep has 1 to {POINTS_MAX} loads, not {}", rhos.len())))
-        }
-        () if !rhos.iter().all(|rho| LOADS.contains(rho)) => {
-            Err(Refused::all(format!("loads lie between {low} and {high}, and are best below 1")))
-        }
-        () if !rhos.is_sorted_by(|a, b| a < b) => Err(Refused::all("loads go up, each once")),
-        () => Ok(rhos),
+    let low = LOADS.start();
+    let high = LOADS.end();
+    if rhos.is_empty() || rhos.len() > POINTS_MAX {
+        Err(Refused::all(format!("a sweep has 1 to {POINTS_MAX} loads, not {}", rhos.len())))
+    } else if !rhos.iter().all(|rho| LOADS.contains(rho)) {
+        Err(Refused::all(format!("loads lie between {low} and {high}, and are best below 1")))
+    } else if !rhos.is_sorted_by(|a, b| a < b) {
+        Err(Refused::all("loads go up, each once"))
+    } else {
+        Ok(rhos)
     }
 }
 
@@ -206,7 +206,10 @@ impl Sweep {
     /// As for [`Sweep::advance`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fn finish(mut self, tell: &(dyn Fn(f64) + Sync)) -> Result<Curves, Refused> {
-        let (lanes, own, rhos, seeds) = (&self.lanes, self.base_load, &self.rhos, self.curves.seeds);
+        let lanes = &self.lanes;
+        let own = self.base_load;
+        let rhos = &self.rhos;
+        let seeds = self.curves.seeds;
         let one = |run: usize, tell: &dyn Fn(f64)| {
             let mut world = world(lanes, own, rhos, seeds, run)?;
             while !world.run_some(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
@@ -236,7 +239,8 @@ impl Sweep {
 
     /// Notes what came of a run, and goes on to the next.
     fn record_outcome(&mut self, (completed, values, work): Outcome) {
-        let (lane, load) = (self.run % self.lanes.len(), self.run / (self.curves.seeds as usize * self.lanes.len()));
+        let lane = self.run % self.lanes.len();
+        let load = self.run / (self.curves.seeds as usize * self.lanes.len());
         if self.curves.points.len() == load {
             self.curves.points.push(Point { rho: self.rhos[load], lanes: vec![Cell::default(); self.lanes.len()] });
         }
@@ -252,8 +256,10 @@ impl Sweep {
 
 /// The world of a run of a sweep, at its start. `own` is the load of the first lane as its scenario is written.
 fn world(lanes: &[LaneConfig], own: f64, rhos: &[f64], seeds: u32, run: usize) -> Result<World, Refused> {
-    let (lane, run) = (&lanes[run % lanes.len()], run / lanes.len());
-    let (seed, rho) = (run % seeds as usize, rhos[run / seeds as usize]);
+    let lane = &lanes[run % lanes.len()];
+    let run = run / lanes.len();
+    let seed = run % seeds as usize;
+    let rho = rhos[run / seeds as usize];
     let at_rho = |problem: Problem| {
         Refused::of(lane, Problem { message: format!("at load {rho}: {}", problem.message), ..problem })
     };
@@ -264,7 +270,8 @@ fn world(lanes: &[LaneConfig], own: f64, rhos: &[f64], seeds: u32, run: usize) -
 
 fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, Refused> {
     world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
-    let (metrics, tally) = (world.metrics(), world.tally());
+    let metrics = world.metrics();
+    let tally = world.tally();
     let done = |value: f64| (metrics.all.tasks > 0).then_some(value);
     let turnaround = metrics.all.turnaround;
     let work = Work::at_end(&metrics, &tally, lane.config.scenario.until);
@@ -349,13 +356,15 @@ impl Curves {
         let pairs = self.points.windows(2).zip(winners.windows(2));
         let crossing = |(points, winners): (&[Point], &[Option<usize>])| {
             let [before, after] = [&points[0], &points[1]];
-            let (from, to) = (winners[0]?, winners[1]?);
+            let from = winners[0]?;
+            let to = winners[1]?;
             if from != to && (after.shortfalls()[from].is_some() || before.shortfalls()[to].is_some()) {
                 return Some(Crossing { rho: after.rho, between: [before.rho, after.rho], from, to, clear: true });
             }
             // How far the later winner lies above the earlier one: falling from 0 or more to below 0.
             let ahead = |point: &Point| point.lanes[to].less(&point.lanes[from], measure);
-            let (high, low) = (ahead(before)?, ahead(after)?);
+            let high = ahead(before)?;
+            let low = ahead(after)?;
             if from == to || high.mean < 0.0 || low.mean >= 0.0 {
                 return None;
             }
@@ -435,7 +444,9 @@ mod tests {
         assert_eq!(loads("0.1..0.5/5").unwrap(), [0.1, 0.2, 0.3, 0.4, 0.5]);
         assert_eq!(loads(" 0.5, 0.8 ").unwrap(), [0.5, 0.8]);
         let many = loads("0.1..0.95").unwrap();
-        assert_eq!((many.len(), many[1], many[17]), (POINTS, 0.15, 0.95));
+        assert_eq!(many.len(), POINTS);
+        assert_eq!(many[1], 0.15);
+        assert_eq!(many[17], 0.95);
         for (text, word) in [
             ("", "expected loads"),
             ("a..b", "expected loads"),

@@ -41,9 +41,10 @@ pub struct Work {
 impl Work {
     /// The work of a run at a moment.
     pub fn of(view: &View) -> Self {
-        match view.over {
-            true => Self::at_end(&view.metrics, &view.tally, Some(view.until)),
-            false => Self::so_far(&view.metrics, &view.tally),
+        if view.over {
+            Self::at_end(&view.metrics, &view.tally, Some(view.until))
+        } else {
+            Self::so_far(&view.metrics, &view.tally)
         }
     }
 
@@ -130,7 +131,8 @@ pub fn shortfalls(runs: &[Work]) -> Vec<Option<Work>> {
 
 /// Offered, done, and open.
 fn tasks(metrics: &Metrics, tally: &Tally) -> [u64; 3] {
-    let (mut offered, mut open) = (tally.arrived, tally.submitting + tally.waiting + tally.running);
+    let mut offered = tally.arrived;
+    let mut open = tally.submitting + tally.waiting + tally.running;
     if let Some(batch) = &metrics.batch {
         offered = offered.saturating_sub(batch.copies.into());
         for job in batch.jobs.iter().filter(|job| job.status != BatchStatus::Expected) {

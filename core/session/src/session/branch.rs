@@ -175,7 +175,8 @@ impl Branch {
 
     /// A branch that is called the same and has nothing.
     fn empty_copy(&self) -> Self {
-        let (spans, marks) = (Spans::default(), Marks::default());
+        let spans = Spans::default();
+        let marks = Marks::default();
         let record = Record { trace: Trace::new(1), spans, marks, first_unseen_seq: Seq(0) };
         Self {
             id: self.id,

@@ -33,7 +33,8 @@ impl Session {
         let place = branch.filter(|branch| *branch != self.branch()).and_then(|branch| self.index_of(branch));
         let Some(place) = place else { return };
         let now = self.now();
-        let (own, other) = (&self.branches[self.current], &self.branches[place]);
+        let own = &self.branches[self.current];
+        let other = &self.branches[place];
         let snapshot = other.restore_checkpoint(|snapshot| snapshot.world.now() <= now);
         self.comparison =
             Some(Comparison { branch: other.id, snapshot, search: BranchPointSearch::between(own, other) });
@@ -82,7 +83,8 @@ impl Session {
             beside.snapshot = other.restore_checkpoint(|moment| moment.world.now() <= now);
         }
         other.advance(&mut beside.snapshot, now, u64::MAX);
-        let (own, other) = (&self.branches[self.current], &self.branches[place]);
+        let own = &self.branches[self.current];
+        let other = &self.branches[place];
         beside.search.advance(own, other);
     }
 

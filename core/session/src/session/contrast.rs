@@ -71,7 +71,8 @@ pub fn contrast(here: &View, there: &View) -> Contrast {
         (Some(here), Some(there)) => !same_control(here, there),
         _ => true,
     };
-    let (mine, theirs) = (task_locations(here), task_locations(there));
+    let mine = task_locations(here);
+    let theirs = task_locations(there);
     let mut tasks: Vec<_> = mine.iter().filter(|(task, place)| theirs.get(task) != Some(place)).collect();
     tasks.extend(theirs.iter().filter(|(task, _)| !mine.contains_key(task)));
     let mut tasks: Vec<_> = tasks.into_iter().map(|(task, _)| *task).collect();

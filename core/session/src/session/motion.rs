@@ -25,7 +25,10 @@ mod tests {
     #[test]
     fn what_moves_is_what_the_view_shows() {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
-        let (mut messages, mut running, mut timers, mut crashed) = (0, 0, 0, 0);
+        let mut messages = 0;
+        let mut running = 0;
+        let mut timers = 0;
+        let mut crashed = 0;
         for moment in 1..80 {
             session.seek(Time(moment * 500_000 + 37_000));
             let view = session.view();
@@ -47,6 +50,9 @@ mod tests {
                 crashed += usize::from(node.health == switchyard_world::view::Health::Crashed);
             }
         }
-        assert!(messages > 100 && running > 100 && timers > 100 && crashed > 10);
+        assert!(messages > 100);
+        assert!(running > 100);
+        assert!(timers > 100);
+        assert!(crashed > 10);
     }
 }

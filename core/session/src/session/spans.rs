@@ -72,9 +72,10 @@ impl Spans {
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
                 for place in std::mem::take(&mut self.io) {
                     let bar = &self.bars[place];
-                    match bar.node == node && bar.end > Some(event.at) {
-                        true => self.close(place, event.at, Outcome::Lost),
-                        false => self.io.push(place),
+                    if bar.node == node && bar.end > Some(event.at) {
+                        self.close(place, event.at, Outcome::Lost)
+                    } else {
+                        self.io.push(place)
                     }
                 }
                 for (_, place) in std::mem::take(self.open_on(node)) {
@@ -107,7 +108,8 @@ impl Spans {
         let lane = (0..u16::MAX).find(|lane| !taken(*lane)).unwrap_or(u16::MAX);
         let bar = self.bar(task, node, attempt, event);
         self.io.push(self.bars.len());
-        let (end, outcome) = (Some(until), Outcome::Finished);
+        let end = Some(until);
+        let outcome = Outcome::Finished;
         self.bars.push(Span { stretch: TaskPhase::Io, end, outcome, lane, ..bar });
     }
 

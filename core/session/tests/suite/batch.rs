@@ -31,7 +31,8 @@ impl Run {
     }
 
     fn until(scenario: &Scenario, until: Time) -> Self {
-        let (mut world, mut trace) = (World::new(scenario).unwrap(), Trace::new(1_000_000));
+        let mut world = World::new(scenario).unwrap();
+        let mut trace = Trace::new(1_000_000);
         assert!(world.run_some(until, 200_000, &mut trace), "it does not end:\n{}", scenario.to_yaml());
         assert_eq!(world.broken(), None);
         Self { view: world.view(), trace }

@@ -19,7 +19,8 @@ fn each_is_what_it_says() {
     for ((key, text), listed) in SCENARIOS.iter().zip(TITLES) {
         let known = Scenario::parse(text).unwrap_or_else(|error| panic!("{key}: {error}"));
         assert_eq!((*key, known.title.as_str()), *listed);
-        assert!(!known.title.is_empty() && known.summary.ends_with('.'), "{key} tells what it shows");
+        assert!(!known.title.is_empty(), "{key} tells what it shows");
+        assert!(known.summary.ends_with('.'), "{key} tells what it shows");
         assert!(!known.expect.is_empty(), "{key} makes claims");
         assert_eq!(key_of(&known), Some(*key));
         assert_eq!(Scenario::parse(&known.to_yaml()).as_ref(), Ok(&known), "{key} reads back");
@@ -32,7 +33,8 @@ fn each_is_what_it_says() {
 #[test]
 fn a_copy_with_an_older_summary_is_recognised_and_its_link_keeps_that() {
     let copy = Scenario { summary: "The same.".to_owned(), ..scenario("convoy-sjf").unwrap() };
-    assert_eq!((origin_of(&copy), key_of(&copy)), (Some("convoy-sjf"), None));
+    assert_eq!(origin_of(&copy), Some("convoy-sjf"));
+    assert_eq!(key_of(&copy), None);
     assert_eq!(origin_of(&Scenario { seed: 7, ..copy }), None);
 }
 

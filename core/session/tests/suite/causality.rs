@@ -46,7 +46,8 @@ fn a_task_given_by_hand_leads_back_to_the_hand() {
     let EventKind::TaskArrived { task, .. } = session.trace().get(first).unwrap().kind else { panic!() };
     let started = find(&session, 5, |event| matches!(event.kind, EventKind::TaskStarted { task: t, .. } if t == task));
     let chain = chain(&session, started).unwrap();
-    assert_eq!((chain.links.last().unwrap().seq, chain.origin), (first, Origin::Hand));
+    assert_eq!(chain.links.last().unwrap().seq, first);
+    assert_eq!(chain.origin, Origin::Hand);
 }
 
 #[test]
@@ -60,7 +61,8 @@ fn an_election_leads_back_to_the_crash_of_the_leader() {
         |event| matches!(&event.kind, EventKind::Consensus { note } if matches!(**note, Why::BecameLeader { .. })),
     );
     let chain = chain(&session, elected).unwrap();
-    assert_eq!((chain.links.last().unwrap().seq, chain.origin), (crash, Origin::Hand));
+    assert_eq!(chain.links.last().unwrap().seq, crash);
+    assert_eq!(chain.origin, Origin::Hand);
     let silence = chain.links.iter().find(|link| link.how == EdgeKind::Silence).unwrap();
     let (how, heard) = silence.beside.unwrap();
     assert_eq!(how, EdgeKind::LastHeard);

@@ -67,8 +67,10 @@ fn a_service_waits_for_ever_for_one_that_is_never_healthy() {
     let text = STACK.replace("start: 4s", "start: 5000s").replace("start_period: 10s", "start_period: 1000s");
     let (world, trace) = run(&text);
     let view = world.view();
-    assert_eq!((view.services[1].containers, view.services[1].opened), (0, false));
-    assert!(!view.services[1].depends_on[0].met && view.services[1].depends_on[1].met);
+    assert_eq!(view.services[1].containers, 0);
+    assert!(!view.services[1].opened);
+    assert!(!view.services[1].depends_on[0].met);
+    assert!(view.services[1].depends_on[1].met);
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerHealthy { .. })), [0.0; 0]);
     assert!(times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { failures: 0, .. })).len() > 10);
 }
@@ -117,7 +119,8 @@ services: [{name: a, fails: {after: {fixed: 1s}, times: 9}}, {name: b, fails: {a
     assert_eq!(delays("a-1"), [10, 20, 40, 80, 160, 300, 300, 300, 300]);
     assert_eq!(delays("b-1"), [10, 10], "it ran for more than 600 s");
     let view = world.view();
-    assert_eq!((view.services[0].restarts, view.services[0].ready), (9, 1));
+    assert_eq!(view.services[0].restarts, 9);
+    assert_eq!(view.services[0].ready, 1);
 }
 
 #[test]
@@ -183,7 +186,8 @@ services: [{{name: web, start: 20s, health: {{interval: 5s, retries: 3, start_pe
 /// The most and the fewest containers of the first service there were after each step from `from` on: present, ready.
 fn extremes(text: &str, from: f64) -> (u16, u16, View) {
     let mut world = World::new(&scenario(text)).unwrap();
-    let (mut most, mut fewest) = (0, u16::MAX);
+    let mut most = 0;
+    let mut fewest = u16::MAX;
     while world.step(&mut ()) {
         // In between the steps of one instant nothing is seen.
         if world.now().as_secs_f64() >= from && world.next_time() != Some(world.now()) {
@@ -206,9 +210,13 @@ script: [{at: 10s, update: {service: web, image: web:2}}]
 #[test]
 fn a_rolling_update_keeps_its_bounds() {
     let (most, fewest, view) = extremes(ROLLING, 10.0);
-    assert_eq!((most, fewest), (13, 8), "25 % of 10: three more at most, two fewer at least");
+    assert_eq!(most, 13, "25 % of 10: three more at most, two fewer at least");
+    assert_eq!(fewest, 8, "25 % of 10: three more at most, two fewer at least");
     let web = &view.services[0];
-    assert_eq!((web.containers, web.ready, web.updated, web.version), (10, 10, 10, 1));
+    assert_eq!(web.containers, 10);
+    assert_eq!(web.ready, 10);
+    assert_eq!(web.updated, 10);
+    assert_eq!(web.version, 1);
     assert!(view.containers.iter().all(|container| container.image == "web:2"));
 }
 
@@ -223,7 +231,8 @@ fn a_rolling_update_can_do_without_surge_or_without_a_gap() {
         let text = ROLLING.replace("health:", &format!("update: {{{update}}}, health:"));
         let (most, fewest, view) = extremes(&text, 10.0);
         assert_eq!((most, fewest), expected, "{update}");
-        assert_eq!((view.services[0].ready, view.services[0].updated), (10, 10), "{update}");
+        assert_eq!(view.services[0].ready, 10, "{update}");
+        assert_eq!(view.services[0].updated, 10, "{update}");
     }
 }
 
@@ -231,11 +240,14 @@ fn a_rolling_update_can_do_without_surge_or_without_a_gap() {
 fn an_update_to_something_broken_stops_and_can_be_taken_back() {
     let broken = ROLLING.replace("image: web:2}}]", "image: web:2, fails: {after: {fixed: 1s}}}}]");
     let (_, fewest, view) = extremes(&broken, 10.0);
-    assert_eq!((fewest, view.services[0].ready), (8, 8), "the old ones go on");
+    assert_eq!(fewest, 8, "the old ones go on");
+    assert_eq!(view.services[0].ready, 8, "the old ones go on");
     assert_eq!(view.services[0].updated, 5, "three more than ten, and two in the place of old ones");
     let back = broken.replace("}}}}]", "}}}}, {at: 30s, update: {service: web, image: web:1}}]");
     let (_, fewest, view) = extremes(&back, 10.0);
-    assert_eq!((fewest, view.services[0].ready, view.services[0].version), (8, 10, 2));
+    assert_eq!(fewest, 8);
+    assert_eq!(view.services[0].ready, 10);
+    assert_eq!(view.services[0].version, 2);
 }
 
 #[test]
@@ -303,7 +315,8 @@ script: [{at: 10s, remove_node: full}]
     let verdicts: Vec<_> = trace.candidates(first.seq).map(|candidate| candidate.verdict).collect();
     assert_eq!(verdicts, [Verdict::TooSmall, Verdict::NoRoom, Verdict::Tainted, Verdict::Unmatched]);
     let filler = view.containers.iter().find(|container| container.name == "filler-1").unwrap();
-    assert_eq!((filler.status, filler.attempt), (ContainerStatus::Pending, 1), "its node is gone");
+    assert_eq!(filler.status, ContainerStatus::Pending, "its node is gone");
+    assert_eq!(filler.attempt, 1, "its node is gone");
     assert_eq!(view.services[2].ready, 1, "one that tolerates the taint is placed");
 }
 
@@ -317,7 +330,8 @@ services:
 - {name: high, requests: {cpu: 1}, priority: 5}
 ");
     let view = world.view();
-    assert_eq!((view.services[0].ready, view.services[1].ready), (1, 1));
+    assert_eq!(view.services[0].ready, 1);
+    assert_eq!(view.services[1].ready, 1);
 }
 
 #[test]
@@ -330,9 +344,11 @@ services: [{name: web, replicas: 6, requests: {cpu: 1}}, {name: job, kind: job, 
 script: [{at: 10s, crash: w1}, {at: 30s, restart: w1}]
 ");
     let view = world.view();
-    assert_eq!((view.services[0].ready, view.services[1].completed), (6, 1));
+    assert_eq!(view.services[0].ready, 6);
+    assert_eq!(view.services[1].completed, 1);
     let displaced = times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
-    assert!((2..=3).contains(&displaced.len()) && displaced.iter().all(|at| (14.0..=16.0).contains(at)));
+    assert!((2..=3).contains(&displaced.len()));
+    assert!(displaced.iter().all(|at| (14.0..=16.0).contains(at)));
     assert_eq!(view.container_tally.displaced, displaced.len() as u64);
     assert!(view.containers.iter().all(|container| container.node != Some(NodeId(0))), "nothing moves back");
 }
@@ -349,7 +365,8 @@ script: [{at: 10s, pause: w1}, {at: 30s, resume: w1}]
 ";
     let (world, trace) = run(text);
     let view = world.view();
-    assert_eq!((view.services[0].ready, view.services[0].containers), (2, 2));
+    assert_eq!(view.services[0].ready, 2);
+    assert_eq!(view.services[0].containers, 2);
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerExited { exit: Exit::Told, .. })), [30.001]);
     assert_eq!(view.workers[0].used, [0.0; 3]);
     assert_eq!(view.workers[1].used, [2.0, 0.0, 0.0]);
@@ -366,7 +383,9 @@ script: [{at: 10s, drain: w1}, {at: 40s, uncordon: w1}]
 fn a_drain_moves_containers_as_far_as_the_budget_allows() {
     let (world, trace) = run(&DRAIN.replace("BUDGET", "{max_unavailable: 1}"));
     let view = world.view();
-    assert_eq!((view.services[0].ready, view.container_tally.evicted, view.container_tally.blocked), (3, 1, 0));
+    assert_eq!(view.services[0].ready, 3);
+    assert_eq!(view.container_tally.evicted, 1);
+    assert_eq!(view.container_tally.blocked, 0);
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })), [10.0]);
     assert!(view.containers.iter().all(|container| container.node != Some(NodeId(0))));
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::NodeUncordoned { .. })), [40.0]);
@@ -412,7 +431,8 @@ script: [{{at: 30s, scale: {{service: web, replicas: 4}}}}, {{at: 60s, scale: {{
 "
         ));
         let view = world.view();
-        assert_eq!((view.tally.completed, view.services[0].ready), (50, 1), "{binding}");
+        assert_eq!(view.tally.completed, 50, "{binding}");
+        assert_eq!(view.services[0].ready, 1, "{binding}");
         assert_eq!(view.workers.iter().map(|worker| worker.used[0]).sum::<f64>(), 1.5, "{binding}");
     }
 }
@@ -475,7 +495,9 @@ fn an_update_goes_on_when_its_leader_crashes() {
         assert!(most <= 13, "{at}: {most}");
         assert!(fewest >= 8 - 3, "{at}: {fewest}, and those of the lost node");
         let web = &view.services[0];
-        assert_eq!((web.containers, web.ready, web.updated), (10, 10, 10), "{at}");
+        assert_eq!(web.containers, 10, "{at}");
+        assert_eq!(web.ready, 10, "{at}");
+        assert_eq!(web.updated, 10, "{at}");
         assert_eq!(view.services[1].completed, 4, "{at}");
         assert!(view.control_tally.offices >= 2);
         let used: f64 = view.workers.iter().map(|worker| worker.used[0]).sum();
@@ -502,7 +524,8 @@ script:
         );
         let (world, trace) = run(&text);
         let view = world.view();
-        let (web, job) = (&view.services[0], &view.services[1]);
+        let web = &view.services[0];
+        let job = &view.services[1];
         let found = (web.containers, web.ready, web.updated, job.completed);
         assert_eq!(found, (7, 7, 7, 4), "seed {seed}, to see it paste:\n{}", scenario(&text).to_yaml());
         for worker in &view.workers {
@@ -552,7 +575,8 @@ fn recording_changes_nothing_and_clones_go_on_alike() {
     let mut traced = World::new(&scenario).unwrap();
     traced.run(Time::NEVER, &mut Fingerprint::default());
     assert_eq!(quiet.view().containers, traced.view().containers);
-    assert_eq!((quiet.steps(), copy.steps()), (traced.steps(), traced.steps()));
+    assert_eq!(quiet.steps(), traced.steps());
+    assert_eq!(copy.steps(), traced.steps());
 }
 
 #[test]

@@ -65,7 +65,8 @@ fn parse(text: &str) -> Scenario {
 #[test]
 fn without_checksums_a_node_believes_the_entry_and_logs_differ() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "none")]);
-    assert_eq!((run.broken(), run.view.control[1].disk_misread), (Some(Invariant::LogMatching), 1));
+    assert_eq!(run.broken(), Some(Invariant::LogMatching));
+    assert_eq!(run.view.control[1].disk_misread, 1);
     let index = run.view.broken.unwrap().index.0;
     assert!(run.trace.iter().any(|event| event.kind == EventKind::Disk(DiskEvent::EntryCorrupted { index })));
 }
@@ -73,7 +74,9 @@ fn without_checksums_a_node_believes_the_entry_and_logs_differ() {
 #[test]
 fn a_node_that_crashes_at_a_checksum_is_safe_and_missed_at_the_next_failure() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "crash")]);
-    assert_eq!((run.broken(), run.disks().down, run.view.control[1].health), (None, 1, Health::Crashed));
+    assert_eq!(run.broken(), None);
+    assert_eq!(run.disks().down, 1);
+    assert_eq!(run.view.control[1].health, Health::Crashed);
     assert_eq!(run.view.control[1].disk_corrupted.len(), 1);
     assert!((40..60).contains(&run.view.tally.completed), "{:?}", run.view.tally);
 }
@@ -82,7 +85,8 @@ fn a_node_that_crashes_at_a_checksum_is_safe_and_missed_at_the_next_failure() {
 fn a_node_that_truncates_elects_a_leader_without_committed_entries() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "truncate")]);
     assert_eq!(run.broken(), Some(Invariant::LeaderCompleteness));
-    assert!(run.disks().truncated > 20 && run.view.control[1].disk_truncated == run.disks().truncated);
+    assert!(run.disks().truncated > 20);
+    assert!(run.view.control[1].disk_truncated == run.disks().truncated);
 }
 
 #[test]
@@ -92,7 +96,9 @@ fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
     assert!((8_010_000..8_400_000).contains(&repaired.at.0), "{repaired:?}");
     let restarted = run.trace.iter().find(|event| event.kind == EventKind::ReplicaRestarted).unwrap();
     assert_eq!(restarted.cause, Some(repaired.seq));
-    assert_eq!((run.broken(), run.disks().down, run.view.tally.completed), (None, 0, 70));
+    assert_eq!(run.broken(), None);
+    assert_eq!(run.disks().down, 0);
+    assert_eq!(run.view.tally.completed, 70);
 }
 
 /// All three crash, each with the entry so many before its last corrupted.
@@ -111,13 +117,16 @@ fn all_damaged(backs: [u32; 3]) -> Run {
 #[test]
 fn nodes_that_are_all_damaged_repair_each_other() {
     let run = all_damaged([3, 6, 9]);
-    assert!(run.has_recovered(20) && run.disks().repaired == 3, "{:?}", run.disks());
+    assert!(run.has_recovered(20), "{:?}", run.disks());
+    assert!(run.disks().repaired == 3, "{:?}", run.disks());
 }
 
 #[test]
 fn without_an_intact_copy_the_nodes_wait() {
     let run = all_damaged([1_000; 3]);
-    assert_eq!((run.broken(), run.disks().down, run.disks().repaired), (None, 3, 0));
+    assert_eq!(run.broken(), None);
+    assert_eq!(run.disks().down, 3);
+    assert_eq!(run.disks().repaired, 0);
     assert!(run.view.control.iter().all(|node| node.repairing));
 }
 
@@ -126,7 +135,8 @@ fn an_entry_that_was_never_committed_is_cut_off_on_the_word_of_the_leader() {
     let steps = ["1s, partition: [[n1], [n2, n3]]", "1.01s, write: A", "1.1s, crash: n1", "1.2s, heal: all"];
     let run = Run::scripted("", &[&steps[..], &["2s, corrupt_disk: {node: n1}", "3s, restart: n1"]].concat());
     assert!(run.first(|it| matches!(it, DiskEvent::EntryUncommitted { .. })).is_some());
-    assert!(run.has_recovered(20) && run.disks().truncated == 1, "{:?}", run.disks());
+    assert!(run.has_recovered(20), "{:?}", run.disks());
+    assert!(run.disks().truncated == 1, "{:?}", run.disks());
 }
 
 #[test]
@@ -134,7 +144,8 @@ fn an_entry_that_the_peers_have_compacted_comes_with_a_snapshot() {
     let steps = ["500ms, crash: n3", "600ms, corrupt_disk: {node: n3}", "5s, restart: n3"];
     let run = Run::scripted(", snapshot_entries: 20", &steps);
     assert!(run.first(|it| matches!(it, DiskEvent::SnapshotFetched { .. })).is_some());
-    assert!(run.has_recovered(20) && run.disks().repaired == 1, "{:?}", run.disks());
+    assert!(run.has_recovered(20), "{:?}", run.disks());
+    assert!(run.disks().repaired == 1, "{:?}", run.disks());
 }
 
 #[test]
@@ -142,14 +153,16 @@ fn a_snapshot_of_its_own_replaces_a_corrupted_entry_before_it_is_read() {
     let steps = ["1s, corrupt_disk: {node: n3, back: 2}", "2s, snapshot: n3", "3s, crash: n3", "4s, restart: n3"];
     let run = Run::scripted("", &steps);
     assert!(run.first(|it| matches!(it, DiskEvent::ChecksumFailed { .. })).is_none());
-    assert!(run.has_recovered(20) && run.disks().corrupted == 1);
+    assert!(run.has_recovered(20));
+    assert!(run.disks().corrupted == 1);
 }
 
 #[test]
 fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them() {
     let outcome = |sets: &[(&str, &str)]| {
         let run = Run::built_in("corrupt-result", sets);
-        assert!(run.has_recovered(2) && run.view.workers.iter().all(|worker| worker.results == 0));
+        assert!(run.has_recovered(2));
+        assert!(run.view.workers.iter().all(|worker| worker.results == 0));
         (run.disks().wrong_results, run.disks().discarded_results, run.view.tally.requeued)
     };
     assert_eq!(outcome(&[("disks.checksums", "none")]), (1, 0, 0));
@@ -159,7 +172,8 @@ fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them
 
 /// Crashes, partitions and snapshots for six seconds, beside `more` faults and a `script`.
 fn storm(seed: u64, checksums: &str, more: &str, script: &str) -> Scenario {
-    let (nodes, snapshots) = (3 + seed % 2 * 2, [10, 1_000][seed as usize / 2 % 2]);
+    let nodes = 3 + seed % 2 * 2;
+    let snapshots = [10, 1_000][seed as usize / 2 % 2];
     let binding = ["early", "late", "late"][seed as usize % 3];
     parse(&format!(
         "version: 1
@@ -182,7 +196,8 @@ fn with_a_minority_of_disks_corrupting_repair_keeps_every_promise_and_all_tasks_
     let mut repaired = 0;
     for seed in 0..40 {
         let step = |step: u64| {
-            let (node, back) = (1 + step % (1 + seed % 2), (seed + step * 7) % 5);
+            let node = 1 + step % (1 + seed % 2);
+            let back = (seed + step * 7) % 5;
             format!("{{at: {}ms, corrupt_disk: {{node: n{node}, back: {back}}}}}", step * 250)
         };
         let run = Run::of(&storm(seed, "repair", "", &(1..24).map(step).collect::<Vec<_>>().join(", ")));
@@ -216,8 +231,10 @@ workload: [{tasks: [{arrival: 500ms, work: 500ms}, {arrival: 500ms, work: 3s}]}]
 script: [{at: 2s, crash: n1}, {at: 2s, corrupt_disk: {node: n1, back: 1}}, {at: 2s, restart: n1}]
 until: 3s",
     ));
-    assert!(run.view.control[0].serving && run.broken().is_some());
-    assert_eq!((run.view.tally.completed, run.view.control[0].open), (1, 2));
+    assert!(run.view.control[0].serving);
+    assert!(run.broken().is_some());
+    assert_eq!(run.view.tally.completed, 1);
+    assert_eq!(run.view.control[0].open, 2);
 }
 
 #[test]
@@ -230,7 +247,8 @@ fn a_checkpoint_in_the_middle_of_a_repair_goes_on_like_the_run() {
         world.run(Time::NEVER, &mut trace);
         (world.view(), trace.iter().cloned().collect::<Vec<_>>())
     });
-    assert!(copy == own && own.0 == Run::built_in("corrupt-disk", &[]).view);
+    assert!(copy == own);
+    assert!(own.0 == Run::built_in("corrupt-disk", &[]).view);
 }
 
 #[test]

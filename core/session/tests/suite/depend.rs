@@ -48,7 +48,8 @@ fn a_task_starts_when_the_last_of_those_it_waits_for_is_done() {
         let (world, trace) = run(&format!("nodes: [{{count: 2}}]\npolicies: {{binding: {binding}}}"), DIAMOND);
         let times = times(&world, &trace);
         assert_eq!(times["fetch"], (0.0, 1.0));
-        assert_eq!((times["left"], times["right"]), ((1.0, 4.0), (1.0, 3.0)), "{binding}");
+        assert_eq!(times["left"], (1.0, 4.0), "{binding}");
+        assert_eq!(times["right"], (1.0, 3.0), "{binding}");
         assert_eq!(times["report"], (4.0, 5.0));
         let released = |event: &&Event| matches!(event.kind, EventKind::TaskReleased { .. });
         assert_eq!(trace.iter().filter(released).count(), 3);
@@ -143,7 +144,8 @@ fn the_order_holds_however_leaders_and_workers_fail() {
             ["early", "late"][seed % 2]
         );
         let (world, trace) = run(&head, &format!("\n    tasks:\n{tasks}"));
-        assert_eq!((world.tally().completed, world.broken()), (40, None), "seed {seed}");
+        assert_eq!(world.tally().completed, 40, "seed {seed}");
+        assert_eq!(world.broken(), None, "seed {seed}");
         let times = times(&world, &trace);
         for vertex in world.graph() {
             for before in vertex.after {
@@ -161,7 +163,9 @@ fn what_cannot_be_ordered_is_an_error_with_its_place() {
         Scenario::parse(&text).unwrap_err().to_string()
     };
     let cycle = error("      - {name: a, work: 1s, after: [b]}\n      - {name: b, work: 1s, after: [a]}\n");
-    assert!(cycle.contains("tasks wait for each other: a after b after a") && cycle.contains("line 6"), "{cycle}");
+    assert!(cycle.contains("tasks wait for each other: a after b after a"), "{cycle}");
+    assert!(cycle.contains("line 6"), "{cycle}");
     let unknown = error("      - {name: prepare, work: 1s}\n      - {name: b, work: 1s, after: [prepar]}\n");
-    assert!(unknown.contains("there is no task \"prepar\"") && unknown.contains("line 7"), "{unknown}");
+    assert!(unknown.contains("there is no task \"prepar\""), "{unknown}");
+    assert!(unknown.contains("line 7"), "{unknown}");
 }

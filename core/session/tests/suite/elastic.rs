@@ -27,7 +27,8 @@ struct Run {
 
 impl Run {
     fn of(scenario: &Scenario) -> Self {
-        let (mut world, mut trace) = (World::new(scenario).unwrap(), Trace::new(1_000_000));
+        let mut world = World::new(scenario).unwrap();
+        let mut trace = Trace::new(1_000_000);
         world.run(Time::NEVER, &mut trace);
         assert_eq!(world.broken(), None);
         Self { view: world.view(), trace }

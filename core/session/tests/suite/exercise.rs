@@ -35,7 +35,8 @@ fn a_code_is_short_and_replays_to_what_was_done() {
         let text = code(&exercise, &inputs).unwrap();
         assert!(text.len() <= 180, "{key}: {} characters", text.len());
         let checked = verify(&text).unwrap();
-        assert_eq!((checked.exercise.key, checked.inputs), (key, inputs), "{text}");
+        assert_eq!(checked.exercise.key, key, "{text}");
+        assert_eq!(checked.inputs, inputs, "{text}");
     }
 }
 
@@ -97,15 +98,18 @@ fn a_teachers_exercise_keeps_its_name_and_its_codes_in_a_link_and_with_other_wor
         assert!(Assignment::parse(&other).unwrap().verify(&codes[0]).is_ok(), "{other}");
     }
     let harder = Assignment::parse(&OWN.replace("= 2", "= 3")).unwrap();
-    assert!(matches!(harder.verify(&codes[0]), Err(Refused::Unknown(_))) && verify(&codes[0]).is_err());
+    assert!(matches!(harder.verify(&codes[0]), Err(Refused::Unknown(_))));
+    assert!(verify(&codes[0]).is_err());
 }
 
 #[test]
 fn the_run_answers_a_prediction() {
     let text = "task: Who is first?\nscenario: convoy-fcfs\nset: [until=40s]\nat: 25s\nchoices: [task P3 finished, task P2 finished]\n";
     let answer = Assignment::parse(text).unwrap().answer().unwrap();
-    assert_eq!((answer.0, answer.1.to_string().as_str()), (1, "27s"));
-    assert!(Assignment::is_file(text) && !Assignment::is_file("version: 1\nnodes: []"));
+    assert_eq!(answer.0, 1);
+    assert_eq!(answer.1.to_string().as_str(), "27s");
+    assert!(Assignment::is_file(text));
+    assert!(!Assignment::is_file("version: 1\nnodes: []"));
 }
 
 #[test]

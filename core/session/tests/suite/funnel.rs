@@ -80,7 +80,8 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
     assert_eq!(places(&world), ["a db-1", "b db-2", "c db-3"]);
     let [pending] = &funnels(&world, &trace, "db-4")[..] else { panic!("it is tried once, as nothing changes") };
     assert_eq!(pending.pending.as_deref(), Some("0/4 nodes are available: 1 TaintToleration, 3 InterPodAffinity"));
-    assert_eq!((pending.chosen, pending.looked_at), (None, 4));
+    assert_eq!(pending.chosen, None);
+    assert_eq!(pending.looked_at, 4);
     let left: Vec<_> = pending.stages.iter().map(|stage| (stage.filter, stage.left)).collect();
     assert_eq!(left[2], (Filter::TaintToleration, 3));
     assert_eq!(left[6], (Filter::InterPodAffinity, 0));
@@ -100,7 +101,8 @@ fn containers_are_spread_over_zones_as_evenly_as_asked() {
     ));
     let places = places(&world);
     let east = places.iter().filter(|place| place.starts_with(['a', 'b'])).count();
-    assert_eq!((places.len(), east), (5, 3), "{places:?}");
+    assert_eq!(places.len(), 5, "{places:?}");
+    assert_eq!(east, 3, "{places:?}");
 }
 
 #[test]
@@ -134,7 +136,8 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
     for event in trace.iter() {
         let EventKind::ContainerPlaced { node, why, .. } = event.kind else { continue };
         let funnel = world.funnel(event.seq).unwrap();
-        assert_eq!((funnel.chosen, funnel.looked_at), (Some(node), why.among));
+        assert_eq!(funnel.chosen, Some(node));
+        assert_eq!(funnel.looked_at, why.among);
         let totals = funnel.nodes.iter().filter_map(|known| match &known.outcome {
             Outcome::Scored { plugins, total } => {
                 assert_eq!(plugins.iter().map(|plugin| plugin.normalized * plugin.weight).sum::<i64>(), *total);
@@ -148,7 +151,9 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
         assert_eq!(totals.iter().find(|(_, total)| *total == most), Some(&(node, most)), "the first of the best");
         assert_eq!(funnel.score, most);
         let first = trace.candidates(event.seq).next().unwrap();
-        assert_eq!((first.who, first.score, first.verdict), (CandidateId::Node(node), most, Verdict::Chosen));
+        assert_eq!(first.who, CandidateId::Node(node));
+        assert_eq!(first.score, most);
+        assert_eq!(first.verdict, Verdict::Chosen);
         seen += 1;
     }
     assert_eq!(seen, 8);
@@ -227,7 +232,8 @@ fn a_task_placed_by_the_same_rules_can_say_why() {
         let EventKind::TaskAssigned { node, .. } = event.kind else { continue };
         let funnel = world.funnel(event.seq).unwrap();
         let chosen = trace.candidates(event.seq).next().unwrap();
-        assert_eq!((funnel.chosen, funnel.score), (Some(node), chosen.score), "{}", event.seq);
+        assert_eq!(funnel.chosen, Some(node), "{}", event.seq);
+        assert_eq!(funnel.score, chosen.score, "{}", event.seq);
         assert_eq!(funnel.plugins[..1], [(Plugin::NodeResourcesFit, 1)]);
         seen += 1;
     }
@@ -245,7 +251,8 @@ policies: {binding: late, place: kube}
     session.seek(Time(1_000_000));
     let named = |name: &str| (0..4).map(TaskId).find(|task| session.task_name(*task) == name).unwrap();
     let third = session.prospect(named("third")).unwrap();
-    assert_eq!((third.chosen, third.looked_at), (None, 2));
+    assert_eq!(third.chosen, None);
+    assert_eq!(third.looked_at, 2);
     let Outcome::Rejected(reasons) = &third.nodes[1].outcome else { panic!("{:?}", third.nodes[1]) };
     let expected = Reason::Insufficient { resource: "cpu".into(), asked: 2_000, free: 1_000, allocatable: 4_000 };
     assert_eq!(reasons[0].reason, expected);
@@ -274,7 +281,8 @@ fn a_session_that_goes_back_still_says_why() {
     let placed: Vec<_> = session.trace().iter().filter(|event| container_of(&event.kind).is_some()).collect();
     let all: Vec<_> = placed.iter().map(|event| (event.seq, session.funnel(event.seq).unwrap())).collect();
     let early = placed.iter().filter(|event| event.at <= Time(5_000_000)).count();
-    assert!(0 < early && early < all.len());
+    assert!(0 < early);
+    assert!(early < all.len());
     session.seek(Time(5_000_000));
     for (place, (seq, funnel)) in all.iter().enumerate() {
         assert_eq!(session.funnel(*seq).as_ref(), (place < early).then_some(funnel));
@@ -296,7 +304,8 @@ script: [{{at: 5s, crash: {crashed}}}, {{at: 10s, scale: {{service: web, replica
         changes += offices.count() - 1;
         let places = places(&world);
         let east = places.iter().filter(|place| place.starts_with(['a', 'b'])).count();
-        assert!(places.len() == 7 && (3..=4).contains(&east), "{places:?}");
+        assert!(places.len() == 7, "{places:?}");
+        assert!((3..=4).contains(&east), "{places:?}");
         for event in trace.iter() {
             let EventKind::ContainerPlaced { node, .. } = event.kind else { continue };
             assert_eq!(world.funnel(event.seq).and_then(|funnel| funnel.chosen), Some(node));

@@ -54,15 +54,18 @@ fn a_newcomer_learns_votes_and_the_leader_may_leave() {
     assert_eq!(members(&session), [vec![1, 2, 3], vec![4]]);
     let view = session.view();
     let learner = &view.control[3];
-    assert!(learner.replica.last_index.0 > 10 && learner.election.is_none(), "it has the log and no vote");
+    assert!(learner.replica.last_index.0 > 10, "it has the log and no vote");
+    assert!(learner.election.is_none(), "it has the log and no vote");
     act(&mut session, Input::Promote("n4".into()));
     assert_eq!(members(&session), [vec![1, 2, 3, 4], vec![]]);
     act(&mut session, Input::RemoveMember("leader".into()));
     assert_eq!(members(&session), [vec![2, 3, 4], vec![]]);
     let view = session.view();
-    assert!(view.control[0].replica.role == Role::Follower && view.control_tally.offices == 2);
+    assert!(view.control[0].replica.role == Role::Follower);
+    assert!(view.control_tally.offices == 2);
     session.seek(Time(60_000_000));
-    assert_eq!((session.view().tally.completed, session.view().broken), (100, None));
+    assert_eq!(session.view().tally.completed, 100);
+    assert_eq!(session.view().broken, None);
 }
 
 #[test]

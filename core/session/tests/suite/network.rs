@@ -55,7 +55,8 @@ script:
 #[test]
 fn a_slow_control_node_takes_its_time_over_each_message() {
     let (world, trace) = run(&format!("{THREE}  - {{at: 1s, slow: {{node: n2, delay: 20ms}}}}\n"));
-    let (n1, n2) = (Site::Control(ReplicaId(0)), Site::Control(ReplicaId(1)));
+    let n1 = Site::Control(ReplicaId(0));
+    let n2 = Site::Control(ReplicaId(1));
     let mut answers = 0;
     for event in trace.iter().filter(|event| event.at > Time(1_000_000) && event.site == n2) {
         if let EventKind::MessageSent { what: MessageKind::AppendReply, .. } = event.kind {
@@ -89,7 +90,8 @@ fn an_inbox_that_is_full_takes_no_more() {
     let (world, trace) = run(&format!("{text}  - {{at: 1s, pause: n2}}\n"));
     assert_eq!(world.view().control[1].unread, 1_024);
     let full = dropped(&trace, DropReason::Full);
-    assert!(full.len() > 5_000 && full.iter().all(|event| event.site == Site::Control(ReplicaId(1))), "{}", full.len());
+    assert!(full.len() > 5_000, "{}", full.len());
+    assert!(full.iter().all(|event| event.site == Site::Control(ReplicaId(1))), "{}", full.len());
     let (world, _) = run(&format!("{text}  - {{at: 1s, pause: n2}}\n  - {{at: 9s, resume: n2}}\n"));
     assert_eq!(world.view().control[1].unread, 0);
     assert_eq!(world.view().control_tally.term, 1);
@@ -101,10 +103,12 @@ fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
     let full = "  - {at: 2s, fill_disk: n3}\n  - {at: 2001ms, transfer: n2}\n";
     let (world, _) = run(&format!("{text}{full}"));
     let view = world.view();
-    assert!(view.control[2].disk_full && view.control[2].unread == 1_024, "{}", view.control[2].unread);
+    assert!(view.control[2].disk_full, "{}", view.control[2].unread);
+    assert!(view.control[2].unread == 1_024, "{}", view.control[2].unread);
     let (world, _) = run(&format!("{text}{full}  - {{at: 8s, free_disk: n3}}\n"));
     let view = world.view();
-    assert_eq!((view.control[2].unread, view.control[2].unsynced), (0, 0));
+    assert_eq!(view.control[2].unread, 0);
+    assert_eq!(view.control[2].unsynced, 0);
     let commits: Vec<_> = view.control.iter().map(|node| node.replica.commit_index).collect();
     assert!(commits.iter().all(|commit| *commit == commits[0]), "{commits:?}");
 }
@@ -113,7 +117,8 @@ fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
 fn a_way_holds_so_many_messages_and_no_more() {
     let text = THREE.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let (_, trace) = run(&format!("{text}  - {{at: 1s, impair: {{from: n1, to: all, delay: 1h}}}}\n"));
-    let (n1, n2) = (Site::Control(ReplicaId(0)), Site::Control(ReplicaId(1)));
+    let n1 = Site::Control(ReplicaId(0));
+    let n2 = Site::Control(ReplicaId(1));
     assert_eq!(crowd(&trace, n1, n2), 1_024);
     assert!(dropped(&trace, DropReason::Full).iter().all(|event| event.site == n1));
     // A worker's heartbeats are no other.
@@ -124,7 +129,8 @@ policies: {detect: {heartbeat: 1ms, timeout: 2h}}
 network: {latency: {fixed: 1h}}
 workload: [{tasks: [{arrival: 0s, work: 1s}]}]
 ");
-    let (w1, control) = (Site::Worker(switchyard_base::ids::NodeId(0)), Site::Control(ReplicaId(0)));
+    let w1 = Site::Worker(switchyard_base::ids::NodeId(0));
+    let control = Site::Control(ReplicaId(0));
     assert_eq!(crowd(&trace, w1, control), 1_024);
 }
 
@@ -142,7 +148,8 @@ fn an_isolated_worker_is_given_up_and_comes_back() {
     assert_eq!(world.tally().completed, 20);
     let down = trace.iter().find(|event| matches!(event.kind, EventKind::NodeDown { .. })).unwrap();
     let up = trace.iter().find(|event| matches!(event.kind, EventKind::NodeUp { .. })).unwrap();
-    assert!(down.at > Time(1_300_000) && down.at < Time(1_600_000), "{}", down.at);
+    assert!(down.at > Time(1_300_000), "{}", down.at);
+    assert!(down.at < Time(1_600_000), "{}", down.at);
     assert!(up.at >= Time(3_000_000), "{}", up.at);
     assert!(!dropped(&trace, DropReason::Cut).is_empty());
     assert!(world.tally().requeued > 0);
@@ -180,7 +187,8 @@ fn messages_of_every_kind_are_held_dropped_and_delivered() {
     session.act(Input::Hold(again.0)).unwrap();
     session.seek(Time(2_050_000));
     let held = session.view().messages.into_iter().find(|message| message.id == again).unwrap();
-    assert_eq!((held.due, session.view().tally.submitting), (Time::NEVER, 1));
+    assert_eq!(held.due, Time::NEVER);
+    assert_eq!(session.view().tally.submitting, 1);
     session.act(Input::Deliver(again.0)).unwrap();
     session.seek(Time(2_050_001));
     assert_eq!(session.view().tally.submitting, 0);
@@ -204,7 +212,8 @@ script:
   - {at: 1s, impair: {from: w1, to: leader, loss: 0.3, duplicate: 0.5, delay: 100ms}}
 ";
     let (world, trace) = run(plane);
-    assert_eq!((world.tally().completed, world.broken()), (40, None));
+    assert_eq!(world.tally().completed, 40);
+    assert_eq!(world.broken(), None);
     let twice = dropped(&trace, DropReason::Duplicate);
     assert!(twice.len() > 10, "{}", twice.len());
     for site in [Site::Gateway, Site::Worker(switchyard_base::ids::NodeId(0))] {
@@ -230,7 +239,8 @@ fn sites_that_are_not_there_are_named() {
         assert_eq!(world.allows(&impair(name)), Ok(()), "{name}");
     }
     let all = Input::Impair(Impair { from: "all".to_owned(), to: "all".to_owned(), ..Impair::default() });
-    assert!(world.allows(&impair("all")).is_ok() && world.allows(&all).is_err());
+    assert!(world.allows(&impair("all")).is_ok());
+    assert!(world.allows(&all).is_err());
     for name in ["n1", "client/other", "w3"] {
         assert!(world.allows(&impair(name)).unwrap_err().contains(name), "{name}");
     }

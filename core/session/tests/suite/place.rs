@@ -56,7 +56,8 @@ fn every_task_is_done_and_no_node_overfull_under_every_rule() {
                 }
             }
             let tally = world.tally();
-            assert_eq!((tally.completed, world.broken()), (tally.arrived, None), "{place}, seed {seed}: {tally:?}");
+            assert_eq!(tally.completed, tally.arrived, "{place}, seed {seed}: {tally:?}");
+            assert_eq!(world.broken(), None, "{place}, seed {seed}: {tally:?}");
         }
     }
 }
@@ -71,7 +72,8 @@ fn a_decision_says_which_nodes_had_room_and_what_was_compared() {
         let Rule::Place(_) = why.rule else { continue };
         seen += 1;
         let candidates: Vec<_> = trace.candidates(event.seq).collect();
-        assert_eq!((candidates[0].who, candidates[0].verdict), (CandidateId::Node(node), Verdict::Chosen));
+        assert_eq!(candidates[0].who, CandidateId::Node(node));
+        assert_eq!(candidates[0].verdict, Verdict::Chosen);
         for other in &candidates[1..] {
             match other.verdict {
                 Verdict::Passed => assert!(other.score >= candidates[0].score, "the least is left on the chosen one"),
@@ -79,7 +81,8 @@ fn a_decision_says_which_nodes_had_room_and_what_was_compared() {
             }
         }
     }
-    assert!(seen > 50 && ruled_out > 10, "{seen} decisions, {ruled_out} nodes ruled out");
+    assert!(seen > 50, "{seen} decisions, {ruled_out} nodes ruled out");
+    assert!(ruled_out > 10, "{seen} decisions, {ruled_out} nodes ruled out");
 }
 
 /// Of one run: how many decisions told of a bound, how many of them that their plan is proved best.
@@ -87,23 +90,24 @@ fn bounds(place: &str) -> (u32, u32) {
     let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
     let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", place);
     let (_, trace) = run(&text);
-    let (mut seen, mut proved) = (0, 0);
+    let mut seen = 0;
+    let mut proved = 0;
     for event in trace.iter() {
         let EventKind::TaskAssigned { node, why: DecisionReason { rule: Rule::Place(_), .. }, .. } = event.kind else {
             continue;
         };
         let candidates: Vec<_> = trace.candidates(event.seq).collect();
-        let (chosen, bound) = (candidates[0], candidates[1]);
-        assert_eq!(
-            (chosen.who, chosen.verdict, bound.who),
-            (CandidateId::Node(node), Verdict::Chosen, CandidateId::Bound),
-            "{place}"
-        );
+        let chosen = candidates[0];
+        let bound = candidates[1];
+        assert_eq!(chosen.who, CandidateId::Node(node), "{place}");
+        assert_eq!(chosen.verdict, Verdict::Chosen, "{place}");
+        assert_eq!(bound.who, CandidateId::Bound, "{place}");
         let reached = chosen.score == bound.score;
         assert_eq!(bound.verdict, if reached { Verdict::Proved } else { Verdict::Unproved }, "{place}");
         let within = if place == "knapsack" { chosen.score <= bound.score } else { chosen.score >= bound.score };
         assert!(within, "{place}: {} and {}", chosen.score, bound.score);
-        (seen, proved) = (seen + 1, proved + u32::from(reached));
+        seen += 1;
+        proved += u32::from(reached);
     }
     (seen, proved)
 }
@@ -112,10 +116,12 @@ fn bounds(place: &str) -> (u32, u32) {
 fn rules_that_search_tell_whether_their_plan_is_proved_and_how_far_off_it_may_be() {
     for place in ["knapsack", "vector_packing", "generalized_assignment", "min_cost"] {
         let (seen, proved) = bounds(place);
-        assert!(seen > 100 && proved == seen, "{place}: {proved} of {seen} proved");
+        assert!(seen > 100, "{place}: {proved} of {seen} proved");
+        assert!(proved == seen, "{place}: {proved} of {seen} proved");
     }
     let (seen, proved) = bounds("linear_relaxation");
-    assert!(proved > 10 && proved < seen, "linear_relaxation: {proved} of {seen} proved");
+    assert!(proved > 10, "linear_relaxation: {proved} of {seen} proved");
+    assert!(proved < seen, "linear_relaxation: {proved} of {seen} proved");
 }
 
 /// Memory for four small tasks, or one large one, on each of two nodes.

@@ -97,8 +97,10 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
             15..=16 => Input::Heal(All::All),
             17 => Input::Isolate(control(&mut rng)),
             18..=19 => {
-                let (loss, duplicate) = (rng.unit() / 2.0, rng.unit());
-                let (from, to) = (control(&mut rng), control(&mut rng));
+                let loss = rng.unit() / 2.0;
+                let duplicate = rng.unit();
+                let from = control(&mut rng);
+                let to = control(&mut rng);
                 Input::Impair(Impair { from, to, loss, duplicate, delay: Duration(rng.below(300_000)) })
             }
             20 => Input::Drift { node: control(&mut rng), rate: 0.5 + rng.unit() },

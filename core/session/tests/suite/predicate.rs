@@ -69,7 +69,8 @@ fn sentences_say_what_is_so() {
 fn and_binds_more_tightly_than_or() {
     let world = world("playground", 15_000_000);
     let holds = |text: &str| parse(text).holds(&world, EventCategories::default());
-    let (yes, no) = ("one leader", "two leaders");
+    let yes = "one leader";
+    let no = "two leaders";
     assert!(holds(&format!("{yes} or {no} and {no}")));
     assert!(!holds(&format!("({yes} or {no}) and {no}")));
     assert!(holds(&format!("not {no} and {yes}")));
@@ -96,7 +97,8 @@ fn mistakes_have_a_place() {
         ("领导者 > 1 ?", 9, "there is no meaning to '?' here"),
     ] {
         let mistake = Predicate::parse(text).unwrap_err();
-        assert!(mistake.at == at && mistake.message.contains(words), "{text}: {mistake}");
+        assert!(mistake.at == at, "{text}: {mistake}");
+        assert!(mistake.message.contains(words), "{text}: {mistake}");
     }
     let deep = "(".repeat(100_000);
     assert!(Predicate::parse(&deep).unwrap_err().message.contains("at most 64 deep"));
@@ -118,7 +120,8 @@ fn names_are_those_of_the_scenario() {
         ("tally.compleet > 1", 1, "did you mean \"tally.completed\""),
     ] {
         let mistake = parse(text).check(&scenario.names()).unwrap_err();
-        assert!(mistake.at == at && mistake.message.contains(words), "{text}: {mistake}");
+        assert!(mistake.at == at, "{text}: {mistake}");
+        assert!(mistake.message.contains(words), "{text}: {mistake}");
     }
 }
 
@@ -178,11 +181,13 @@ fn two_leaders_are_found_where_a_stale_one_goes_on() {
 fn a_stop_in_the_known_past_is_the_same_stop() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
     let first = stop(&mut session, "on crash").unwrap();
-    let (view, hash) = (session.view(), session.fingerprint());
+    let view = session.view();
+    let hash = session.fingerprint();
     session.seek(Time(60_000_000));
     session.seek(Time::ZERO);
     assert_eq!(stop(&mut session, "on crash"), Some(first));
-    assert_eq!((session.view(), session.fingerprint()), (view, hash));
+    assert_eq!(session.view(), view);
+    assert_eq!(session.fingerprint(), hash);
 }
 
 #[test]
@@ -195,7 +200,8 @@ fn the_events_before_and_after_are_found() {
         let last = session.last_known(kind).unwrap();
         session.visit(last);
         assert!(session.view().next > last);
-        assert!(session.now() <= Time(30_000_000) && expected.contains(&last));
+        assert!(session.now() <= Time(30_000_000));
+        assert!(expected.contains(&last));
         let next = session.next_known(kind);
         assert_eq!(next, expected.iter().copied().find(|seq| *seq >= session.view().next), "{}", kind.name());
         if let Some(next) = next {
@@ -245,6 +251,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
         ("{makespan: {}}", "expected min, max or both"),
     ] {
         let error = read(expect).unwrap_err().to_string();
-        assert!(error.contains(words) && error.starts_with("line "), "{expect}: {error}");
+        assert!(error.contains(words), "{expect}: {error}");
+        assert!(error.starts_with("line "), "{expect}: {error}");
     }
 }

@@ -31,7 +31,8 @@ impl Sink for Events {
 }
 
 fn run(scenario: &Scenario) -> (View, Vec<EventKind>) {
-    let (mut world, mut events) = (World::new(scenario).unwrap(), Events::default());
+    let mut world = World::new(scenario).unwrap();
+    let mut events = Events::default();
     world.run(Time::NEVER, &mut events);
     (world.view(), events.0)
 }
@@ -78,7 +79,9 @@ fn the_scheduler_finishes_every_task_once_under_each_protocol() {
     let own = own.with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")]).unwrap();
     for key in keys() {
         let view = run(&own.under(&[ControlPolicy::new(key).unwrap()])).0;
-        assert_eq!((view.tally.arrived, view.tally.completed, view.broken), (94, 94, None), "{key}");
+        assert_eq!(view.tally.arrived, 94, "{key}");
+        assert_eq!(view.tally.completed, 94, "{key}");
+        assert_eq!(view.broken, None, "{key}");
     }
 }
 
@@ -121,7 +124,8 @@ fn only_multi_paxos_commits_b_without_a() {
 fn lanes_notice_a_crash_together_and_zab_recovers_last() {
     let all: Vec<_> = ends_of_lanes("protocols-crash").iter().map(|view| view.metrics.probe.unwrap()).collect();
     let noticed = |lane: usize| all[lane].failover.unwrap().phases.into_iter().flatten().next().unwrap().0;
-    assert!(noticed(0).abs_diff(noticed(1)) < 10_000 && noticed(0).abs_diff(noticed(2)) < 10_000, "{all:?}");
+    assert!(noticed(0).abs_diff(noticed(1)) < 10_000, "{all:?}");
+    assert!(noticed(0).abs_diff(noticed(2)) < 10_000, "{all:?}");
     assert!(all[2].longest_outage > all[0].longest_outage.max(all[1].longest_outage) + 0.04, "{all:?}");
 }
 
@@ -129,7 +133,8 @@ fn lanes_notice_a_crash_together_and_zab_recovers_last() {
 fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
     for view in ends_of_lanes("protocols-minority") {
         let failover = view.metrics.probe.unwrap().failover.unwrap();
-        assert!(failover.phases[0].is_some() && failover.phases.is_sorted(), "{failover:?}");
+        assert!(failover.phases[0].is_some(), "{failover:?}");
+        assert!(failover.phases.is_sorted(), "{failover:?}");
         // A no-op, the announcement, the wait for the next write, and its two round trips.
         assert!(failover.answered.unwrap().since(failover.phases[2].unwrap()).0 < 55_000, "{failover:?}");
     }
@@ -138,7 +143,8 @@ fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
 #[test]
 fn only_the_lease_without_an_allowance_overlaps() {
     let lanes = ends_of_lanes("protocols-slow-clock");
-    assert!(!lanes[0].metrics.probe.unwrap().broken && lanes[1].metrics.probe.unwrap().broken);
+    assert!(!lanes[0].metrics.probe.unwrap().broken);
+    assert!(lanes[1].metrics.probe.unwrap().broken);
     let broken: Vec<_> = lanes.iter().map(|it| Some(it.broken?.invariant)).collect();
     assert_eq!(broken, [None, Some(Invariant::OneLease)]);
 }
@@ -147,7 +153,8 @@ fn only_the_lease_without_an_allowance_overlaps() {
 #[test]
 fn vr_skips_a_primary_that_is_cut_off() {
     let view = &ends_of_lanes("protocols-minority")[2];
-    assert!(view.control[2].serving && view.control[2].replica.current_term.0 == 3);
+    assert!(view.control[2].serving);
+    assert!(view.control[2].replica.current_term.0 == 3);
 }
 
 /// Liskov and Cowling, section 4.3.
@@ -156,7 +163,8 @@ fn vr_survives_the_crash_of_a_majority_only_with_a_disk() {
     let script = "{at: 1s, crash: n1}, {at: 1s, crash: n2}, {at: 1100ms, restart: n1}, {at: 1100ms, restart: n2}";
     assert!(figures("vr", script).unavailable);
     let with_disk = figures("{vr: {disk: true}}", script);
-    assert!(!with_disk.unavailable && with_disk.lost == 0);
+    assert!(!with_disk.unavailable);
+    assert!(with_disk.lost == 0);
 }
 
 /// Paxos Made Simple, section 3: a leader runs at most α instances ahead.
@@ -183,7 +191,8 @@ fn a_node_that_missed_a_compaction_catches_up() {
         let view =
             probed(&format!("{{{key}: {{snapshot_entries: 10}}}}"), "{at: 1s, crash: n2}, {at: 2s, restart: n2}").0;
         let [leader, late] = [0, 1].map(|node| &view.control[node].replica);
-        assert!(leader.first_index.0 > 200 && late.commit_index.0 + 10 > leader.commit_index.0, "{key}: {late:?}");
+        assert!(leader.first_index.0 > 200, "{key}: {late:?}");
+        assert!(late.commit_index.0 + 10 > leader.commit_index.0, "{key}: {late:?}");
     }
 }
 
@@ -223,7 +232,8 @@ fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {
     ] {
         let (view, events) = probed(control, "{at: 1007ms, crash: n1}, {at: 1100ms, restart: n1}");
         assert!(events.iter().any(|event| matches!(event, EventKind::ReplicaCrashed { lost: 1.. })), "{control}");
-        assert_eq!((view.broken, view.metrics.probe.unwrap().lost), (None, 0), "{control}");
+        assert_eq!(view.broken, None, "{control}");
+        assert_eq!(view.metrics.probe.unwrap().lost, 0, "{control}");
     }
 }
 
@@ -235,6 +245,7 @@ fn what_a_lane_cannot_do_is_refused_with_its_place() {
         ("raft", "compare: {with: [{vr: {nodes: 2}}]}", "{at: 1s, crash: n3}", "n3"),
     ] {
         let error = Scenario::parse(&text(control, rest, script)).unwrap_err();
-        assert!(error.message.contains(message) && error.line == 7, "{error}");
+        assert!(error.message.contains(message), "{error}");
+        assert!(error.line == 7, "{error}");
     }
 }

@@ -95,7 +95,8 @@ fn every_lane_is_as_if_it_ran_alone() {
             for (lane, setting) in table.lanes.iter().zip(&settings) {
                 let (world, fingerprint) = alone(&scenario, setting);
                 assert_eq!(lane.fingerprint, fingerprint.value(), "{key}: {}", setting.name);
-                let (metrics, tally) = (world.metrics(), world.tally());
+                let metrics = world.metrics();
+                let tally = world.tally();
                 for (known, estimate) in FIGURES.iter().zip(&lane.figures) {
                     let figure = known.measure(&world, &metrics, &tally);
                     assert_eq!(estimate.map(|it| it.mean), figure, "{key}: {} {}", setting.name, known.key);
@@ -110,11 +111,16 @@ fn equal_lanes_never_part_and_nobody_is_best() {
     let scenario = builtin::scenario("bursts").unwrap();
     let table = race(&scenario, &[setting("as-is").unwrap(), setting("as-is").unwrap()], 2);
     let [first, second] = &table.lanes[..] else { panic!("two lanes") };
-    assert_eq!((&first.figures, first.fingerprint), (&second.figures, second.fingerprint));
+    assert_eq!(&first.figures, &second.figures);
+    assert_eq!(first.fingerprint, second.fingerprint);
     assert!(!first.best.iter().chain(&second.best).any(|best| *best));
     let paired = second.paired.unwrap();
-    assert_eq!((paired.difference.interval, paired.faster, paired.slower), (Some([0.0, 0.0]), 0, 0));
-    assert_eq!((&first.parted, &second.parted, first.paired), (&None, &None, None));
+    assert_eq!(paired.difference.interval, Some([0.0, 0.0]));
+    assert_eq!(paired.faster, 0);
+    assert_eq!(paired.slower, 0);
+    assert_eq!(&first.parted, &None);
+    assert_eq!(&second.parted, &None);
+    assert_eq!(first.paired, None);
 }
 
 #[test]
@@ -124,17 +130,18 @@ fn the_convoy_is_told_task_by_task() {
     assert_eq!([0, 1].map(|lane| figure(&table, lane, "turnaround_mean")), [27.0, 13.0]);
     let paired = table.lanes[1].paired.unwrap();
     // P1 ends 6 s later, P2 and P3 end 24 s sooner.
-    assert_eq!((paired.difference.mean, paired.faster, paired.alike, paired.slower), (-14.0, 2, 0, 1));
+    assert_eq!(paired.difference.mean, -14.0);
+    assert_eq!(paired.faster, 2);
+    assert_eq!(paired.alike, 0);
+    assert_eq!(paired.slower, 1);
     let parted = table.lanes[1].parted.clone().unwrap();
-    assert_eq!(
-        (parted.difference.at, parted.here.as_str(), parted.first.as_str()),
-        (Time::ZERO, "starts P2 on cpu", "starts P1 on cpu")
-    );
+    assert_eq!(parted.difference.at, Time::ZERO);
+    assert_eq!(parted.here.as_str(), "starts P2 on cpu");
+    assert_eq!(parted.first.as_str(), "starts P1 on cpu");
     let best = |key: &str| FIGURES.iter().position(|figure| figure.key == key).map(|place| table.lanes[1].best[place]);
-    assert_eq!(
-        (best("turnaround_mean"), best("completed"), best("utilisation")),
-        (Some(true), Some(false), Some(false))
-    );
+    assert_eq!(best("turnaround_mean"), Some(true));
+    assert_eq!(best("completed"), Some(false));
+    assert_eq!(best("utilisation"), Some(false));
 }
 
 /// An input that replaces a policy is replayed in every lane, but not over the policy that the lane is about.
@@ -162,7 +169,8 @@ fn seeds_make_intervals_and_pairs_make_them_narrow() {
     let mean = |lane: usize| table.lanes[lane].figures[2].unwrap();
     let paired = table.lanes[1].paired.unwrap().difference;
     assert!((mean(1).mean - mean(0).mean - paired.mean).abs() < 1e-9, "all tasks are done in both lanes");
-    assert!(paired.is_clear() && paired.mean < 0.0, "{paired:?}");
+    assert!(paired.is_clear(), "{paired:?}");
+    assert!(paired.mean < 0.0, "{paired:?}");
     // Without common random numbers the variances would add up.
     assert!(width(paired.interval) < width(mean(0).interval), "{paired:?} {:?}", mean(0));
 }
@@ -177,10 +185,8 @@ fn lanes_with_other_tasks_are_refused() {
     for path in ["workload.0.limit=5", "seed=7", "until=5s"] {
         let top = path.split(['.', '=']).next().unwrap();
         let said = refused(path);
-        assert!(
-            said.starts_with("lane ") && said.contains(&format!("{top}: the lanes of a race have the same tasks")),
-            "{said}"
-        );
+        assert!(said.starts_with("lane "), "{said}");
+        assert!(said.contains(&format!("{top}: the lanes of a race have the same tasks")), "{said}");
     }
     assert_eq!(
         refused("queue=sjff").split(": expected").next(),
@@ -227,7 +233,8 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
     assert_eq!(curves.winners(Measure::Mean), [0, 1, 1, 1, 1].map(Some), "{curves:?}");
     let crossings = curves.crossings(Measure::Mean);
     assert_eq!(crossings.len(), 1);
-    assert!(crossings[0].clear && (0.1..=0.3).contains(&crossings[0].rho), "{crossings:?}");
+    assert!(crossings[0].clear, "{crossings:?}");
+    assert!((0.1..=0.3).contains(&crossings[0].rho), "{crossings:?}");
     // Common random numbers: the arrivals of the first lane have the load that was asked for, in all lanes alike.
     let again = Sweep::new(&scenario, &settings, vec![0.5], 4).map(|mut sweep| {
         while !sweep.advance(u64::MAX).unwrap() {}
@@ -362,7 +369,8 @@ proptest! {
 #[test]
 fn all_cores_come_to_what_one_comes_to() {
     let scenario = builtin::scenario("single-queue").unwrap().with(&[("workload.0.limit", "300"), ("expect", "{}")]);
-    let (scenario, settings) = (scenario.unwrap(), settings(&["queue=fcfs,sjf"]));
+    let scenario = scenario.unwrap();
+    let settings = settings(&["queue=fcfs,sjf"]);
     let whole = |seeds| Race::new(&scenario, &settings, seeds).unwrap().finish(&|share| assert!(share <= 1.0)).unwrap();
     assert_eq!(whole(5), race(&scenario, &settings, 5));
 

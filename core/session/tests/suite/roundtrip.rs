@@ -231,8 +231,10 @@ fn policies() -> impl Strategy<Value = Policies> {
     (any::<bool>(), policy(), policy(), policy(), policy(), detect, of(any::<u32>()), resilience).prop_map(
         |(late, queue, balance, place, predict, detect, queue_limit, resilience)| {
             let (detector, client, retry, standby, guard, admit, heal) = resilience;
-            let (detector, guard, admit, heal) =
-                (detector.filter(|_| detect.is_none()), Stack(guard), Stack(admit), Stack(heal));
+            let detector = detector.filter(|_| detect.is_none());
+            let guard = Stack(guard);
+            let admit = Stack(admit);
+            let heal = Stack(heal);
             let binding = if late { Binding::Late } else { Binding::Early };
             Policies {
                 binding,
@@ -345,10 +347,14 @@ fn links_open_what_was_shared() {
         for (scenario, inputs) in [(&shared, vec![]), (&changed, vec![])] {
             let link = link::encode(scenario, &inputs, Time(7), Some(u64::MAX));
             let address = format!("https://example.org/switchyard/#{link}");
-            assert!(link::is_link(&link) && link::is_link(&address));
+            assert!(link::is_link(&link));
+            assert!(link::is_link(&address));
             let opened = link::decode(&address).unwrap();
-            assert_eq!((&opened.scenario, opened.inputs(), opened.at), (scenario, &inputs[..], Time(7)));
-            assert_eq!((opened.fingerprint, opened.lanes), (Some(u64::MAX), vec![]));
+            assert_eq!(&opened.scenario, scenario);
+            assert_eq!(opened.inputs(), &inputs[..]);
+            assert_eq!(opened.at, Time(7));
+            assert_eq!(opened.fingerprint, Some(u64::MAX));
+            assert_eq!(opened.lanes, vec![]);
             let lanes = vec![scenario.policies.clone(), Policies::default()];
             let link = Link { lanes, ..Link::to(scenario.clone()) };
             assert_eq!(link::decode(&link.encode()), Ok(link));
@@ -475,7 +481,9 @@ fn a_session_that_was_shared_has_the_same_branches_and_goes_on_alike() {
     session.compare(Some(session.branches()[0].id));
     let link = Link::of(&session);
     let (mut opened, departure) = link::decode(&link.encode()).unwrap().open().unwrap();
-    assert_eq!((departure, opened.tree(), opened.view()), (None, session.tree(), session.view()));
+    assert_eq!(departure, None);
+    assert_eq!(opened.tree(), session.tree());
+    assert_eq!(opened.view(), session.view());
     assert_eq!(opened.parting(), session.parting());
     assert_eq!(Link::of(&opened), link);
     for session in [&mut session, &mut opened] {

@@ -121,7 +121,8 @@ fn a_step_back_undoes_a_step() {
 fn acting_in_the_past_keeps_the_old_future() {
     let mut session = Session::new(scenario()).unwrap();
     session.seek(Time(30_000_000));
-    let (old, end) = (session.branch(), session.fingerprint());
+    let old = session.branch();
+    let end = session.fingerprint();
     session.seek(Time(5_000_000));
     session.act(Input::Crash("w1".to_owned())).unwrap();
     assert_ne!(session.branch(), old);
@@ -180,7 +181,8 @@ script: [{at: 7500ms, crash: w1}]
         (span.task.0, span.stretch, span.start.0 / 100_000, span.end.unwrap().0 / 100_000, span.lane, span.outcome)
     };
     let bars: Vec<_> = session.spans().iter().map(bar).collect();
-    let (run, io) = (TaskPhase::Run, TaskPhase::Io);
+    let run = TaskPhase::Run;
+    let io = TaskPhase::Io;
     assert_eq!(
         bars,
         [

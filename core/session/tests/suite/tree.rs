@@ -98,7 +98,8 @@ fn wander(key: &str, scenario: Scenario, seed: u64, met: &mut Met) {
     let horizon = horizon(&scenario);
     let mut rng = Rng::stream(seed, key);
     let mut session = Session::new(scenario).unwrap();
-    let (mut past, mut future) = (Vec::new(), Vec::new());
+    let mut past = Vec::new();
+    let mut future = Vec::new();
     for round in 0..50 {
         let context = format!("{key}, seed {seed}, move {round}");
         let before = state(&session);
@@ -179,10 +180,9 @@ fn any_way_through_any_built_in_scenario_leads_to_the_state_of_a_straight_run() 
     }
     let Met { branches, undone, redone } = met;
     let many = SCENARIOS.len();
-    assert!(
-        branches > many && undone > many && redone > many / 2,
-        "{branches} branches, {undone} undone, {redone} redone"
-    );
+    assert!(branches > many, "{branches} branches, {undone} undone, {redone} redone");
+    assert!(undone > many, "{branches} branches, {undone} undone, {redone} redone");
+    assert!(redone > many / 2, "{branches} branches, {undone} undone, {redone} redone");
 }
 
 #[test]
@@ -200,7 +200,8 @@ fn many_ways_through_the_playground_lead_to_the_state_of_a_straight_run() {
     for seed in 100..112 {
         wander("playground", builtin("playground"), seed, &mut met);
     }
-    assert!(met.branches > 10 && met.redone > 10, "{} branches, {} redone", met.branches, met.redone);
+    assert!(met.branches > 10, "{} branches, {} redone", met.branches, met.redone);
+    assert!(met.redone > 10, "{} branches, {} redone", met.branches, met.redone);
 }
 
 #[test]
@@ -210,23 +211,27 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
     session.act(Input::Crash("w1".to_owned())).unwrap();
     session.seek(Time(7_000_000));
     let old = state(&session);
-    let (run, edition) = (session.run(), session.edition());
+    let run = session.run();
+    let edition = session.edition();
     assert!(session.replace(Scenario::default()).is_err());
     assert_eq!(state(&session), old, "what does not run changes nothing");
     session.replace(builtin("leader-crash")).unwrap();
-    assert_eq!((session.now(), session.branches().len()), (Time::ZERO, 1));
+    assert_eq!(session.now(), Time::ZERO);
+    assert_eq!(session.branches().len(), 1);
     session.seek(Time(2_000_000));
     let new = state(&session);
     assert_eq!(session.undo(), Some(UserAction::Edited));
     assert_eq!(state(&session), old);
-    assert_eq!((session.run(), session.edition()), (run, edition), "what was known is still known");
+    assert_eq!(session.run(), run, "what was known is still known");
+    assert_eq!(session.edition(), edition, "what was known is still known");
     assert_eq!(session.redoable(), Some(&UserAction::Edited));
     session.redo();
     assert_eq!(state(&session), new);
     assert_ne!(session.run(), run);
     session.undo();
     assert_eq!(session.undo(), Some(UserAction::Acted(Box::new(Input::Crash("w1".to_owned())))));
-    assert_eq!((session.now(), session.inputs().len()), (Time(5_000_000), 0));
+    assert_eq!(session.now(), Time(5_000_000));
+    assert_eq!(session.inputs().len(), 0);
 }
 
 #[test]
@@ -325,7 +330,8 @@ fn playheads_are_linked_and_differences_are_told() {
     }
     session.seek(Time(8_000_000));
     let told = contrast(&session.view(), &session.beside_view().unwrap());
-    assert!(!told.tasks.is_empty() && !told.figures.is_empty(), "{told:?}");
+    assert!(!told.tasks.is_empty(), "{told:?}");
+    assert!(!told.figures.is_empty(), "{told:?}");
     // Going over to the other side turns both around.
     let here = session.view();
     session.switch(crashed);

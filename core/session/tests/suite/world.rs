@@ -202,7 +202,8 @@ fn the_tasks_of_a_lost_node_are_done_elsewhere_exactly_once() {
                 requeued.push((task, attempt));
             }
             EventKind::NodeDown { silence, timeout, .. } => {
-                assert!(event.at < Time(5_600_000) && silence >= timeout, "found out late: {}", event.at);
+                assert!(event.at < Time(5_600_000), "found out late: {}", event.at);
+                assert!(silence >= timeout, "found out late: {}", event.at);
             }
             _ => {}
         }
@@ -291,7 +292,8 @@ fn every_discipline_takes_over_from_every_other() {
         let (world, _) = run(&(with_io(&random("fcfs", binding)) + &script));
         assert_eq!(world.tally().completed, 2_500, "{binding}");
         let worker = &world.view().workers[0];
-        assert_eq!((worker.used, worker.part), ([0.0; 3], 1.0));
+        assert_eq!(worker.used, [0.0; 3]);
+        assert_eq!(worker.part, 1.0);
     }
 }
 
@@ -312,15 +314,13 @@ workload:
         let mut halfway = World::new(&scenario(&text.replace("BINDING", binding))).unwrap();
         halfway.run(Time(3_000_000), &mut ());
         let detail = halfway.task_detail(TaskId(0)).unwrap();
-        assert_eq!(
-            (detail.blocked, detail.task.remaining),
-            (Some(Time(5_000_000)), Duration::from_secs(3)),
-            "{binding}"
-        );
+        assert_eq!(detail.blocked, Some(Time(5_000_000)), "{binding}");
+        assert_eq!(detail.task.remaining, Duration::from_secs(3), "{binding}");
         let view = halfway.view();
         let queue = if binding == "late" { &view.central } else { &view.workers[0].queue };
         let names: Vec<_> = queue.blocked.iter().map(|it| (it.task.name.as_str(), it.until.0)).collect();
-        assert_eq!((names, queue.length), (vec![("A", 5_000_000)], 0), "{binding}");
+        assert_eq!(names, vec![("A", 5_000_000)], "{binding}");
+        assert_eq!(queue.length, 0, "{binding}");
         // A waits from 5 to 6, B from 0 to 2 and from 6 to 8.
         assert_eq!(world.metrics().all.wait.mean, 2.5);
         let untils: Vec<_> = trace
@@ -389,7 +389,8 @@ workload: [{{tasks: [{{work: 4s}}, {{work: 4s}}]}}]
         let done: Vec<_> = done.map(|event| event.at.0).collect();
         assert_eq!(done, [first, second], "{cpu} processors for the container");
         let worker = &world.view().workers[0];
-        assert_eq!((worker.used, worker.part), ([0.0; 3], 1.0));
+        assert_eq!(worker.used, [0.0; 3]);
+        assert_eq!(worker.part, 1.0);
     }
 }
 
@@ -443,7 +444,8 @@ policies: {binding: late, queue_limit: 2}
 workload: [{tasks: [{work: 5s}, {arrival: 1s, work: 5s}, {arrival: 1s, work: 5s}, {arrival: 1s, work: 5s}]}]
 ");
     let tally = world.tally();
-    assert_eq!((tally.completed, tally.rejected), (3, 1));
+    assert_eq!(tally.completed, 3);
+    assert_eq!(tally.rejected, 1);
     let rejected = trace.iter().find(|event| matches!(event.kind, EventKind::TaskRejected { .. })).unwrap();
     assert!(matches!(rejected.kind, EventKind::TaskRejected { task: TaskId(3), .. }));
     assert_eq!(world.metrics().makespan, Duration::from_secs(15).as_secs_f64());
@@ -463,7 +465,8 @@ workload:
 ");
     // In time, in time, 15 s against 12 s, not done at 16 s, turned away; the last one has none.
     assert_eq!(world.tally().rejected, 1);
-    assert_eq!((world.metrics().missed, world.metrics().all.late), (3, 1));
+    assert_eq!(world.metrics().missed, 3);
+    assert_eq!(world.metrics().all.late, 1);
 }
 
 #[test]
@@ -478,7 +481,8 @@ script: [{at: 30m, remove_node: large}]
 ");
     // The small one costs 1 a processor and hour, and is busy half of the time; the large one leaves after half an hour.
     let metrics = world.metrics();
-    assert_eq!((metrics.cost, metrics.cost_used), (2.0 + 5.0, 1.0));
+    assert_eq!(metrics.cost, 2.0 + 5.0);
+    assert_eq!(metrics.cost_used, 1.0);
 }
 
 #[test]
@@ -509,11 +513,13 @@ fn the_course_of_use_and_latency_sums_up_to_the_figures() {
     let weights = (0..series.busy.len()).map(|place| if place + 1 < series.busy.len() { whole } else { last });
     let mean: f64 = series.busy.iter().zip(weights).map(|(busy, width)| f64::from(*busy) * width).sum();
     assert!((mean / world.now().0 as f64 - metrics.utilisation).abs() < 1e-4, "{mean} {}", metrics.utilisation);
-    assert!(series.busy.iter().all(|busy| (0.0..=1.0).contains(busy)) && series.busy.iter().any(|busy| *busy > 0.5));
+    assert!(series.busy.iter().all(|busy| (0.0..=1.0).contains(busy)));
+    assert!(series.busy.iter().any(|busy| *busy > 0.5));
     let told: u32 = series.latency.bars.iter().map(|(_, count)| count).sum();
     assert_eq!(u64::from(told), metrics.all.tasks);
     let most = series.latency.p99.iter().copied().fold(0.0, f32::max);
-    assert!(f64::from(most) >= metrics.all.turnaround.p99 && f64::from(most) <= metrics.all.turnaround.max * 1.07);
+    assert!(f64::from(most) >= metrics.all.turnaround.p99);
+    assert!(f64::from(most) <= metrics.all.turnaround.max * 1.07);
 
     // In small steps, and with looks at it between them.
     let mut slow = World::new(&scenario).unwrap();

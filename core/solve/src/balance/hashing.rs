@@ -116,7 +116,8 @@ fn permutations(case: &JsonInput, rows: &JsonInput, slots: u64) -> Result<Vec<Ta
         let parts = row.items()?;
         let [offset, skip] = &parts[..] else { return Err(row.mismatch("[offset, skip]")) };
         let last = slots as i64 - 1;
-        let (offset, skip) = (offset.as_integer(0, last)? as u64, skip.as_integer(1, last)? as u64);
+        let offset = offset.as_integer(0, last)? as u64;
+        let skip = skip.as_integer(1, last)? as u64;
         Ok(TableMember { host, weight: weights[host], offset, skip })
     };
     let fillers = rows.iter().enumerate().map(row).collect::<Result<Vec<_>, _>>()?;
@@ -160,9 +161,10 @@ fn named_nodes(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
 fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
     let Some(given) = case.optional("weights")? else { return Ok(vec![1; count]) };
     let weights = given.items()?;
-    match weights.len() == count {
-        true => read_weights(case, &weights),
-        false => Err(given.problem(format!("{} weights for {count}: expected one for each", weights.len()))),
+    if weights.len() == count {
+        read_weights(case, &weights)
+    } else {
+        Err(given.problem(format!("{} weights for {count}: expected one for each", weights.len())))
     }
 }
 
@@ -177,9 +179,10 @@ fn check_length<'a>(
     least: usize,
     max: usize,
 ) -> Result<Vec<JsonInput<'a>>, Problem> {
-    match (least..=max).contains(&items.len()) {
-        true => Ok(items),
-        false => Err(case.problem_at(key, format!("expected {least} to {max} of them, not {}", items.len()))),
+    if (least..=max).contains(&items.len()) {
+        Ok(items)
+    } else {
+        Err(case.problem_at(key, format!("expected {least} to {max} of them, not {}", items.len())))
     }
 }
 
@@ -189,9 +192,10 @@ fn texts<'a>(case: &JsonInput<'a>, key: &str, least: usize, max: usize) -> Resul
 
 /// Whether so many times so many are few enough to be looked at.
 fn check_steps(case: &JsonInput, key: &str, hosts: usize, times: u64) -> Result<(), Problem> {
-    match hosts as u64 * times <= STEPS_MAX {
-        true => Ok(()),
-        false => Err(case.problem_at(key, format!("{times} are too many for so many hosts"))),
+    if hosts as u64 * times <= STEPS_MAX {
+        Ok(())
+    } else {
+        Err(case.problem_at(key, format!("{times} are too many for so many hosts")))
     }
 }
 

@@ -50,7 +50,8 @@ fn whole_numbers(key: &'static str, values: &[u64]) -> Answer {
 
 /// `a`, `b`, `R_km` → `km`: the great-circle distance by the haversine formula.
 pub(in super::super) fn geo(case: &JsonInput) -> Result<Answer, Problem> {
-    let (a, b) = (read_coordinates(case, "a")?, read_coordinates(case, "b")?);
+    let a = read_coordinates(case, "a")?;
+    let b = read_coordinates(case, "b")?;
     let radius = case.positive("R_km")?;
     Ok(numbers([("km", radius * central_angle(a, b))]))
 }

@@ -54,11 +54,10 @@ pub(super) fn check_bounds(
         }
     }
     let last_arrival = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
-    match last_arrival.saturating_add(lengths) <= LONGEST {
-        true => Ok(()),
-        false => {
-            Err(case.problem_at("jobs", format!("all together would take more than {} ticks", LONGEST / 1_000_000)))
-        }
+    if last_arrival.saturating_add(lengths) <= LONGEST {
+        Ok(())
+    } else {
+        Err(case.problem_at("jobs", format!("all together would take more than {} ticks", LONGEST / 1_000_000)))
     }
 }
 
@@ -102,9 +101,10 @@ fn check_draws(case: &JsonInput, policy: &QueuePolicy, slices: u64, jobs: u64) -
         let message = format!("{draws} draws are too few: {slices} quanta are run");
         return Err(case.problem_at("params.random_draws", message));
     }
-    match slices.saturating_mul(jobs) <= SCAN_STEPS_MAX {
-        true => Ok(()),
-        false => Err(case.problem_at("params.quantum", format!("{slices} draws among {jobs} jobs are too many"))),
+    if slices.saturating_mul(jobs) <= SCAN_STEPS_MAX {
+        Ok(())
+    } else {
+        Err(case.problem_at("params.quantum", format!("{slices} draws among {jobs} jobs are too many")))
     }
 }
 
@@ -120,11 +120,10 @@ pub(super) fn check_slices(
     }
     let tick = policy.values().duration(0).0;
     let ticks: u64 = lengths.map(|length| length.0.div_ceil(tick)).fold(jobs, u64::saturating_add);
-    match ticks <= SLICES_MAX && ticks.saturating_mul(jobs) <= SCAN_STEPS_MAX {
-        true => Ok(ticks),
-        false => {
-            let message = format!("{ticks} ticks of {jobs} jobs are too many: expected fewer, or a longer tick");
-            Err(case.problem_at("params.tick", message))
-        }
+    if ticks <= SLICES_MAX && ticks.saturating_mul(jobs) <= SCAN_STEPS_MAX {
+        Ok(ticks)
+    } else {
+        let message = format!("{ticks} ticks of {jobs} jobs are too many: expected fewer, or a longer tick");
+        Err(case.problem_at("params.tick", message))
     }
 }

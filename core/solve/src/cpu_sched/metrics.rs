@@ -35,7 +35,8 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
     }
     let mut io = vec![0.0; jobs.len()];
     for (&job, &(time, until)) in order.iter().zip(&chart.io) {
-        (io[job], first_and_last[job].1) = (time.as_secs_f64(), first_and_last[job].1.max(until));
+        io[job] = time.as_secs_f64();
+        first_and_last[job].1 = first_and_last[job].1.max(until);
     }
     let ticks = |time: Time| time.as_secs_f64() / format.time_scale;
     let spans = jobs.iter().zip(&first_and_last).zip(io);
@@ -72,7 +73,8 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
 
 /// `first` and `last`: when it first ran and when it was done, in ticks; `io`: its time in I/O, which is no wait.
 fn metrics_of(job: &Job, first: f64, last: f64, io: f64) -> JobMetrics {
-    let (arrival, length) = (job.arrival.as_secs_f64(), job.length.as_secs_f64());
+    let arrival = job.arrival.as_secs_f64();
+    let length = job.length.as_secs_f64();
     let turnaround = last - arrival;
     JobMetrics {
         response: first - arrival,

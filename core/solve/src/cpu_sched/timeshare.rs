@@ -84,9 +84,10 @@ fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem>
 /// One entry for all levels, or as many as there are.
 fn per_level<'a>(given: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>>, Problem> {
     let list = one_or_many(given)?;
-    match !given.value().is_array() || list.len() == levels as usize {
-        true => Ok(list),
-        false => Err(given.problem(format!("expected {levels} entries, one a level, not {}", list.len()))),
+    if !given.value().is_array() || list.len() == levels as usize {
+        Ok(list)
+    } else {
+        Err(given.problem(format!("expected {levels} entries, one a level, not {}", list.len())))
     }
 }
 

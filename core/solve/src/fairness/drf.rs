@@ -85,11 +85,13 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
     if users.is_empty() || users.len() > USERS_MAX {
         return Err(case.problem_at("demands", format!("expected 1 to {USERS_MAX} users, not {}", users.len())));
     }
-    let (mut demands, mut steps) = (Vec::new(), Vec::new());
+    let mut demands = Vec::new();
+    let mut steps = Vec::new();
     for user in &users {
         let demand = user.items()?.iter().map(read_fraction).collect::<Result<Vec<_>, _>>()?;
         if demand.len() != capacity.len() {
-            let (expected, found) = (capacity.len(), demand.len());
+            let expected = capacity.len();
+            let found = demand.len();
             return Err(user.problem(format!("expected {expected} amounts, one of each resource, not {found}")));
         }
         if demand.iter().all(Fraction::is_zero) {

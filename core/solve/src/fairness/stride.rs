@@ -29,7 +29,8 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     for (place, stride) in strides.iter().enumerate() {
         queue.enqueue(Time::ZERO, client(place, *stride), EnqueueReason::Arrived);
     }
-    let (mut order, mut passes) = (String::new(), vec![0; strides.len()]);
+    let mut order = String::new();
+    let mut passes = vec![0; strides.len()];
     while picks
         .map_or(order.is_empty() || passes.iter().any(|pass| *pass != passes[0]), |picks| order.len() < picks as usize)
     {
@@ -69,9 +70,10 @@ fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
     let big = case.optional("big")?.map_or(Ok(10_000), |big| big.as_integer(1, 1_000_000_000_000))?;
     let stride = |tickets: &JsonInput| {
         let stride = big / tickets.as_integer(1, big)?;
-        match stride <= STRIDE_MAX {
-            true => Ok(stride),
-            false => Err(tickets.problem(format!("its stride would be {stride}: expected at most {STRIDE_MAX}"))),
+        if stride <= STRIDE_MAX {
+            Ok(stride)
+        } else {
+            Err(tickets.problem(format!("its stride would be {stride}: expected at most {STRIDE_MAX}")))
         }
     };
     given.iter().map(stride).collect()

@@ -23,10 +23,12 @@ struct Queue {
 impl Queue {
     /// What it gets whatever the others get; `None` for one that takes its part.
     fn fixed(&self) -> Option<i64> {
-        match () {
-            () if self.max == 0 => Some(0),
-            () if self.weight == 0.0 => Some(self.min),
-            () => None,
+        if self.max == 0 {
+            Some(0)
+        } else if self.weight == 0.0 {
+            Some(self.min)
+        } else {
+            None
         }
     }
 

@@ -22,9 +22,12 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
             hpa::by_utilization(current, target, &pods, tolerance).map_err(|invalid| to_problem(case, &invalid))?
         }
         "pods value" => {
-            let value = |given: &JsonInput| match given.value().is_null() {
-                true => Ok(Usage::Ready(None)),
-                false => Ok(Usage::Ready(Some(given.as_integer(0, AMOUNT_MAX)?))),
+            let value = |given: &JsonInput| {
+                if given.value().is_null() {
+                    Ok(Usage::Ready(None))
+                } else {
+                    Ok(Usage::Ready(Some(given.as_integer(0, AMOUNT_MAX)?)))
+                }
             };
             let values = case.list("values")?.iter().map(value).collect::<Result<Vec<_>, _>>()?;
             hpa::by_pod_value(current, target(case)?, &values, tolerance)
@@ -79,9 +82,10 @@ fn sum(case: &JsonInput) -> Result<u64, Problem> {
     let values = case.list("values")?;
     let values =
         values.iter().map(|value| Ok(value.as_integer(0, AMOUNT_MAX)? as u64)).collect::<Result<Vec<_>, _>>()?;
-    match values.is_empty() {
-        true => Err(case.problem_at("values", "expected at least one value, not 0")),
-        false => Ok(values.into_iter().fold(0, u64::saturating_add)),
+    if values.is_empty() {
+        Err(case.problem_at("values", "expected at least one value, not 0"))
+    } else {
+        Ok(values.into_iter().fold(0, u64::saturating_add))
     }
 }
 

@@ -17,10 +17,7 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
         "InterPodAffinity filter" => false,
         _ => return Err(plugin.mismatch(r#""InterPodAffinity score" or "InterPodAffinity filter""#)),
     };
-    let hard = match is_score {
-        true => case.integer("hard_pod_affinity_weight", 0, 100)?,
-        false => 1,
-    };
+    let hard = if is_score { case.integer("hard_pod_affinity_weight", 0, 100)? } else { 1 };
     let mut bench =
         SchedulerHarness::new(case, Profile { hard_pod_affinity_weight: hard as i32, ..Profile::default() })?;
     for (name, labels) in read::namespaces(case)? {
@@ -34,9 +31,10 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let labels = read::labels(&case.field("pod_labels", "an object of labels")?)?;
     let terms = read::terms(&case.field("pod_terms", "a list")?)?;
     let pod = bench.add_template(pod(read::namespace(case)?, labels, terms))?;
-    Ok(match is_score {
-        true => bench.scores(pod, Plugin::InterPodAffinity, &bench.all_nodes()),
-        false => bench.statuses(pod, Filter::InterPodAffinity),
+    Ok(if is_score {
+        bench.scores(pod, Plugin::InterPodAffinity, &bench.all_nodes())
+    } else {
+        bench.statuses(pod, Filter::InterPodAffinity)
     })
 }
 
@@ -56,35 +54,32 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
         _ => return Err(plugin.mismatch(r#""PodTopologySpread score" or "PodTopologySpread filter""#)),
     };
     let mut bench = SchedulerHarness::new(case, Profile::default())?;
-    let nodes = match is_score {
-        true => "candidate_nodes",
-        false => "nodes",
-    };
+    let nodes = if is_score { "candidate_nodes" } else { "nodes" };
     add_nodes(&mut bench, &case.field(nodes, "an object of nodes with their labels")?)?;
     let candidates = bench.all_nodes();
     if is_score {
         add_nodes(&mut bench, &case.field("other_nodes", "an object of nodes with their labels")?)?;
     }
     for given in case.list("pods")? {
-        let (namespace, labels) = (read::namespace(&given)?, read::labels_of(&given)?);
+        let namespace = read::namespace(&given)?;
+        let labels = read::labels_of(&given)?;
         bench.bind(&given, PodTemplate { namespace, labels, ..PodTemplate::default() })?;
     }
-    let (labels, excluded) = match is_score {
-        true => (case.optional("pod_labels")?, case.optional("nodes_excluded_by_affinity")?),
-        false => (
+    let (labels, excluded) = if is_score {
+        (case.optional("pod_labels")?, case.optional("nodes_excluded_by_affinity")?)
+    } else {
+        (
             Some(case.field("pod_labels", "an object of labels")?),
             Some(case.field("nodes_excluded_by_affinity", "a list of names")?),
-        ),
+        )
     };
     let excluded = excluded.map_or_else(|| Ok(Vec::new()), |given| read::texts(&given))?;
-    let required = match excluded.is_empty() {
-        true => None,
-        false => Some(vec![all_but(excluded).map_err(|invalid| to_problem(case, &invalid))?]),
+    let required = if excluded.is_empty() {
+        None
+    } else {
+        Some(vec![all_but(excluded).map_err(|invalid| to_problem(case, &invalid))?])
     };
-    let when = match is_score {
-        true => WhenUnsatisfiable::ScheduleAnyway,
-        false => WhenUnsatisfiable::DoNotSchedule,
-    };
+    let when = if is_score { WhenUnsatisfiable::ScheduleAnyway } else { WhenUnsatisfiable::DoNotSchedule };
     let constraints = case.list("constraints")?;
     let pod = bench.add_template(PodTemplate {
         namespace: read::namespace(case)?,
@@ -93,9 +88,10 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
         spread: constraints.iter().map(|given| constraint(given, when)).collect::<Result<_, _>>()?,
         ..PodTemplate::default()
     })?;
-    Ok(match is_score {
-        true => bench.scores(pod, Plugin::PodTopologySpread, &candidates),
-        false => bench.statuses(pod, Filter::PodTopologySpread),
+    Ok(if is_score {
+        bench.scores(pod, Plugin::PodTopologySpread, &candidates)
+    } else {
+        bench.statuses(pod, Filter::PodTopologySpread)
     })
 }
 

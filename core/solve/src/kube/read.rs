@@ -71,9 +71,10 @@ pub(super) fn tolerations(given: &JsonInput) -> Result<Vec<Toleration>, Problem>
             value: text_or_empty(given, "value")?,
             effect: effect.map(|effect| choice(&effect, &Effect::ALL)).transpose()?,
         };
-        match toleration.key.is_empty() && toleration.operator != Exists {
-            true => Err(given.problem_at("key", "expected the name of a taint: only Exists goes without")),
-            false => Ok(toleration),
+        if toleration.key.is_empty() && toleration.operator != Exists {
+            Err(given.problem_at("key", "expected the name of a taint: only Exists goes without"))
+        } else {
+            Ok(toleration)
         }
     };
     given.items()?.iter().map(toleration).collect()
@@ -149,9 +150,10 @@ fn kind(given: &JsonInput) -> Result<(bool, bool), Problem> {
     let word = kind.as_text()?.to_lowercase();
     let is = |words: &[&str]| words.iter().any(|part| word.contains(part));
     let required = given.optional("required")?.map_or(Ok(false), |required| required.as_flag())?;
-    match is(&["affinity", "anti", "required", "hard"]) {
-        true => Ok((is(&["anti"]), required || is(&["required", "hard"]))),
-        false => Err(kind.mismatch(r#""affinity", "anti", "required_affinity" or "required_anti""#)),
+    if is(&["affinity", "anti", "required", "hard"]) {
+        Ok((is(&["anti"]), required || is(&["required", "hard"])))
+    } else {
+        Err(kind.mismatch(r#""affinity", "anti", "required_affinity" or "required_anti""#))
     }
 }
 

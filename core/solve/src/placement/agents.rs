@@ -23,8 +23,8 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
     if capacity.len() != agents {
         return Err(case.problem_at("capacity", format!("expected {agents} numbers, not {}", capacity.len())));
     }
-    let (money, size) =
-        (AmountUnit::of(worth.iter().flatten()), AmountUnit::of(load.iter().flatten().chain(&capacity)));
+    let money = AmountUnit::of(worth.iter().flatten());
+    let size = AmountUnit::of(load.iter().flatten().chain(&capacity));
     let worth = worth.iter().map(|row| money.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
     let load = load.iter().map(|row| size.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
     let capacity = size.read_all(&capacity)?;

@@ -34,9 +34,10 @@ impl AmountUnit {
                 let number = given.as_number()?;
                 let millionths = (number * DECIMAL_SCALE).round();
                 let exact = (millionths / DECIMAL_SCALE - number).abs() <= f64::EPSILON * number;
-                match exact && (0.0..=DECIMAL_MAX).contains(&number) {
-                    true => Ok(millionths as u64),
-                    false => Err(given.mismatch("a number from 0 to 9000000000 with at most six decimals")),
+                if exact && (0.0..=DECIMAL_MAX).contains(&number) {
+                    Ok(millionths as u64)
+                } else {
+                    Err(given.mismatch("a number from 0 to 9000000000 with at most six decimals"))
                 }
             }
         }

@@ -126,8 +126,9 @@ fn fields<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<(String, JsonInput<
 fn format_cycle(names: &[String]) -> String {
     const SHOWN_MAX: usize = 20;
     let first = names.first().map_or("", |name| name);
-    match names.len() > SHOWN_MAX {
-        true => format!("{} → ... ({} in all) → {first}", names[..SHOWN_MAX].join(" → "), names.len()),
-        false => format!("{} → {first}", names.join(" → ")),
+    if names.len() > SHOWN_MAX {
+        format!("{} → ... ({} in all) → {first}", names[..SHOWN_MAX].join(" → "), names.len())
+    } else {
+        format!("{} → {first}", names.join(" → "))
     }
 }

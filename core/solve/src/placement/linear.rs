@@ -69,9 +69,10 @@ fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem
         return Ok(vec![pair(&bounds)?; variables]);
     }
     let pairs = items.iter().map(pair).collect::<Result<Vec<_>, _>>()?;
-    match pairs.len() == variables {
-        true => Ok(pairs),
-        false => Err(bounds.problem(format!("expected {variables} pairs, not {}", pairs.len()))),
+    if pairs.len() == variables {
+        Ok(pairs)
+    } else {
+        Err(bounds.problem(format!("expected {variables} pairs, not {}", pairs.len())))
     }
 }
 

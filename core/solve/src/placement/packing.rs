@@ -18,7 +18,8 @@ pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Probl
     let capacity = case.field("capacity", "a number")?;
     let given = numbers(case, "items", ITEMS_MAX)?;
     let unit = AmountUnit::of(given.iter().chain([&capacity]));
-    let (capacity, items) = (unit.read(&capacity)?, unit.read_all(&given)?);
+    let capacity = unit.read(&capacity)?;
+    let items = unit.read_all(&given)?;
     let found = bin_packing::search(capacity, &items, Budget::SECONDS).map_err(|item| too_large(&given[item]))?;
     let best = found.best.as_ref().ok_or_else(|| super::gave_up(case))?;
     let items: Vec<Vec<u64>> = items.into_iter().map(|item| vec![item]).collect();
@@ -106,7 +107,8 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
     let mut capacities = vec![Vec::new(); given_nodes.len()];
     let mut items = vec![Vec::new(); given_items.len()];
     for resource in ["cpu", "mem"] {
-        let (have, take) = (column(&given_nodes, resource)?, column(&given_items, resource)?);
+        let have = column(&given_nodes, resource)?;
+        let take = column(&given_items, resource)?;
         let unit = AmountUnit::of(have.iter().chain(&take));
         for (capacity, have) in capacities.iter_mut().zip(&have) {
             capacity.push(unit.read(have)?);

@@ -53,7 +53,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             _ => server.receive(reader.message(&event)?, servers.read_id_field(&event, "from")?),
         }
     }
-    let (status, disk) = (server.replica.status(), &server.boot.storage);
+    let status = server.replica.status();
+    let disk = &server.boot.storage;
     let chosen = server.replica.state.instances_from(Index::ZERO).filter(|(_, instance)| instance.chosen);
     Ok(answer(&json!({
         "role": word_of(&ROLES, &status.role),

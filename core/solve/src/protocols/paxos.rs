@@ -8,7 +8,8 @@ use switchyard_consensus::paxos::decree::{Decree, Step};
 use switchyard_consensus::paxos::{Acceptor, Synod};
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
-    let (servers, given) = (ServerNumbers::from_voters(case)?, case.field("given", "an object")?);
+    let servers = ServerNumbers::from_voters(case)?;
+    let given = case.field("given", "an object")?;
     let group = Group { id: servers.read_id_field(case, "self")?, all: servers.all() };
     let promised = given.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
     let mut disk = Acceptor { promised, accepted: accepted(&servers, &given)? };
@@ -37,7 +38,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             }
         }
     }
-    let (promised, accepted) = (servers.ballot_json(disk.promised), proposal(&servers, disk.accepted));
+    let promised = servers.ballot_json(disk.promised);
+    let accepted = proposal(&servers, disk.accepted);
     Ok(answer(&json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends})))
 }
 

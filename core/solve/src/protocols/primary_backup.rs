@@ -47,7 +47,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         responds = host.responses();
     }
     let Host { servers, server, due, .. } = &host;
-    let (Durable { view, synced_view, .. }, id) = (server.boot.storage.0, server.boot.id);
+    let Durable { view, synced_view, .. } = server.boot.storage.0;
+    let id = server.boot.id;
     let sends = server.sent_json(servers, |message| host.message_json(message));
     let mut shown = json!({"view": host.view_json(view), "sends": sends, "responds": responds});
     let (role, lease) = if servers.number(id) == 0 {
@@ -69,15 +70,16 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
 
 fn view(servers: &ServerNumbers, given: &JsonInput) -> ReadResult<View> {
     given.field_or("view", View::default(), |view| {
-        let (primary, backups) =
-            (Some(servers.read_id_field(view, "primary")?), servers.read_replica_set(view, "backups")?);
+        let primary = Some(servers.read_id_field(view, "primary")?);
+        let backups = servers.read_replica_set(view, "backups")?;
         Ok(View { number: Term(view.count("number")?), primary, backups })
     })
 }
 
 impl Host {
     fn new(case: &JsonInput) -> ReadResult<Self> {
-        let (mut servers, given) = (ServerNumbers::from_voters(case)?, case.field("given", "an object")?);
+        let mut servers = ServerNumbers::from_voters(case)?;
+        let given = case.field("given", "an object")?;
         // Server 0 is the service, which is the last replica.
         servers.0.retain(|number| *number != 0);
         servers.0.push(0);
@@ -90,7 +92,8 @@ impl Host {
             backups: option("backups", 1, 15)? as u8,
             ..Params::default()
         };
-        let (id, view) = (servers.read_id_field(case, "self")?, view(&servers, &given)?);
+        let id = servers.read_id_field(case, "self")?;
+        let view = view(&servers, &given)?;
         let is_service = servers.number(id) == 0;
         let is_complete =
             if is_service { given.field_or("acked", false, JsonInput::as_flag)? } else { view.members().contains(id) };
@@ -98,7 +101,8 @@ impl Host {
         let server = Server::new(id, &servers, params, (durable, journal(given.commands("log")?)));
         let mut host =
             Self { servers, server, now: 0, due: BTreeMap::new(), pings: BTreeMap::new(), pending_writes: Vec::new() };
-        let (commit, lease_until) = (Index(given.count_or("commit", 0)?), given.count_or("leaseUntil", 0)?);
+        let commit = Index(given.count_or("commit", 0)?);
+        let lease_until = given.count_or("leaseUntil", 0)?;
         if !is_service {
             host.server.fire(Timer::Ping);
             host.server.replica.assume_lease();

@@ -91,7 +91,8 @@ fn run<P: Protocol<Command = String>>(case: &JsonInput, params: P::Params, resig
             let id = servers.read_id_field(&step, "lead")?;
             elected.push(cluster.lead(id, servers.read_replica_set(&step, "with")?.with(id), resign));
         } else {
-            let (command, id) = (step.text("propose")?, servers.read_id_field(&step, "by")?);
+            let command = step.text("propose")?;
+            let id = servers.read_id_field(&step, "by")?;
             cluster.act(id, |server| server.propose(command, Stamp::default()));
             cluster.deliver_among(servers.read_replica_set(&step, "reaches")?.with(id));
         }

@@ -23,7 +23,9 @@ impl Clients {
         if place == self.latest.len() {
             self.latest.push((client.to_owned(), 0));
         }
-        let (session, serial, before) = (SessionId(place as u32), request as u32 + 1, self.latest[place].1);
+        let session = SessionId(place as u32);
+        let serial = request as u32 + 1;
+        let before = self.latest[place].1;
         self.executed.open(session);
         self.latest[place].1 = before.max(serial);
         (Stamp { session, serial, unanswered: serial }, serial > before)
@@ -35,10 +37,12 @@ impl Clients {
 }
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
-    let (servers, given) = (ServerNumbers::from_voters(case)?, case.field("given", "an object")?);
+    let servers = ServerNumbers::from_voters(case)?;
+    let given = case.field("given", "an object")?;
     let mut server =
         Server::<Vr<_, _>>::new(servers.read_id_field(case, "self")?, &servers, Params::default(), Storage::default());
-    let (view, commit) = (given.count_or("view", 0)?, Index(given.count_or("commit", 0)?));
+    let view = given.count_or("view", 0)?;
+    let commit = Index(given.count_or("commit", 0)?);
     let numbers = Numbers { starts: 1, view, last_normal_view: given.count_or("lastNormalView", view)? };
     (server.replica.numbers, server.boot.storage.0, server.replica.mode) =
         (numbers, numbers, given.choice("status", &MODES)?);
@@ -109,7 +113,9 @@ fn step(
 }
 
 fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
-    let (view, op, nonce) = (event.count("view"), event.index("opNumber"), event.count("nonce"));
+    let view = event.count("view");
+    let op = event.index("opNumber");
+    let nonce = event.count("nonce");
     let state = |previous| Ok(State { log: suffix(previous, event.commands("log")?), commit: event.index("commit")? });
     Ok(match event.text("type")? {
         "Prepare" => {

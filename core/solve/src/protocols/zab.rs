@@ -16,8 +16,10 @@ const PHASES: [(&str, Phase); 4] = [
 const ROLES: [(&str, Option<bool>); 3] = [("looking", None), ("following", Some(false)), ("leading", Some(true))];
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
-    let (servers, given) = (ServerNumbers::from_voters(case)?, case.field("given", "an object")?);
-    let (id, History { log, last }) = (servers.read_id_field(case, "self")?, history(&given)?);
+    let servers = ServerNumbers::from_voters(case)?;
+    let given = case.field("given", "an object")?;
+    let id = servers.read_id_field(case, "self")?;
+    let History { log, last } = history(&given)?;
     let disk = Storage {
         accepted_epoch: Term(given.count_or("acceptedEpoch", 0)?),
         current_epoch: Term(given.count_or("currentEpoch", 0)?),
@@ -27,7 +29,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let mut server = Server::<Zab<_, _>>::new(id, &servers, Params::default(), disk);
     let leader =
         given.choice("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.read_id_field(&given, "leader") });
-    let (phase, commit) = (given.choice("phase", &PHASES)?, Index(given.count_or("commit", 0)?));
+    let phase = given.choice("phase", &PHASES)?;
+    let commit = Index(given.count_or("commit", 0)?);
     server.replica.assume(leader.transpose()?, phase, commit, servers.read_replica_set(&given, "followers")?);
     // A case's AckNewLeader does not say which history it means: it is the one that the follower was sent.
     let mut offered = vec![Index::ZERO; servers.0.len()];
@@ -53,7 +56,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             }
         }
     }
-    let (status, disk) = (server.replica.status(), &server.boot.storage);
+    let status = server.replica.status();
+    let disk = &server.boot.storage;
     Ok(answer(&json!({
         "role": word_of(&ROLES, &status.leader.map(|leader| leader == id)),
         "phase": word_of(&PHASES, &server.replica.phase),
@@ -72,7 +76,8 @@ pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::of(&numbers, &case.field("servers", "a list")?)?;
     let mut cluster = Cluster::<Zab<_, ()>>::new(&servers, Params::default());
     for given in &list {
-        let (id, epoch) = (servers.read_id_field(given, "id")?, Term(given.count("currentEpoch")?));
+        let id = servers.read_id_field(given, "id")?;
+        let epoch = Term(given.count("currentEpoch")?);
         let last_zxid = given.field_or("lastZxid", Zxid::default(), zxid)?;
         let disk = Storage { accepted_epoch: epoch, current_epoch: epoch, last_zxid, ..Storage::default() };
         cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);

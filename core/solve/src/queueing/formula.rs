@@ -48,7 +48,9 @@ pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -
 pub(super) fn bounded(arrival_rate: f64, service_rate: f64, places: i64) -> Answer {
     let load = arrival_rate / service_rate;
     let ratio = load.min(1.0 / load);
-    let (mut weight, mut sum, mut moment) = (1.0, 0.0, 0.0);
+    let mut weight = 1.0;
+    let mut sum = 0.0;
+    let mut moment = 0.0;
     for step in 0..=places {
         let state = if load <= 1.0 { step } else { places - step };
         sum += weight;
@@ -149,7 +151,8 @@ pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result
 
 /// The load, and W and Wq of each class: of the highest and the lowest by name, of all as lists.
 pub(super) fn class_metrics(load: f64, times: &[(f64, f64)]) -> Answer {
-    let (high, low) = (times[0], times[times.len() - 1]);
+    let high = times[0];
+    let low = times[times.len() - 1];
     let list = |of: fn(&(f64, f64)) -> f64| Answer::List(times.iter().map(|times| Answer::Number(of(times))).collect());
     Answer::Record(vec![
         ("rho", Answer::Number(load)),

@@ -238,7 +238,8 @@ impl ServiceDistribution {
         let step = 2.0 * SPAN / f64::from(STEPS);
         let point = |place: i32| {
             let t = f64::from(place) * step - SPAN;
-            let (bend, slope) = (FRAC_PI_2 * libm::sinh(t), FRAC_PI_2 * libm::cosh(t));
+            let bend = FRAC_PI_2 * libm::sinh(t);
+            let slope = FRAC_PI_2 * libm::cosh(t);
             match *self {
                 Self::Uniform { low, high } => {
                     let half = (high - low) / 2.0;
@@ -285,7 +286,8 @@ impl ServiceDistribution {
 }
 
 fn read_uniform(given: &JsonInput) -> Result<ServiceDistribution, Problem> {
-    let (low, high) = (given.field("low", "a number from 0 up")?, given.positive("high")?);
+    let low = given.field("low", "a number from 0 up")?;
+    let high = given.positive("high")?;
     match low.as_number()? {
         bound if bound < 0.0 => Err(low.mismatch("a number from 0 up")),
         bound if bound > high => Err(low.mismatch("at most high")),
@@ -318,7 +320,8 @@ fn bounded_share(low: f64, high: f64, shape: f64) -> f64 {
 /// ∫ tⁿ f(t) dt from `low` to x for a bounded Pareto: α lowⁿ / share · ((x / low)ⁿ⁻ᵅ − 1) / (n − α), and the logarithm where
 /// n = α.
 fn bounded_moment(order: f64, low: f64, high: f64, shape: f64, x: f64) -> f64 {
-    let (power, span) = (order - shape, libm::log(x / low));
+    let power = order - shape;
+    let span = libm::log(x / low);
     let sum = if power == 0.0 { span } else { libm::expm1(power * span) / power };
     shape * libm::pow(low, order) / bounded_share(low, high, shape) * sum
 }
@@ -353,7 +356,9 @@ fn erlang_cdf(phases: i64, x: f64) -> f64 {
     if x > phases as f64 {
         return 1.0 - (0..phases).map(|count| poisson(x, count)).sum::<f64>();
     }
-    let (mut sum, mut term, mut count) = (0.0, poisson(x, phases), phases);
+    let mut sum = 0.0;
+    let mut term = poisson(x, phases);
+    let mut count = phases;
     while term > sum * 1e-17 {
         sum += term;
         count += 1;

@@ -112,9 +112,10 @@ impl Plan {
         let scenario = Scenario { seed: self.seed, ..scenarios::scenario(servers, queue(policy), workload) };
         let mut world = World::new(&scenario).map_err(|problem| case.problem_at("params", problem.to_string()))?;
         let mut meter = Meter { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
-        match world.run_some(Time::NEVER, self.samples.saturating_mul(STEPS_PER_JOB), &mut meter) {
-            true => meter.without_warm_up(case),
-            false => Err(case.problem_at("simulate", "this takes too long to simulate")),
+        if world.run_some(Time::NEVER, self.samples.saturating_mul(STEPS_PER_JOB), &mut meter) {
+            meter.without_warm_up(case)
+        } else {
+            Err(case.problem_at("simulate", "this takes too long to simulate"))
         }
     }
 
@@ -243,7 +244,8 @@ impl Meter {
 
     /// Jobs a unit of time, from the first arrival to the last.
     fn rate(&self) -> f64 {
-        let (first, last) = (self.jobs[0], self.jobs[self.jobs.len() - 1]);
+        let first = self.jobs[0];
+        let last = self.jobs[self.jobs.len() - 1];
         (self.jobs.len() - 1) as f64 / last.arrival.since(first.arrival).as_secs_f64().max(1e-6) * self.scale
     }
 
@@ -272,7 +274,9 @@ impl Meter {
 
 /// Numbers in the system by Little's law over the same jobs.
 fn markov_metrics(meter: &Meter, single: bool) -> Answer {
-    let (rate, time, wait) = (meter.rate(), meter.time(), meter.wait());
+    let rate = meter.rate();
+    let time = meter.time();
+    let wait = meter.wait();
     let mut fields = vec![
         ("rho", meter.load()),
         ("L", rate * time),
@@ -289,7 +293,9 @@ fn markov_metrics(meter: &Meter, single: bool) -> Answer {
 }
 
 fn fcfs_metrics(meter: &Meter) -> Answer {
-    let (rate, time, wait) = (meter.rate(), meter.time(), meter.wait());
+    let rate = meter.rate();
+    let time = meter.time();
+    let wait = meter.wait();
     let work = meter.mean(|job| job.work.as_secs_f64());
     let square = meter.mean(|job| job.work.as_secs_f64() * job.work.as_secs_f64());
     numbers([

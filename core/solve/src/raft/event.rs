@@ -162,9 +162,10 @@ impl RaftHarness {
         else {
             return Ok(None);
         };
-        let (place, of_place) = match hint.value().is_object() {
-            true => (read_index(&hint.field("index", "an index")?)?, hint.optional("term")?.as_ref().map(read_term)),
-            false => (read_index(hint)?, find(&is_term).map(|(_, given)| read_term(given))),
+        let (place, of_place) = if hint.value().is_object() {
+            (read_index(&hint.field("index", "an index")?)?, hint.optional("term")?.as_ref().map(read_term))
+        } else {
+            (read_index(hint)?, find(&is_term).map(|(_, given)| read_term(given)))
         };
         let place = Index(place.0.saturating_sub(is_after(&plain(name)).into()));
         Ok(Some((place, of_place.transpose()?.unwrap_or(self.current_term()))))

@@ -9,7 +9,8 @@ use switchyard_policies::batch::speculate::{Late, Running};
 
 /// `slots`, `gangs`, `by`, and `pods` when that is `pod` → the `starts` of the gangs.
 pub(crate) fn gang_admit(case: &JsonInput) -> SolveResult {
-    let (mut names, mut gangs) = (Vec::new(), Vec::new());
+    let mut names = Vec::new();
+    let mut gangs = Vec::new();
     for given in case.short_list("gangs")? {
         let name = given.text("name")?;
         if names.contains(&name) {
@@ -54,11 +55,13 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     let queue_names: Vec<_> = queues.iter().map(|(name, _)| name.as_str()).collect();
     let queue = |given: &JsonInput| name_index(given, &queue_names, "the name of a queue");
     let quotas = queues.iter().map(|(_, quota)| size(quota)).collect::<Result<Vec<_>, _>>()?;
-    let (mut names, mut running) = (Vec::new(), Vec::new());
+    let mut names = Vec::new();
+    let mut running = Vec::new();
     for given in case.short_list("running")? {
         let row = given.as_row(5)?;
         names.push(row[0].as_text()?);
-        let (priority, admitted) = (row[3].as_priority()?, row[4].as_millis()?.0);
+        let priority = row[3].as_priority()?;
+        let admitted = row[4].as_millis()?.0;
         running.push(Workload { queue: queue(&row[1])?, size: size(&row[2])?, priority, admitted });
     }
     let incoming = case.field("incoming", "an object")?;
@@ -73,7 +76,8 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
         let place = given.as_one_of(&["Never", "LowerPriority", "Any"][..options])?;
         Ok([Preempts::Never, Preempts::LowerPriority, Preempts::Any][place])
     };
-    let (reclaim, within) = (preempts("reclaimWithinCohort", 3)?, preempts("withinClusterQueue", 2)?);
+    let reclaim = preempts("reclaimWithinCohort", 3)?;
+    let within = preempts("withinClusterQueue", 2)?;
     let gone = Cohort { quotas: &quotas, running: &running, reclaim, within }.admit(&newcomer);
     let outcome = gone.as_ref().map_or("waits", |gone| if gone.is_empty() { "admitted" } else { "preempts" });
     let mut preempted: Vec<_> = gone.into_iter().flatten().map(|place| names[place]).collect();
@@ -91,10 +95,12 @@ pub(crate) fn late(case: &JsonInput) -> SolveResult {
         copies_max: case.read("copiesMax", JsonInput::as_quantity)?,
     };
     let copied = case.read_or("copied", |it| it.items()?.iter().map(JsonInput::as_text).collect(), Vec::new())?;
-    let (fields, mut tasks) = (case.field("running", "an object")?.fields_by_id()?, Vec::new());
+    let fields = case.field("running", "an object")?.fields_by_id()?;
+    let mut tasks = Vec::new();
     for (name, given) in &fields {
         let row = given.as_row(2)?;
-        let (age, progress) = (now - row[0].as_within(0.0, now)?, row[1].as_share()?);
+        let age = now - row[0].as_within(0.0, now)?;
+        let progress = row[1].as_share()?;
         tasks.push(Running { age, progress, copied: copied.contains(&name.as_str()) });
     }
     let is_asker_slow = case.read_or("askerSlow", JsonInput::as_flag, false)?;

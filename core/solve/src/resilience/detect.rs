@@ -16,7 +16,8 @@ fn phi_value(phi: f64) -> Answer {
 pub(crate) fn phi(case: &JsonInput) -> SolveResult {
     let formula = case.field("formula", "a text")?.as_one_of(FORMULAS)?;
     let deviation = if FORMULAS[formula] == "cassandra" { 1.0 } else { case.positive("sd_ms")? };
-    let (silence, mean) = (case.read("t_ms", JsonInput::as_amount)?, case.read("mean_ms", JsonInput::as_amount)?);
+    let silence = case.read("t_ms", JsonInput::as_amount)?;
+    let mean = case.read("mean_ms", JsonInput::as_amount)?;
     record([("phi", phi_value(phi_accrual::phi(formula, silence, mean, deviation)))])
 }
 
@@ -26,7 +27,8 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let mut monitor = Accrual::new(
         read_leaf_policy::<Detection>("phi_accrual", Some(&case.field("config", "an object")?), names)?.values(),
     );
-    let (mut clock, mut values) = (Time::ZERO, Vec::new());
+    let mut clock = Time::ZERO;
+    let mut values = Vec::new();
     for op in case.list("ops")? {
         let op = op.as_row(2)?;
         let now = op[0].advance_clock(&mut clock)?;
@@ -44,7 +46,8 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
         read_leaf_policy::<Detection>("chen", Some(case), "!intervalMs:heartbeat !marginMs:margin window:window")?
             .build();
     let Method::Heartbeats(mut monitor) = detector.method else { unreachable!("Chen's detector reads heartbeats") };
-    let (mut clock, mut suspected) = (Time::ZERO, Vec::new());
+    let mut clock = Time::ZERO;
+    let mut suspected = Vec::new();
     let mut from = f64::MAX;
     let deadlines = case.map_list("heartbeats", |heartbeat| {
         let row = heartbeat.as_row(2)?;
@@ -77,14 +80,17 @@ fn belief(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem
 }
 
 pub(crate) fn swim(case: &JsonInput) -> SolveResult {
-    let (me, mut tells, mut members) = (case.text("self")?, Vec::new(), BTreeMap::new());
+    let me = case.text("self")?;
+    let mut tells = Vec::new();
+    let mut members = BTreeMap::new();
     let mut own = Belief { incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?, ..Belief::default() };
     for (name, member) in case.field("members", "an object")?.fields()? {
         members.insert(name, member.as_row(2).and_then(|row| belief(&row[0], &row[1]))?);
     }
     for message in case.list("messages")? {
         let row = message.as_row(3)?;
-        let (about, rumour) = (row[1].as_text()?, belief(&row[0], &row[2])?);
+        let about = row[1].as_text()?;
+        let rumour = belief(&row[0], &row[2])?;
         if about != me {
             let known = members.entry(about.to_owned()).or_insert(rumour);
             *known = if rumour.overrides(*known) { rumour } else { *known };
@@ -106,7 +112,9 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
 pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
     let fail = case.read("failMs", JsonInput::as_millis)?;
     let forget = case.read_or("forgetMs", JsonInput::as_millis, fail + fail)?;
-    let (mut clock, mut table, mut looks) = (Time::ZERO, BTreeMap::<String, Row>::new(), Vec::new());
+    let mut clock = Time::ZERO;
+    let mut table = BTreeMap::<String, Row>::new();
+    let mut looks = Vec::new();
     for event in case.list("events")? {
         let event = event.as_row(2)?;
         let now = event[0].advance_clock(&mut clock)?;

@@ -22,7 +22,9 @@ pub(crate) fn closed(case: &JsonInput) -> SolveResult {
         Ok((it.read("demand", JsonInput::as_amount)?, it.read_or("delay", JsonInput::as_flag, false)?))
     })?;
     let think = case.read_or("thinkTime", JsonInput::as_amount, 0.0)?;
-    let (mut queues, mut response, mut throughput) = (vec![0.0; stations.len()], 0.0, 0.0);
+    let mut queues = vec![0.0; stations.len()];
+    let mut response = 0.0;
+    let mut throughput = 0.0;
     for clients in 1..=case.integer("clients", 1, 100 * i64::from(COUNT_MAX) / stations.len().max(100) as i64)? {
         for (queue, (demand, delay)) in queues.iter_mut().zip(&stations) {
             *queue = demand * if *delay { 1.0 } else { 1.0 + *queue };
@@ -74,7 +76,8 @@ pub(crate) fn n_plus_m(case: &JsonInput) -> SolveResult {
 
 /// Independent units are a chain with hot spares and a crew for each.
 pub(crate) fn k_of_n(case: &JsonInput) -> SolveResult {
-    let (units, up) = (case.integer("n", 1, COUNT_MAX.into())? as u32, case.read("A", JsonInput::as_share)?);
+    let units = case.integer("n", 1, COUNT_MAX.into())? as u32;
+    let up = case.read("A", JsonInput::as_share)?;
     let needed = case.integer("k", 1, units.into())? as u32;
     let chain = Chain {
         needed,

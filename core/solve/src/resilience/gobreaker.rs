@@ -16,7 +16,8 @@ const REPEATS_MAX: u32 = 10_000;
 
 pub(crate) fn solve(case: &JsonInput) -> SolveResult {
     let mut breaker = Breaker::new(read_policy(&case.field("config", "an object")?)?.values());
-    let (mut now, mut states) = (Time::ZERO, Vec::new());
+    let mut now = Time::ZERO;
+    let mut states = Vec::new();
     let key = if case.optional("calls")?.is_none() && case.optional("steps")?.is_some() { "steps" } else { "calls" };
     let counts = case.map_list(key, |entry| {
         let mut row = if entry.value().is_array() { entry.as_row(1)? } else { vec![entry.clone()] };

@@ -30,14 +30,14 @@ fn finagle(case: &JsonInput) -> SolveResult {
         "ttlMs:ttl minRetriesPerSec:reserve percentCanRetry:share",
     )?
     .build();
-    let (mut clock, mut granted, mut left) = (Time::ZERO, Vec::new(), i64::from(CALLS_MAX));
+    let mut clock = Time::ZERO;
+    let mut granted = Vec::new();
+    let mut left = i64::from(CALLS_MAX);
     for op in case.list("ops")? {
         let op = op.as_row(3)?;
-        let (now, retry, calls) = (
-            op[0].advance_clock(&mut clock)?,
-            op[1].as_one_of(&["request", "retry"])? == 1,
-            op[2].as_integer(0, left)?,
-        );
+        let now = op[0].advance_clock(&mut clock)?;
+        let retry = op[1].as_one_of(&["request", "retry"])? == 1;
+        let calls = op[2].as_integer(0, left)?;
         left -= calls;
         let sent = (0..calls).take_while(|_| try_send(&mut *gate, now, retry)).count();
         granted.extend(retry.then_some(sent as f64));
@@ -49,7 +49,8 @@ fn grpc(case: &JsonInput) -> SolveResult {
     let mut gate = grpc_budget::Throttle::new(
         read_leaf_policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
     );
-    let (now, mut may) = (Time::ZERO, Vec::new());
+    let now = Time::ZERO;
+    let mut may = Vec::new();
     let tokens = case.map_list("outcomes", |outcome| {
         let ok = outcome.as_one_of(&["ok", "fail"])? == 0;
         gate.on_ended(&Ended { sent: now, now, ok, in_flight: 1 });
@@ -87,7 +88,9 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
     })?;
     // At one instant ends, which are `false`, come before starts.
     let mut due: BTreeSet<_> = calls.iter().enumerate().map(|(place, call)| (call.0, true, place)).gather();
-    let (mut permitted, mut changes, mut state) = (Vec::new(), Vec::new(), Circuit::Closed);
+    let mut permitted = Vec::new();
+    let mut changes = Vec::new();
+    let mut state = Circuit::Closed;
     while let Some((now, starts, place)) = due.pop_first() {
         let (sent, ok, took) = calls[place];
         if starts {
@@ -109,10 +112,8 @@ pub(crate) fn concurrency(case: &JsonInput) -> SolveResult {
     let limits = if case.field("rule", "a text")?.as_one_of(&["aimd", "gradient"])? == 0 {
         let mut gate = read_leaf_policy::<Guard>("aimd", Some(case), names)?.build();
         case.map_list("samples", |sample| {
-            let (now, ok) = (
-                Time::ZERO + sample.read("rttMs", JsonInput::as_millis)?,
-                !sample.read_or("dropped", JsonInput::as_flag, false)?,
-            );
+            let now = Time::ZERO + sample.read("rttMs", JsonInput::as_millis)?;
+            let ok = !sample.read_or("dropped", JsonInput::as_flag, false)?;
             gate.on_ended(&Ended {
                 sent: Time::ZERO,
                 now,

@@ -48,7 +48,9 @@ pub(crate) fn red(case: &JsonInput) -> SolveResult {
     let mut red = Red::new(
         read_leaf_policy::<Admit>("red", Some(case), "!weight:weight !min:min !max:max !maxP:max_p")?.values(),
     );
-    let (draws, mut drawn, mut averages) = (case.map_list("draws", JsonInput::as_share)?, 0, Vec::new());
+    let draws = case.map_list("draws", JsonInput::as_share)?;
+    let mut drawn = 0;
+    let mut averages = Vec::new();
     let dropped = case.map_list("queue", |length| {
         let arrival = Arrival {
             queue: length.as_quantity()?,
@@ -69,7 +71,9 @@ pub(crate) fn red(case: &JsonInput) -> SolveResult {
 
 pub(crate) fn codel(case: &JsonInput) -> SolveResult {
     let mut codel = read_leaf_policy::<Admit>("codel", Some(case), "targetMs:target intervalMs:interval")?.build();
-    let (arrivals, mut next, mut dropped) = (times(case, "arrivals")?, 0, Vec::new());
+    let arrivals = times(case, "arrivals")?;
+    let mut next = 0;
+    let mut dropped = Vec::new();
     let served = list(times(case, "takes")?, |now| {
         let arrived = arrivals.partition_point(|at| *at <= now);
         while next < arrived {

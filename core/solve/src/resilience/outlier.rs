@@ -12,14 +12,16 @@ const EFFORT_MAX: u64 = 10_000_000;
 pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
     let policy = read_leaf_policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
-    let (hosts, until, mut clock) =
-        (case.integer("hosts", 1, 10_000)?, case.read("untilMs", JsonInput::as_millis)?, Time::ZERO);
+    let hosts = case.integer("hosts", 1, 10_000)?;
+    let until = case.read("untilMs", JsonInput::as_millis)?;
+    let mut clock = Time::ZERO;
     if until.0 / policy.values().duration(0).0 > EFFORT_MAX / hosts as u64 {
         return Err(case.problem_at("untilMs", format!("expected at most {} sweeps", EFFORT_MAX / hosts as u64)));
     }
     let signals = case.map_list("answers", |answer| {
         let row = answer.as_row(3)?;
-        let (node, ok) = (NodeId(row[1].as_integer(0, hosts - 1)? as u16), row[2].as_one_of(&["ok", "5xx"])? == 0);
+        let node = NodeId(row[1].as_integer(0, hosts - 1)? as u16);
+        let ok = row[2].as_one_of(&["ok", "5xx"])? == 0;
         Ok((row[0].advance_clock(&mut clock)?, Signal::Answer { node, ok, took: Duration::ZERO, canary: false }))
     })?;
     let loads: Vec<_> = (0..hosts as u16).map(|node| (NodeId(node), 0)).collect();

@@ -16,13 +16,15 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
     if kind > 0 && case.optional("capMs")?.is_none() {
         policy = policy.with("cap", Value::Duration(Duration::LONGEST));
     }
-    let (schedule, deadline) = (policy.build(), case.read_or("deadlineMs", JsonInput::as_amount, f64::INFINITY)? * 1e3);
+    let schedule = policy.build();
+    let deadline = case.read_or("deadlineMs", JsonInput::as_amount, f64::INFINITY)? * 1e3;
     let took = |attempt: usize| match case.optional("tookMs")? {
         Some(each) if each.value().is_array() => each.as_row(attempt + 1)?[attempt].as_amount(),
         all => all.map_or(Ok(0.0), |all| all.as_amount()),
     };
     let draws = case.read_or("draws", JsonInput::items, Vec::new())?;
-    let (mut delays, mut starts) = (Vec::new(), vec![0.0]);
+    let mut delays = Vec::new();
+    let mut starts = vec![0.0];
     loop {
         let made = delays.len();
         let now = deadline.min(starts[made] + took(made)? * 1e3);
@@ -45,18 +47,23 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
 }
 
 pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
-    let copy = |copy: &JsonInput| match copy.value().is_object() {
-        true => Ok((copy.read("fail", JsonInput::as_millis)?, true)),
-        false => Ok((copy.as_millis()?, false)),
+    let copy = |copy: &JsonInput| {
+        if copy.value().is_object() {
+            Ok((copy.read("fail", JsonInput::as_millis)?, true))
+        } else {
+            Ok((copy.as_millis()?, false))
+        }
     };
-    let (copies, mut policy) =
-        (case.map_list("answers", copy)?, read_leaf_policy::<Retry>("hedge", Some(case), "!delayMs:delay")?);
+    let copies = case.map_list("answers", copy)?;
+    let mut policy = read_leaf_policy::<Retry>("hedge", Some(case), "!delayMs:delay")?;
     policy
         .set("attempts", Value::Integer(copies.len() as i64))
         .map_err(|message| case.problem_at("answers", message))?;
     let schedule = policy.build();
     // In flight: when each copy ends, whether it fails, its number.
-    let (mut sent, mut in_flight, mut next) = (Vec::new(), std::collections::BTreeSet::new(), Some(Time::ZERO));
+    let mut sent = Vec::new();
+    let mut in_flight = std::collections::BTreeSet::new();
+    let mut next = Some(Time::ZERO);
     let mut failed_at = None;
     let won = loop {
         let first_end = in_flight.first().map_or(Time::NEVER, |copy: &(Time, bool, usize)| copy.0);
@@ -90,10 +97,15 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
     let mut world = World::new(&chain(case)?).map_err(|problem| case.problem(problem.message))?;
     let mut trace = Trace::new(10_000);
     world.run(Time::NEVER, &mut trace);
-    let (mut servers, mut worked, mut began) = (0, 0.0, Time::ZERO);
+    let mut servers = 0;
+    let mut worked = 0.0;
+    let mut began = Time::ZERO;
     for event in trace.iter() {
         match event.kind {
-            EventKind::TaskStarted { .. } => (servers, began) = (servers + 1, event.at),
+            EventKind::TaskStarted { .. } => {
+                servers += 1;
+                began = event.at;
+            }
             EventKind::TaskFinished { .. } | EventKind::TaskPreempted { .. } => {
                 worked += event.at.since(began).0 as f64
             }
@@ -114,10 +126,13 @@ fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
     let client = Client { propagate: case.field("propagated", "true or false")?.as_flag()?, ..Client::default() };
     let policies = Policies { client: Some(client), ..Policies::default() };
     let mut scenario = Scenario { version: VERSION, policies, ..Scenario::default() };
-    let (hops, mut now) = (case.field("hops", "a list")?.as_row(1)?, Time::ZERO);
+    let hops = case.field("hops", "a list")?.as_row(1)?;
+    let mut now = Time::ZERO;
     for (place, hop) in hops.iter().enumerate() {
-        let (hop, name) = (hop.as_row(2)?, format!("w{}", place + 1));
-        let (begins, work) = (now + hop[0].as_millis()?, hop[1].as_millis()?);
+        let hop = hop.as_row(2)?;
+        let name = format!("w{}", place + 1);
+        let begins = now + hop[0].as_millis()?;
+        let work = hop[1].as_millis()?;
         let calls = (place + 1 < hops.len()).then(|| format!("w{}", place + 2));
         let source = Source { class: name.clone(), nodes: vec![name.clone()], calls, ..Source::default() };
         scenario.workload.push(match place {

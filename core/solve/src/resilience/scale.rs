@@ -35,12 +35,13 @@ impl JsonInput<'_> {
 
 /// `replicas`, `min`, `max`, `syncS`, `recommended`, `up`, `down` → `replicas` after each recommendation.
 pub(crate) fn hpa_over_time(case: &JsonInput) -> SolveResult {
-    let (mut replicas, min) =
-        (case.read("replicas", JsonInput::as_quantity)?, case.read_or("min", JsonInput::as_quantity, 1)?);
+    let mut replicas = case.read("replicas", JsonInput::as_quantity)?;
+    let min = case.read_or("min", JsonInput::as_quantity, 1)?;
     let max = case.integer("max", min.into(), COUNT_MAX.into())? as u32;
     let sync = case.read_or("syncS", JsonInput::as_seconds, Duration::from_secs(15))?;
     let behaviors = [behavior(case, "up", Behavior::up())?, behavior(case, "down", Behavior::down())?];
-    let (mut autoscaler, mut now) = (Autoscaler::starting(replicas, [min, max], behaviors), Time::ZERO);
+    let mut autoscaler = Autoscaler::starting(replicas, [min, max], behaviors);
+    let mut now = Time::ZERO;
     let mut steps = Vec::new();
     for recommended in case.short_list("recommended")? {
         replicas = autoscaler.step(now, replicas, recommended.as_quantity()?).desired;
@@ -91,12 +92,14 @@ pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     let expander =
         [LeastWaste, MostPods, LeastNodes, Priority, Price][case.field("expander", "a text")?.as_one_of(&names)?];
     let pods = case.field("pods", "an object")?;
-    let (pod, count) = (size(&pods)?, pods.integer("count", 0, LIST_MAX as i64)?);
+    let pod = size(&pods)?;
+    let count = pods.integer("count", 0, LIST_MAX as i64)?;
     let pools = case.list("pools")?;
     if pools.len() > 100 {
         return Err(case.problem_at("pools", "expected at most 100 entries"));
     }
-    let (mut offers, mut nodes) = (Vec::new(), Vec::new());
+    let mut offers = Vec::new();
+    let mut nodes = Vec::new();
     for pool in &pools {
         let mut packing = Packing::new(size(pool)?, pool.read_or("room", JsonInput::as_quantity, COUNT_MAX)? as usize);
         packing.add(pod, count as u64);
@@ -120,7 +123,9 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     };
     let last_add = case.read_or("lastAddS", |it| Ok(Some(Time::ZERO + it.as_seconds()?)), None)?;
     // A node that a look does not list starts anew. Both lists are in the order of names.
-    let (mut clock, mut known, mut gone) = (Time::ZERO, Vec::<(String, Unneeded)>::new(), Vec::new());
+    let mut clock = Time::ZERO;
+    let mut known = Vec::<(String, Unneeded)>::new();
+    let mut gone = Vec::new();
     let mut removed = Vec::new();
     for look in case.list("looks")? {
         let row = look.as_row(2)?;
@@ -152,7 +157,8 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
 
 /// `scheme`, `from`, `to`, and `slots` for that scheme → the share of keys that is `moved`.
 pub(crate) fn data_moved(case: &JsonInput) -> SolveResult {
-    let (from, to) = (case.read("from", JsonInput::as_positive_count)?, case.read("to", JsonInput::as_positive_count)?);
+    let from = case.read("from", JsonInput::as_positive_count)?;
+    let to = case.read("to", JsonInput::as_positive_count)?;
     let schemes = ["modulo", "ring", "rendezvous", "jump", "ranges_even", "range_split", "slots"];
     let share = match schemes[case.field("scheme", "a text")?.as_one_of(&schemes)?] {
         "modulo" => moved::modulo(from, to),

@@ -29,10 +29,14 @@ impl Bench {
     }
 
     fn pick(&mut self, key: u32, nodes: &[NodeState]) -> usize {
-        let (task, key) = (TaskId(0), Key::Numbered(key));
-        let (work, region, demand) = (Duration::SECOND, RegionId(0), Resources::default());
+        let task = TaskId(0);
+        let key = Key::Numbered(key);
+        let work = Duration::SECOND;
+        let region = RegionId(0);
+        let demand = Resources::default();
         let request = Request { task, work, key, region, demand, weight: 1, vertex: None };
-        let (now, rng) = (Time::ZERO, &mut self.rng);
+        let now = Time::ZERO;
+        let rng = &mut self.rng;
         let mut cx = Context { now, rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
         self.balancer.pick(&mut cx, &request, nodes).unwrap().index()
     }
@@ -44,7 +48,9 @@ fn nodes(count: u16) -> Vec<NodeState> {
 
 fn without(nodes: &[NodeState], gone: usize) -> Vec<NodeState> {
     let mut nodes = nodes.to_vec();
-    (nodes[gone].removed, nodes[gone].up, nodes[gone].eligible) = (true, false, false);
+    nodes[gone].removed = true;
+    nodes[gone].up = false;
+    nodes[gone].eligible = false;
     nodes
 }
 
@@ -72,17 +78,20 @@ fn near(seen: f64, expected: f64, samples: f64) -> bool {
 #[test]
 fn one_of_n_that_leaves_moves_its_own_keys_only_and_one_that_comes_takes_its_share() {
     for n in [2_u16, 5, 10, 20] {
-        let (all, more) = (nodes(n), nodes(n + 1));
+        let all = nodes(n);
+        let more = nodes(n + 1);
         for policy in ["ketama", "rendezvous", "jump_hash"] {
             let before = homes(policy, &all);
             // Only the last bucket of jump hash can go.
             let gone = usize::from(if policy == "jump_hash" { n - 1 } else { n / 2 });
             let (forced, others) = moves(&before, &homes(policy, &without(&all, gone)), |from, _| from == gone);
             let (taken, shuffled) = moves(&before, &homes(policy, &more), |_, to| to == usize::from(n));
-            assert_eq!((others, shuffled), (0.0, 0.0), "{policy} {n}");
+            assert_eq!(others, 0.0, "{policy} {n}");
+            assert_eq!(shuffled, 0.0, "{policy} {n}");
             // Points on a ring are random too: 160 of them are off by about 8 percent.
             let spread = if policy == "ketama" { 0.35 / f64::from(n) } else { 0.0 };
-            let (leave, join) = (1.0 / f64::from(n), 1.0 / f64::from(n + 1));
+            let leave = 1.0 / f64::from(n);
+            let join = 1.0 / f64::from(n + 1);
             assert!(near(forced, leave, KEYS.into()) || (forced - leave).abs() < spread, "{policy} {n}: {forced}");
             assert!(near(taken, join, KEYS.into()) || (taken - join).abs() < spread, "{policy} {n}: {taken}");
         }
@@ -101,7 +110,8 @@ fn a_ring_of_a_size_and_a_table_move_a_few_keys_more_and_a_modulus_nearly_all() 
     assert!(near(stayed, 0.9, KEYS.into()), "{stayed}");
     // Believed down, a node keeps its points on the ring: then no other key moves.
     let mut down = all.clone();
-    (down[5].up, down[5].eligible) = (false, false);
+    down[5].up = false;
+    down[5].eligible = false;
     let (_, others) = moves(&homes("ring_hash", &all), &homes("ring_hash", &down), |from, _| from == 5);
     assert_eq!(others, 0.0);
 }
@@ -296,7 +306,8 @@ workload: [{{arrivals: {{poisson: {{rate: 20}}}}, service: {{fixed: 20ms}}, keys
 script: [{{at: 10s, crash: leader}}]
 "
         ));
-        assert!(world.tally().completed > 400 && world.tally().moved == 0, "{policy}: {:?}", world.tally());
+        assert!(world.tally().completed > 400, "{policy}: {:?}", world.tally());
+        assert!(world.tally().moved == 0, "{policy}: {:?}", world.tally());
     }
 }
 
@@ -345,7 +356,8 @@ script: [{{at: 20s, crash: w1}}, {{at: 35s, restart: w1}}, {{at: 40s, remove_nod
         let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
         let mut whole = Fingerprint::default();
         world.run(Time(30_000_000), &mut whole);
-        let (mut copy, mut again) = (world.clone(), whole);
+        let mut copy = world.clone();
+        let mut again = whole;
         world.run(Time::NEVER, &mut whole);
         copy.run(Time::NEVER, &mut again);
         assert_eq!(whole, again, "{}", entry.key);
@@ -358,7 +370,8 @@ fn the_world_counts_the_keys_that_move() {
     let [ketama, rendezvous, maglev, modulo, turns] =
         ["ketama", "rendezvous", "maglev", "modulo_hash", "round_robin"].map(moved);
     // About a fifth of the keys leave, and a fifth come to the new node.
-    assert!((60..110).contains(&ketama) && (60..110).contains(&rendezvous), "{ketama} {rendezvous}");
+    assert!((60..110).contains(&ketama), "{ketama} {rendezvous}");
+    assert!((60..110).contains(&rendezvous), "{ketama} {rendezvous}");
     assert!((60..110).contains(&maglev), "{maglev}");
     assert!((260..360).contains(&modulo), "{modulo}");
     assert!(turns > 5_000, "{turns}");

@@ -33,7 +33,8 @@ fn every_discipline_pays_for_a_switch() {
         params["context_switch"] = json!(2);
         let answer = answer(policy, &params, &[(0, 3), (3, 3)]);
         let end = if policy == "lottery" { &answer["finish"][1]["finish"] } else { &answer["makespan"] };
-        assert_eq!((end, noted(&answer)), (&json!(8), vec![]), "{policy}: {answer}");
+        assert_eq!(end, &json!(8), "{policy}: {answer}");
+        assert!(noted(&answer).is_empty(), "{policy}: {answer}");
     }
 }
 
@@ -49,7 +50,8 @@ fn periodic_jobs_pay_for_switches_too() {
     let case = json!({"policy": "edf", "params": {"horizon": 4, "context_switch": 1, "servers": 2}, "tasks": tasks});
     let answer = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     assert_eq!(answer["trace_start_end_task_job"], json!([[0, 2, 0, 1], [3, 4, 1, 1]]));
-    assert_eq!((&answer["jobs"][1]["missed"], noted(&answer)), (&json!(true), vec!["cases[0].params.servers"]));
+    assert_eq!(&answer["jobs"][1]["missed"], &json!(true));
+    assert_eq!(noted(&answer), vec!["cases[0].params.servers"]);
 }
 
 #[test]
@@ -61,9 +63,11 @@ fn a_parameter_that_the_policy_does_not_read_is_named() {
         ("priority_nonpreemptive", "preemptive", json!(true)),
     ] {
         let jobs = [(0, 3), (1, 1)];
-        let (with, without) = (answer(policy, &json!({key: value}), &jobs), answer(policy, &json!({}), &jobs));
+        let with = answer(policy, &json!({key: value}), &jobs);
+        let without = answer(policy, &json!({}), &jobs);
         assert_eq!(noted(&with), [format!("cases[0].params.{key}")]);
-        assert_eq!((&with["trace"], without.get("notes")), (&without["trace"], None));
+        assert_eq!(&with["trace"], &without["trace"]);
+        assert_eq!(without.get("notes"), None);
     }
     let jobs = [1, 2].map(|id| json!({"id": id, "arrival": 0, "length": 2, "io_every": 1}));
     let answers = answers(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": "fcfs", "jobs": jobs}]}));

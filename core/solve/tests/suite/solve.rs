@@ -40,7 +40,8 @@ fn compare(expected: &Value, seen: &Value, tolerance: &dyn Fn(f64) -> f64, path:
             pairs.try_for_each(|(place, (a, b))| compare(a, b, tolerance, &format!("{path}[{place}]")))
         }
         (Value::Number(a), Value::Number(b)) => {
-            let (a, b) = (a.as_f64().unwrap_or(f64::NAN), b.as_f64().unwrap_or(f64::NAN));
+            let a = a.as_f64().unwrap_or(f64::NAN);
+            let b = b.as_f64().unwrap_or(f64::NAN);
             if (a - b).abs() <= tolerance(a) { Ok(()) } else { Err(format!("{path}: expected {a}, not {b}")) }
         }
         (a, b) if a == b => Ok(()),
@@ -134,8 +135,8 @@ fn the_world_meets_theory_up_to_a_load_of_0_8() {
         run["simulate"] = json!({"samples": SAMPLES, "seed": 1});
         let seen = answers(&json!({"kind": "queueing/points", "cases": [run]})).remove(0);
         for (key, tolerance) in case["tolerance"].as_object().expect("tolerances") {
-            let (expected, seen) =
-                (case["expect"][key].as_f64().unwrap(), seen["expect"][key].as_f64().unwrap_or(f64::NAN));
+            let expected = case["expect"][key].as_f64().unwrap();
+            let seen = seen["expect"][key].as_f64().unwrap_or(f64::NAN);
             let off = (seen / expected - 1.0).abs();
             // The tolerances are four standard deviations of a run of 200,000 jobs.
             let allowed = tolerance.as_f64().unwrap() * (200_000.0 / SAMPLES).sqrt();
@@ -380,6 +381,7 @@ fn shared_servers_are_told_to_the_last_digit() {
         seen["per_job"].as_array().unwrap().iter().map(|job| job["finish"].as_f64().unwrap()).collect();
     // Six at a third until 0.5, seven at 2/7: the five have 5/6 left, done at 0.5 + 35/12.
     assert_eq!(finishes, [3.416667, 3.416667, 3.416667, 3.416667, 3.416667, 4.416667, 4.083333]);
-    assert_eq!((&seen["makespan"], &seen["trace"][6]), (&json!(4.416667), &json!([0.5, 4.083333, 6])));
+    assert_eq!(&seen["makespan"], &json!(4.416667));
+    assert_eq!(&seen["trace"][6], &json!([0.5, 4.083333, 6]));
     assert_eq!(seen["avg"]["response"], json!(0));
 }

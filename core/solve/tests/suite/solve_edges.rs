@@ -51,7 +51,8 @@ fn weights_may_have_decimals_and_deadlines_may_have_passed() {
     let solved = |case: Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     let jobs = json!([{"id": 0, "arrival": 0, "length": 3, "weight": 1.5}, {"id": 1, "arrival": 0, "length": 1, "weight": 0.25}]);
     let seen = solved(json!({"policy": "wspt", "params": {}, "tie_break": "ratio, then id", "jobs": jobs}));
-    assert_eq!((&seen["trace"], &seen["sum_weighted_completion"]), (&json!([[0, 3, 0], [3, 4, 1]]), &json!(5.5)));
+    assert_eq!(&seen["trace"], &json!([[0, 3, 0], [3, 4, 1]]));
+    assert_eq!(&seen["sum_weighted_completion"], &json!(5.5));
     let jobs = json!([{"id": 0, "arrival": 5, "length": 2, "deadline": 3}, {"id": 1, "arrival": 5, "length": 2, "deadline": 2}]);
     let seen = solved(json!({"policy": "edf", "params": {}, "tie_break": "id", "jobs": jobs}));
     assert_eq!(seen["trace"], json!([[5, 7, 1], [7, 9, 0]]));
@@ -64,9 +65,11 @@ fn fairness_at_its_edges() {
         |kind: &str, case: Value| answers(&json!({"kind": format!("fairness/{kind}"), "cases": [case]})).remove(0);
     // Decimals stay exact, and a resource with no capacity shares nothing and fits no user who needs it.
     let seen = solved("drf", json!({"capacity": [1, 0], "demands": [[0.1, 0], [0.3, 0], [0, 1]]}));
-    assert_eq!((&seen["tasks"], &seen["dominant_shares"]), (&json!([4, 2, 0]), &json!(["2/5", "3/5", "0"])));
+    assert_eq!(&seen["tasks"], &json!([4, 2, 0]));
+    assert_eq!(&seen["dominant_shares"], &json!(["2/5", "3/5", "0"]));
     let seen = solved("drf", json!({"capacity": [10], "demands": [[1], [1]], "weights": [3, 1]}));
-    assert_eq!((&seen["tasks"], &seen["used"]), (&json!([7, 3]), &json!(["10"])));
+    assert_eq!(&seen["tasks"], &json!([7, 3]));
+    assert_eq!(&seen["used"], &json!(["10"]));
     assert_eq!(
         solved("mesos", json!({"total": {"cpus": 0}, "allocations": {"b": {"cpus": 3}, "a": {}}})),
         json!({"shares": {"a": 0, "b": 0}, "order": ["a", "b"]})
@@ -107,9 +110,10 @@ fn fairness_at_its_edges() {
         ("jain", json!({"x": [1, -1]}), "cases[0].x[1]", "expected a number from 0 up, not -1"),
     ] {
         let seen = solved(kind, case);
-        let (found, said) =
-            (seen["error"]["path"].as_str().unwrap_or_default(), seen["error"]["message"].as_str().unwrap_or_default());
-        assert!(found == path && said.starts_with(message), "{kind} {seen}");
+        let found = seen["error"]["path"].as_str().unwrap_or_default();
+        let said = seen["error"]["message"].as_str().unwrap_or_default();
+        assert!(found == path, "{kind} {seen}");
+        assert!(said.starts_with(message), "{kind} {seen}");
     }
 }
 
@@ -117,9 +121,11 @@ fn fairness_at_its_edges() {
 fn lines_have_the_certified_digits() {
     let document =
         documents(PREDICTION).into_iter().find(|it| it["kind"] == json!("prediction/linear_regression")).unwrap();
-    let (case, seen) = (&cases(&document)[0], answers(&document).remove(0));
+    let case = &cases(&document)[0];
+    let seen = answers(&document).remove(0);
     for key in ["intercept", "slope", "residual_sd", "r_squared"] {
-        let (expected, seen) = (case["expect"][key].as_f64().unwrap(), seen[key].as_f64().unwrap());
+        let expected = case["expect"][key].as_f64().unwrap();
+        let seen = seen[key].as_f64().unwrap();
         assert!((seen / expected - 1.0).abs() < 1e-12, "{key}: {seen}, certified {expected}");
     }
 }
@@ -186,7 +192,8 @@ fn predictions_at_their_edges() {
     ] {
         let seen = solved(kind, case);
         let text = |key: &str| seen["error"][key].as_str().unwrap_or_default();
-        assert!(text("path") == path && text("message").starts_with(message), "{kind} {seen}");
+        assert!(text("path") == path, "{kind} {seen}");
+        assert!(text("message").starts_with(message), "{kind} {seen}");
     }
 }
 

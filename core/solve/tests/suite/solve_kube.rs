@@ -72,7 +72,8 @@ fn nodes_are_scored_by_how_full_they_would_be() {
     let with_gpu = || json!([["cpu", 1], ["memory", 1], ["nvidia.com/gpu", 1]]);
     let gpu = |cpu: u64, memory: u64, gpu: u64| json!({"cpu": cpu, "memory": memory, "nvidia.com/gpu": gpu});
     let silent = || json!({"containers": [{}]});
-    let (least, most) = ("NodeResourcesFit/LeastAllocated", "NodeResourcesFit/MostAllocated");
+    let least = "NodeResourcesFit/LeastAllocated";
+    let most = "NodeResourcesFit/MostAllocated";
     let balanced = "NodeResourcesBalancedAllocation";
     let sizes = [cm(4_000, 10_000), cm(6_000, 10_000)];
     let large = [cm(10_000, 20_000), cm(10_000, 20_000)];
@@ -135,7 +136,8 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
     let foo = || json!([["intel.com/foo", 1]]);
     let both = || json!([["intel.com/foo", 3], ["intel.com/bar", 5]]);
     let even = || json!([["cpu", 1], ["memory", 1]]);
-    let (emptier, fuller) = (json!([[0, 10], [100, 0]]), json!([[0, 0], [100, 1]]));
+    let emptier = json!([[0, 10], [100, 0]]);
+    let fuller = json!([[0, 0], [100, 1]]);
     let nodes = [extended(8, 4), extended(4, 8)];
     let sizes = [cm(4_000, 10_000), cm(6_000, 10_000)];
     for (nodes, existing, pod, weights, shape, expected) in [
@@ -188,7 +190,8 @@ fn preferred_labels_count_with_their_weights() {
 fn taints_keep_away_what_does_not_tolerate_them() {
     let taint = |key: &str, value: &str, effect: &str| json!({"key": key, "value": value, "effect": effect});
     let hard = || json!([taint("dedicated", "user1", "NoSchedule")]);
-    let (fits, no) = ("fits", "UnschedulableAndUnresolvable");
+    let fits = "fits";
+    let no = "UnschedulableAndUnresolvable";
     for (tolerations, taints, expected) in [
         (json!([]), hard(), no),
         (json!([]), json!([]), fits),
@@ -303,7 +306,9 @@ fn pods_draw_and_repel_each_other() {
         });
         assert_expected("interpod_affinity", &case, &each(expected));
     }
-    let (fits, no, never) = ("fits", "Unschedulable", "UnschedulableAndUnresolvable");
+    let fits = "fits";
+    let no = "Unschedulable";
+    let never = "UnschedulableAndUnresolvable";
     let required = |kind: &str, value: &str| json!([term(kind, json!(null), value, "region")]);
     for (labels, terms, existing, expected) in [
         (
@@ -466,7 +471,9 @@ fn uneven_spreading_is_refused() {
     let nodes = || json!({"a": node("a", "1"), "b": node("b", "1"), "x": node("x", "2"), "y": node("y", "2")});
     let three = || json!({"a": node("a", "1"), "b": node("b", "2"), "x": node("x", "3")});
     let uneven = || pods(&[("a", 2), ("b", 1), ("y", 3)], &json!({"foo": ""}));
-    let (fits, no, never) = ("fits", "Unschedulable", "UnschedulableAndUnresolvable");
+    let fits = "fits";
+    let no = "Unschedulable";
+    let never = "UnschedulableAndUnresolvable";
     let all = |a: &str, b: &str, x: &str, y: &str| json!({"a": a, "b": b, "x": x, "y": y});
     let mut odd = nodes();
     odd["b"] = json!({"zon": "1", "node": "b"});

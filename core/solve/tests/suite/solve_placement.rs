@@ -75,10 +75,8 @@ fn every_kind_has_the_fields_that_are_promised() {
         case["name"] = json!("n");
         case["remark"] = json!([1]);
         let named = answers(kind, &[case]).0.remove(0);
-        assert_eq!(
-            (&named["name"], named.as_object().unwrap().len()),
-            (&json!("n"), expected.as_object().unwrap().len() + 1)
-        );
+        assert_eq!(&named["name"], &json!("n"));
+        assert_eq!(named.as_object().unwrap().len(), expected.as_object().unwrap().len() + 1);
     }
 }
 
@@ -92,7 +90,8 @@ fn a_field_that_is_missing_or_of_another_type_is_an_error_in_its_place() {
                 let (seen, all_solved) = answers(kind, &[case, good.clone()]);
                 let path = seen[0]["error"]["path"].as_str().unwrap_or_default();
                 assert!(path.starts_with(&format!("cases[0].{key}")), "{kind} {key} {spoilt}: {}", seen[0]);
-                assert!(!all_solved && seen[1].get("error").is_none(), "{kind}: the other case is solved all the same");
+                assert!(!all_solved, "{kind}: the other case is solved all the same");
+                assert!(seen[1].get("error").is_none(), "{kind}: the other case is solved all the same");
             }
         }
     }

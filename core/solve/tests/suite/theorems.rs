@@ -50,7 +50,8 @@ fn mean_turnaround(policy: &str, params: &Value, jobs: &Value) -> f64 {
 fn busy_periods(answer: &Value) -> Vec<(f64, f64)> {
     let mut periods: Vec<(f64, f64)> = Vec::new();
     for entry in answer["trace"].as_array().expect("a trace") {
-        let (start, end) = (entry[0].as_f64().expect("a time"), entry[1].as_f64().expect("a time"));
+        let start = entry[0].as_f64().expect("a time");
+        let end = entry[1].as_f64().expect("a time");
         match periods.last_mut().filter(|last| last.1 >= start) {
             Some(last) => last.1 = last.1.max(end),
             None => periods.push((start, end)),

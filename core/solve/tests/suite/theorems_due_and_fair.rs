@@ -79,9 +79,10 @@ fn best(jobs: &[Job], cost: &dyn Fn(&Job, i64) -> i64, join: fn(i64, i64) -> i64
                 let rest = search.from(now + 1, left);
                 if done { (search.join)(rest, (search.cost)(&search.jobs[job], now + 1)) } else { rest }
             };
-            let found = match ready.is_empty() {
-                true => self.from(now + 1, left.clone()),
-                false => ready.into_iter().map(|job| after(self, job)).min().unwrap(),
+            let found = if ready.is_empty() {
+                self.from(now + 1, left.clone())
+            } else {
+                ready.into_iter().map(|job| after(self, job)).min().unwrap()
             };
             self.known.insert((now, left), found);
             found
@@ -359,7 +360,8 @@ proptest! {
 #[test]
 fn rate_monotonic_may_miss_above_its_bound_what_edf_meets() {
     let tasks = [(50, 25), (80, 35)];
-    assert!(utilisation(&tasks) > 0.828_428 && utilisation(&tasks) <= 1.0);
+    assert!(utilisation(&tasks) > 0.828_428);
+    assert!(utilisation(&tasks) <= 1.0);
     assert!(missed("rm", &tasks, 400) > 0);
     assert_eq!(missed("edf", &tasks, 400), 0);
     // Periods that divide each other go up to 1.

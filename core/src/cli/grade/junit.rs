@@ -6,8 +6,8 @@ use switchyard_diagram::escaped;
 
 pub fn xml(report: &Report) -> String {
     let tests = report.test_names.len() * report.submissions.len();
-    let (failures, errors) =
-        (report.submissions.iter().map(failures).sum::<usize>(), report.test_names.len() * report.unread_count());
+    let failures = report.submissions.iter().map(failures).sum::<usize>();
+    let errors = report.test_names.len() * report.unread_count();
     let suites: String = report.submissions.iter().map(|graded| suite(report, graded)).collect();
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
@@ -21,8 +21,10 @@ fn failures(graded: &GradedSubmission) -> usize {
 }
 
 fn suite(report: &Report, graded: &GradedSubmission) -> String {
-    let (name, tests) = (escaped(&graded.name), report.test_names.len());
-    let (failures, errors) = (failures(graded), tests - graded.results().len());
+    let name = escaped(&graded.name);
+    let tests = report.test_names.len();
+    let failures = failures(graded);
+    let errors = tests - graded.results().len();
     let mut xml =
         format!("  <testsuite name=\"{name}\" tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\">\n");
     if let Some(seed) = report.seed {

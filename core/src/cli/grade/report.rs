@@ -146,7 +146,8 @@ impl Report {
         let head = head.chain(has_participants.then_some("moodle_participant"));
         writer.write_record(head.map(|cell| text_cell(cell).into_owned()))?;
         for (graded, group) in self.submissions.iter().zip(self.duplicate_groups()) {
-            let (work, failed) = (graded.work.as_ref(), graded.results().iter().find(|mark| !mark.passed));
+            let work = graded.work.as_ref();
+            let failed = graded.results().iter().find(|mark| !mark.passed);
             let score = work.map(|work| work.score().to_string()).unwrap_or_default();
             let mut row = vec![graded.name.clone(), score, self.test_names.len().to_string()];
             row.extend(graded.results().iter().map(|mark| u8::from(mark.passed).to_string()));
@@ -174,7 +175,8 @@ impl Report {
     pub fn json(&self) -> Result<String> {
         let test = |(name, mark): (&String, &TestResult)| json!({"name": name, "passed": mark.passed, "message": mark.message, "link": mark.run_link});
         let submission = |(graded, group): (&GradedSubmission, Option<usize>)| {
-            let (work, Student { name, id, mail, .. }) = (graded.work.as_ref(), &graded.student);
+            let work = graded.work.as_ref();
+            let Student { name, id, mail, .. } = &graded.student;
             json!({
                 "submission": graded.name,
                 "score": work.ok().map(GradedWork::score),

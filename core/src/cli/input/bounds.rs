@@ -15,8 +15,10 @@ const PARSE_FACTOR: u64 = 8;
 /// A log or a table, loaded.
 pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
-    let (mut size, mut line) = (Length { read: 0, max: limit / 4 }, 0);
-    let (mut line_feeds, mut returns) = (0, 0);
+    let mut size = Length { read: 0, max: limit / 4 };
+    let mut line = 0;
+    let mut line_feeds = 0;
+    let mut returns = 0;
     incoming.load(|block| {
         size.add(block)?;
         let count = |end: u8| block.iter().filter(|byte| **byte == end).count() as u64;
@@ -26,9 +28,10 @@ pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
         }
         let last = block.iter().rev().position(|byte| matches!(byte, b'\n' | b'\r'));
         line = last.unwrap_or(line + block.len());
-        match line as u64 > limit / 200 {
-            true => Err(too_much(format_args!("a line of more than {}", Size(limit / 200)))),
-            false => Ok(()),
+        if line as u64 > limit / 200 {
+            Err(too_much(format_args!("a line of more than {}", Size(limit / 200))))
+        } else {
+            Ok(())
         }
     })
 }
@@ -36,13 +39,15 @@ pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
 /// All bytes of a scenario. It may be twice as long as a log, since it says the same in more words.
 pub fn load_scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     let limit = memory::limit().0;
-    let (mut size, mut tasks) = (Length { read: 0, max: limit / 2 }, 0);
+    let mut size = Length { read: 0, max: limit / 2 };
+    let mut tasks = 0;
     let loaded = incoming.load(|block| {
         // Every task has this key.
         tasks += String::from_utf8_lossy(block).matches("work:").count() as u64;
-        match tasks > limit / TASK_BYTES {
-            true => Err(too_much(format_args!("more than {} tasks", limit / TASK_BYTES))),
-            false => size.add(block),
+        if tasks > limit / TASK_BYTES {
+            Err(too_much(format_args!("more than {} tasks", limit / TASK_BYTES)))
+        } else {
+            size.add(block)
         }
     });
     loaded?.bytes(usize::MAX)
@@ -57,10 +62,7 @@ impl Length {
     fn add(&mut self, block: &[u8]) -> io::Result<()> {
         self.read += block.len() as u64;
         memory::allow_extra_bytes(block.len() as u64 * PARSE_FACTOR);
-        match self.read > self.max {
-            true => Err(too_much(format_args!("more than {}", Size(self.max)))),
-            false => Ok(()),
-        }
+        if self.read > self.max { Err(too_much(format_args!("more than {}", Size(self.max)))) } else { Ok(()) }
     }
 }
 

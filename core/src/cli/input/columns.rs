@@ -37,9 +37,10 @@ impl Columns {
 
     /// As [`super::scenario`]. With any column, the source is read as a table whatever it is called.
     pub fn scenario(&self, source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
-        match self.is_empty() {
-            true => super::scenario(source, sets),
-            false => LoadedScenario::imported(self.import(None, source)?, sets),
+        if self.is_empty() {
+            super::scenario(source, sets)
+        } else {
+            LoadedScenario::imported(self.import(None, source)?, sets)
         }
     }
 

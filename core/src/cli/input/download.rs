@@ -14,7 +14,8 @@ pub fn read_download(path: &str) -> Vec<File> {
 }
 
 fn files(path: &str) -> Result<Vec<File>> {
-    let (mut budget, mut files) = (UnpackBudget::default(), Vec::new());
+    let mut budget = UnpackBudget::default();
+    let mut files = Vec::new();
     if !Path::new(path).is_dir() {
         let bytes = if path == "-" { read_bounded(super::stdin())? } else { read(Path::new(path))? };
         if !is_archive(&bytes) {

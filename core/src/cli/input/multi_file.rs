@@ -67,7 +67,8 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
     let Some((first, format)) = files.iter().find_map(|file| Some((file, file.format?))) else {
         bail!("there are no Kubernetes manifests or Compose files in {}", sources.join(", "));
     };
-    let (mut taken, mut notes) = (Vec::new(), Vec::new());
+    let mut taken = Vec::new();
+    let mut notes = Vec::new();
     for file in &files {
         let is = || format!("{} is {}", display_name(&file.path), kind(file.format));
         match file.format {
@@ -96,7 +97,9 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
 
 /// Every file that says something, once, where it comes first.
 fn read(sources: &[String]) -> Result<Vec<File>> {
-    let (mut read, mut known, mut size) = (Vec::new(), BTreeSet::new(), 0);
+    let mut read = Vec::new();
+    let mut known = BTreeSet::new();
+    let mut size = 0;
     for source in sources {
         for path in files(source)? {
             if !known.insert(fs::canonicalize(&path).unwrap_or_else(|_| path.clone().into())) {

@@ -74,7 +74,10 @@ impl Draw {
             output::note("--script has no effect, because a recorded history or trace has no policies");
         }
         let view = self.view.or_else(|| judged.views().first().copied()).context("there are no events to draw")?;
-        let (width, language, theme, key) = (self.width, self.lang, self.theme, self.key.clone());
+        let width = self.width;
+        let language = self.lang;
+        let theme = self.theme;
+        let key = self.key.clone();
         let options = Options { view, width, language, theme, key, window: None };
         // Finding the pages draws the recording once more, so it waits until they are needed.
         let pages = LazyCell::new(|| judged.pages(&options));

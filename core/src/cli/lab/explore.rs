@@ -48,7 +48,8 @@ impl Explore {
              raft-two-campaigns: to search the runs of a scenario or a store, use switchyard hunt"
         );
         let limits = Limits { depth: self.depth, states: self.states, threads: threads(self.threads) };
-        let (spinner, began) = (progress::spinner(), Stopwatch::start());
+        let spinner = progress::spinner();
+        let began = Stopwatch::start();
         let mut show = |Progress { states, depth, .. }| {
             progress::show(&spinner, states, || format!("depth {depth}, {states} states"));
             true
@@ -61,14 +62,17 @@ impl Explore {
         }
         print(self.json, &found, || {
             let Exploration { states, transitions, depth, .. } = found;
-            let (seconds, which) = (began.elapsed().as_secs_f64(), if found.complete { "All" } else { "The first" });
+            let seconds = began.elapsed().as_secs_f64();
+            let which = if found.complete { "All" } else { "The first" };
             let head = format!("{which} {states} states, {transitions} transitions, depth {depth}, in {seconds:.2} s.");
             [head].into_iter().chain(found.properties.iter().map(line)).collect()
         })?;
-        Ok(match () {
-            () if refuted().next().is_some() => ExitCode::from(EXIT_NO),
-            () if found.properties.iter().any(|outcome| outcome.holds.is_none()) => ExitCode::from(EXIT_UNKNOWN),
-            () => ExitCode::SUCCESS,
+        Ok(if refuted().next().is_some() {
+            ExitCode::from(EXIT_NO)
+        } else if found.properties.iter().any(|outcome| outcome.holds.is_none()) {
+            ExitCode::from(EXIT_UNKNOWN)
+        } else {
+            ExitCode::SUCCESS
         })
     }
 }

@@ -87,7 +87,9 @@ impl Hunt {
     /// The counterexample with the lowest seed, and how many seeds were tried. Within the time limit, a thread skips only
     /// seeds above one that has a counterexample.
     fn search(&self, subject: &LabInput, condition: &str, began: &Stopwatch) -> Result<(Option<Catch>, u64), String> {
-        let (next, lowest, tried) = (AtomicU64::new(0), AtomicU64::new(self.seeds()), AtomicU64::new(0));
+        let next = AtomicU64::new(0);
+        let lowest = AtomicU64::new(self.seeds());
+        let tried = AtomicU64::new(0);
         let bar = if self.time_limit.is_some() { progress::spinner() } else { progress::bar(self.seeds()) };
         let has_time = || self.time_limit.is_none_or(|limit| began.elapsed().as_micros() < limit.0.into());
         let work = || loop {

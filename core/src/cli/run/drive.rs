@@ -104,9 +104,10 @@ impl RunDriver {
         }
         while !self.stopped {
             // Formatting an event costs many times as much as simulating it.
-            let arrived = match output::is_pipe_closed() {
-                true => self.advance(to, PROGRESS_STEPS, &mut ())?,
-                false => self.advance(to, PROGRESS_STEPS, sink)?,
+            let arrived = if output::is_pipe_closed() {
+                self.advance(to, PROGRESS_STEPS, &mut ())?
+            } else {
+                self.advance(to, PROGRESS_STEPS, sink)?
             };
             pause(&self.world, sink)?;
             self.stopped = self.is_abandoned();
@@ -120,7 +121,8 @@ impl RunDriver {
 
     /// One step, and a look at whether the run ends here; true when nothing was left to do until `to`.
     fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> Result<bool> {
-        let (before, mut seen) = (self.world.next_seq(), CategorySink::default());
+        let before = self.world.next_seq();
+        let mut seen = CategorySink::default();
         let arrived = self.advance(to, 1, &mut (&mut seen, &mut *sink))?;
         let stop = self.stop_condition.as_ref().filter(|_| self.world.next_seq() > before);
         self.stopped = stop.is_some_and(|sentence| sentence.holds(&self.world, seen.0));

@@ -126,7 +126,8 @@ fn names_in(folder: &Path, kind: fn(&FileType) -> bool) -> Vec<String> {
 }
 
 fn end_of(results: &Path) -> Option<String> {
-    let (mut file, mut end) = (File::open(results).ok()?, Vec::new());
+    let mut file = File::open(results).ok()?;
+    let mut end = Vec::new();
     file.seek(SeekFrom::Start(file.metadata().ok()?.len().saturating_sub(VERDICTS_LENGTH))).ok()?;
     file.read_to_end(&mut end).ok()?;
     Some(String::from_utf8_lossy(&end).into_owned())

@@ -70,10 +70,12 @@ impl Subject {
 fn page_of_link(source: &str) -> Option<String> {
     let (before, fragment) = source.rsplit_once('#').unwrap_or(("", source));
     let (place, query) = before.split_at(before.find('?').unwrap_or(before.len()));
-    let folder = match () {
-        () if lab::LabInput::is_experiment(fragment) || place.ends_with("/lab/") => "lab",
-        () if link::is_link(source) && !fragment.contains("://") => "play",
-        () => return None,
+    let folder = if lab::LabInput::is_experiment(fragment) || place.ends_with("/lab/") {
+        "lab"
+    } else if link::is_link(source) && !fragment.contains("://") {
+        "play"
+    } else {
+        return None;
     };
     Some(format!("{folder}/{query}#{fragment}"))
 }

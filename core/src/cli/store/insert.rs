@@ -59,7 +59,8 @@ struct Rows<'a> {
 impl Rows<'_> {
     /// A column that is equal in all rows is bound once. In a plain run more than half the columns of tasks are.
     fn insert(&self, db: &Connection, run: i64, at_once: usize) -> Result<()> {
-        let (first, width) = (self.rows.start, self.table.width());
+        let first = self.rows.start;
+        let width = self.table.width();
         let cell = |row: usize, column: usize| self.batch.cell(self.table, row * width + column);
         let varies = |column: &usize| {
             let first = cell(first, *column);

@@ -77,7 +77,8 @@ impl Options {
     fn delete(&self, db: &mut Connection) -> Result<String> {
         let named = self.run.map(|run| (RowOwner::Run, run)).or(self.sweep.map(|sweep| (RowOwner::Sweep, sweep)));
         let (owner, number) = named.context("expected the number of a run or a sweep")?;
-        let (name, rows) = (format!("{} {number}", owner.key_column()), owner.row_count(db, number)?);
+        let name = format!("{} {number}", owner.key_column());
+        let rows = owner.row_count(db, number)?;
         ensure!(rows > 0, "there is no {name}");
         if self.dry_run {
             return Ok(format!("would delete {name} with its {rows} rows\n"));
@@ -143,11 +144,12 @@ fn list(runs: &[StoredRun]) -> String {
             [&it.run, &it.state, &it.reached, &it.tasks, &it.seed, &claims, &it.fingerprint, &it.title];
         cells.map(ToString::to_string)
     };
-    match runs.is_empty() {
-        true => "no runs\n".to_owned(),
-        false => output::table(
+    if runs.is_empty() {
+        "no runs\n".to_owned()
+    } else {
+        output::table(
             ["run", "state", "reached", "tasks", "seed", "expectations", "fingerprint", "title"],
             runs.iter().map(line),
-        ),
+        )
     }
 }

@@ -15,7 +15,8 @@ const FONT_SIZE: f64 = 13.0;
 pub fn svg(conclusion: &Conclusion) -> String {
     let names = conclusion.design.settings.iter().map(|setting| Font::plain(FONT_SIZE).width(&setting.name));
     let left = 2.0 * MARGIN + names.fold(0.0, f64::max);
-    let (title, extent) = (&conclusion.design.title, report::provenance_line(conclusion));
+    let title = &conclusion.design.title;
+    let extent = report::provenance_line(conclusion);
     let mut pen = SvgBuilder::painting(ColourScheme::Light.paint());
     pen.text(MARGIN, 28.0, TextStyle::new(16.0, Colour::Text).bold(), title);
     pen.text(MARGIN, 48.0, TextStyle::new(FONT_SIZE, Colour::Soft), &extent);

@@ -97,7 +97,8 @@ impl<'a> StoppingRule<'a> {
 
     /// How many seeds count; `None` while trials are missing.
     pub fn sufficient_seeds(&mut self, trials: &Trials) -> Option<usize> {
-        let (all, settings) = (self.design.seeds as usize, self.design.settings.len());
+        let all = self.design.seeds as usize;
+        let settings = self.design.settings.len();
         self.complete_count += trials.all[self.complete_count..].iter().take_while(|trial| trial.is_some()).count();
         while self.seeds * settings <= self.complete_count {
             if self.seeds == all || (0..settings).all(|setting| self.is_narrow(trials, setting)) {
@@ -223,7 +224,8 @@ impl Conclusion<'_> {
         change.execute_batch(WORK_TABLES)?;
         let insert =
             |table, columns| rows::single_row_sql(&change, table, columns).map(|into| format!("INSERT INTO {into}"));
-        let (add_shortfall, add_estimate) = (insert("shortfalls", 3)?, insert("estimates", 12)?);
+        let add_shortfall = insert("shortfalls", 3)?;
+        let add_estimate = insert("estimates", 12)?;
         change.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
         for (setting, share) in self.shortfalls() {
             change.execute(&add_shortfall, params![sweep, setting, share])?;
@@ -231,8 +233,10 @@ impl Conclusion<'_> {
         change.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;
         for Comparison { figure, against, winner, rows, .. } in &self.comparisons {
             for row in rows {
-                let ([mean, low, high], [more, least, most]) = (numbers(row.estimate), numbers(row.difference));
-                let (seeds, wins) = (row.seeds as i64, *winner == Some(row.setting));
+                let [mean, low, high] = numbers(row.estimate);
+                let [more, least, most] = numbers(row.difference);
+                let seeds = row.seeds as i64;
+                let wins = *winner == Some(row.setting);
                 change.execute(
                     &add_estimate,
                     params![sweep, figure, row.setting, seeds, mean, low, high, against, more, least, most, wins],

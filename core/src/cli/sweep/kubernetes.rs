@@ -13,7 +13,8 @@ const NOBODY: u32 = 65_534;
 
 /// A list of both objects, in JSON.
 pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> Result<String> {
-    let (plan, key) = (sweep.portable_plan()?, sweep.key());
+    let plan = sweep.portable_plan()?;
+    let key = sweep.key();
     ensure!(
         plan.len() + sweep.scenario.len() < CONFIG_BYTES,
         "the scenario is too large for a ConfigMap, which holds 1 MiB"
@@ -24,7 +25,8 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
     let metadata =
         json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard", "app.kubernetes.io/instance": key}});
     let index = "metadata.annotations['batch.kubernetes.io/job-completion-index']";
-    let (part, store) = (format!("$(PART)/{parts}"), format!("/results/{key}-$(PART).db"));
+    let part = format!("$(PART)/{parts}");
+    let store = format!("/results/{key}-$(PART).db");
     let args = ["sweep", "/plan/plan.yaml", "--part", &part, "--store", &store, "--threads", "1"];
     let args: Vec<_> = args.map(str::to_owned).into_iter().chain(memory::limit_flag()).collect();
     let container = json!({

@@ -60,7 +60,8 @@ impl LoadedSweep {
 
     /// The plan for another machine, which has the scenario beside it as `scenario.yaml`.
     pub fn portable_plan(&self) -> Result<String> {
-        let (title, scenario) = (self.design.title.clone(), "scenario.yaml".to_owned());
+        let title = self.design.title.clone();
+        let scenario = "scenario.yaml".to_owned();
         Ok(serde_json::to_string(&Plan { title, scenario, set: Ordered::default(), ..self.plan.clone() })? + "\n")
     }
 

@@ -134,7 +134,8 @@ pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials
     csv.write_record(["setting", "seed", "fingerprint", "unmet"].into_iter().chain(figures))?;
     for (place, trial) in trials.all[..seeds * design.settings.len()].iter().flatten().enumerate() {
         let (replication, setting) = trials.replication_and_setting(place);
-        let (name, fingerprint) = (&design.settings[setting].name, format!("{:016x}", trial.fingerprint));
+        let name = &design.settings[setting].name;
+        let fingerprint = format!("{:016x}", trial.fingerprint);
         let unmet = trial.unmet_claims.as_deref().map(text_cell);
         csv.serialize((text_cell(name), design.seed(replication), fingerprint, unmet, &trial.values))?;
     }

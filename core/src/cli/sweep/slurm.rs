@@ -20,7 +20,8 @@ use std::path::Path;
 pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Options) -> Result<bool> {
     let folder = std::path::absolute(options.database().with_extension("parts"))?.join(sweep.key());
     fs::create_dir_all(&folder).with_context(|| format!("{} cannot be made", folder.display()))?;
-    let (name, mut ended) = (format!("switchyard-{}", sweep.key()), None);
+    let name = format!("switchyard-{}", sweep.key());
+    let mut ended = None;
     if !options.dry_run {
         ended = Submitted::read(&folder);
         let queued = array::count_queued_parts(&name, ended.as_ref())?;
@@ -38,7 +39,8 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
     let missing = (0..trials.all.len()).filter(|place| trials.all[*place].is_none());
     let parts: BTreeSet<_> =
         missing.map(|place| trials.replication_and_setting(place).0 % options.parts as usize + 1).collect();
-    let (array, cut) = (ranges(&parts), (sweep.design.seeds, options.parts));
+    let array = ranges(&parts);
+    let cut = (sweep.design.seeds, options.parts);
     if let Some(ended) = ended.filter(|ended| ended.cut == cut) {
         let failed = format!("parts {array} of job {} ended unfinished: {}", ended.job, log(&folder, &parts));
         // A call in a loop would submit for ever what cannot succeed.
@@ -85,11 +87,13 @@ fn log(folder: &Path, parts: &BTreeSet<usize>) -> String {
 fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
     let limit = memory::limit_flag().map(|flag| format!(" {flag}")).unwrap_or_default();
     // Slurm takes the whole path of the output for a pattern, the folder included. Its own log has the reason of a kill, too.
-    let (output, redirection) = match folder.to_string_lossy().contains(['%', '\\']) {
-        true => ("/dev/null", r#" >>"part-$SLURM_ARRAY_TASK_ID.log" 2>&1"#),
-        false => ("part-%a.log", ""),
+    let (output, redirection) = if folder.to_string_lossy().contains(['%', '\\']) {
+        ("/dev/null", r#" >>"part-$SLURM_ARRAY_TASK_ID.log" 2>&1"#)
+    } else {
+        ("part-%a.log", "")
     };
-    let (program, folder) = (quoted(&std::env::current_exe()?)?, quoted(folder)?);
+    let program = quoted(&std::env::current_exe()?)?;
+    let folder = quoted(folder)?;
     Ok(format!(
         r#"#!/bin/sh
 #SBATCH --job-name={name}

@@ -23,7 +23,8 @@ pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
     for (sweep, design, _) in trials::sweeps(db)? {
         let trials = Trials::read(db, sweep, &design)?;
         let state = if conclusion::of(&design, &trials).is_some() { "finished" } else { "unfinished" };
-        let (trials, planned) = (trials.completed_count(), design.trials());
+        let trials = trials.completed_count();
+        let planned = design.trials();
         all.push(StoredSweep { sweep, title: design.title, version: design.version, state, trials, planned });
     }
     Ok(all)

@@ -76,7 +76,8 @@ impl Trials {
     }
 
     pub fn read(db: &Connection, sweep_number: i64, design: &Design) -> Result<Self> {
-        let (settings, figures) = (design.settings.len(), design.figures.len());
+        let settings = design.settings.len();
+        let figures = design.figures.len();
         let mut all = vec![None; design.trials()];
         let mut query = db.prepare(
             "SELECT replication, setting, figure, value, fingerprint, unmet
@@ -84,7 +85,8 @@ impl Trials {
         )?;
         for row in query.query_map(params![sweep_number, design.seeds], |row| row.try_into())? {
             let (replication, setting, figure, value, fingerprint, unmet_claims): (u32, u16, u16, _, String, _) = row?;
-            let (setting, figure) = (usize::from(setting), usize::from(figure));
+            let setting = usize::from(setting);
+            let figure = usize::from(figure);
             ensure!(
                 setting < settings && figure < figures,
                 "sweep {sweep_number} has a trial that is not in its design"
@@ -158,8 +160,10 @@ impl Trials {
         let [add_trial, add_value, add_work] = &mut inserts;
         for (place, trial) in new {
             let (replication, setting) = self.replication_and_setting(place);
-            let (seed, fingerprint) = (design.seed(replication).to_string(), format!("{:016x}", trial.fingerprint));
-            let (replication, setting) = (replication as i64, setting as i64);
+            let seed = design.seed(replication).to_string();
+            let fingerprint = format!("{:016x}", trial.fingerprint);
+            let replication = replication as i64;
+            let setting = setting as i64;
             add_trial.execute(params![
                 self.sweep_number,
                 replication,

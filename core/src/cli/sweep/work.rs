@@ -45,12 +45,17 @@ pub fn run(
     };
     let due: Vec<_> =
         (0..design.trials()).filter(is_due).map(|place| (place, trials.replication_and_setting(place))).collect();
-    let (next, is_over, bar) = (AtomicUsize::new(0), AtomicBool::new(false), progress::bar(due.len() as u64));
+    let next = AtomicUsize::new(0);
+    let is_over = AtomicBool::new(false);
+    let bar = progress::bar(due.len() as u64);
     let mut ran = 0;
     let kept = thread::scope(|scope| {
         let (sender, done) = mpsc::sync_channel(BACKLOG);
         for _ in 0..threads.min(due.len()).min(THREADS_MAX) {
-            let (sender, due, next, is_over) = (sender.clone(), &due, &next, &is_over);
+            let sender = sender.clone();
+            let due = &due;
+            let next = &next;
+            let is_over = &is_over;
             thread::Builder::new().spawn_scoped(scope, move || {
                 while let Some(&(place, (replication, setting))) = due.get(next.fetch_add(1, Relaxed))
                     && let Some(trial) = trial(sweep, setting, design.seed(replication), is_over).transpose()

@@ -69,10 +69,13 @@ impl ProgramRunner {
         if self.clock == Clock::Real || test.concurrency == 1 && test.nodes.len() == 1 {
             return Ok(None);
         }
-        let (folder, name, mut log) = (scratch_folder()?, &test.nodes[0], NodeLog::default());
+        let folder = scratch_folder()?;
+        let name = &test.nodes[0];
+        let mut log = NodeLog::default();
         let Ok(mut process) = Process::start(self.program.command(folder.path(), None)) else { return Ok(None) };
         let init = |id| json!({"src": "c0", "dest": name, "body": {"type": "init", "msg_id": id, "node_id": name, "node_ids": test.nodes}});
-        let (began, patience) = (Stopwatch::start(), Duration::from_micros(test.init_timeout.0));
+        let began = Stopwatch::start();
+        let patience = Duration::from_micros(test.init_timeout.0);
         let mut is_healthy = process.write(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
         while is_healthy && process.lines.is_empty() {
             let ready = poll([&process].into_iter(), Duration::from_millis(100))[0];
@@ -96,7 +99,10 @@ impl ProgramRunner {
                 path.map(|path| File::create(&path).with_context(|| format!("{} cannot be written", path.display())));
             Ok(NodeLog::new(file.transpose()?, (self.copies_logs && logs.is_some()).then(|| name.clone())))
         };
-        let (program, folder, clock, progress) = (&self.program, scratch_folder()?, self.clock, self.progress.as_ref());
+        let program = &self.program;
+        let folder = scratch_folder()?;
+        let clock = self.clock;
+        let progress = self.progress.as_ref();
         let setup = ClusterSetup {
             program,
             folder: folder.path(),
@@ -113,7 +119,8 @@ impl ProgramRunner {
         cluster.stop();
         let clause = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.what);
         let crash = run.abort.as_ref().map(|abort| {
-            let (mut message, member) = (clause(abort), &cluster.nodes[abort.node]);
+            let mut message = clause(abort);
+            let member = &cluster.nodes[abort.node];
             message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
             message.extend(
                 member.last_input.iter().map(|line| format!("\n  its last input: {line}{}", member.log.tail_section())),
@@ -126,7 +133,8 @@ impl ProgramRunner {
         };
         let obstacle = run.abort.as_ref().filter(|_| clock != Clock::Real).filter(is_obstacle).map(clause);
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
-            let (name, log) = (&test.nodes[node], cluster.nodes[node].log.tail_section());
+            let name = &test.nodes[node];
+            let log = cluster.nodes[node].log.tail_section();
             format!("{name} has hung or fallen silent: it has sent nothing since this request\n  {request}{log}")
         });
         let flooded = cluster.nodes.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_truncated());

@@ -110,8 +110,8 @@ impl<'a> Cluster<'a> {
         let (total, count) =
             waits.iter().fold((0, 0), |sum, it| (sum.0 + it.total.as_micros() as u64, sum.1 + it.count));
         let mut lag = Lag::default();
-        (lag.host_delay_max, lag.mean_wait) =
-            (clock::Duration(self.max_lateness.as_micros() as u64), clock::Duration(total / count.max(1)));
+        lag.host_delay_max = clock::Duration(self.max_lateness.as_micros() as u64);
+        lag.mean_wait = clock::Duration(total / count.max(1));
         lag.wait_share_max = waits.iter().map(|it| it.total.div_duration_f64(length)).fold(0.0, f64::max).min(1.0);
         Some(lag)
     }
@@ -134,7 +134,8 @@ impl<'a> Cluster<'a> {
 
     fn prepare(&mut self, now: Time, node: usize, seed: u64) {
         let command = self.setup.program.command(self.setup.folder, self.is_virtual().then_some((now, seed)));
-        (self.nodes[node].command, self.nodes[node].has_joined) = (Some(command), false);
+        self.nodes[node].command = Some(command);
+        self.nodes[node].has_joined = false;
     }
 
     /// Starts a node for its first line, and 1 more for each further core. In virtual time the others would only keep it from

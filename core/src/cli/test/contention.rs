@@ -12,7 +12,8 @@ pub struct CpuWaits {
 
 impl CpuWaits {
     pub fn of(process: u32) -> Self {
-        let (mut waits, mut processes) = (Self::default(), vec![u64::from(process)]);
+        let mut waits = Self::default();
+        let mut processes = vec![u64::from(process)];
         while let Some(process) = processes.pop() {
             for thread in fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten().flatten() {
                 let numbers = |name| -> Vec<u64> {

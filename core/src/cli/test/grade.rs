@@ -25,7 +25,9 @@ pub struct Grade {
 pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Grade> {
     let mut bench =
         ProgramRunner { program: Program::new(program, &[])?, clock: Clock::Auto, copies_logs: false, progress: None };
-    let (tests, mut sentence, mut unknown) = (challenge.tests(), String::new(), None);
+    let tests = challenge.tests();
+    let mut sentence = String::new();
+    let mut unknown = None;
     for (seed, test) in (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test))) {
         let played = bench.play((test, &Script::draw(test, seed)), None, false, &mut |_| {})?;
         if let Some(crash) = played.crash {

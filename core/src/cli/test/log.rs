@@ -59,9 +59,10 @@ impl NodeLog {
     pub fn tail_section(&self) -> String {
         let text = String::from_utf8_lossy(&self.tail);
         let lines: Vec<_> = text.lines().map(|line| format!("\n    {}", cut(line, 300))).collect();
-        match lines.is_empty() {
-            true => "\n  its log is empty".to_owned(),
-            false => format!("\n  the end of its log:{}", lines[lines.len().saturating_sub(TAIL_LINES)..].concat()),
+        if lines.is_empty() {
+            "\n  its log is empty".to_owned()
+        } else {
+            format!("\n  the end of its log:{}", lines[lines.len().saturating_sub(TAIL_LINES)..].concat())
         }
     }
 }

@@ -46,8 +46,9 @@ impl Process {
         supervise();
         let mut child = command.spawn()?;
         let group = ProcessGroup::of(child.id());
-        let (stdin, stdout, stderr) =
-            (child.stdin.take().expect("it is piped"), child.stdout.take(), child.stderr.take());
+        let stdin = child.stdin.take().expect("it is piped");
+        let stdout = child.stdout.take();
+        let stderr = child.stderr.take();
         let (unwritten, partial, lines) = Default::default();
         let process = Self { child, group, stdin, stdout, stderr, unwritten, partial, lines };
         for descriptor in process.descriptors() {
@@ -58,7 +59,8 @@ impl Process {
     }
 
     fn descriptors(&self) -> [i32; 3] {
-        let (stdout, stderr) = (self.stdout.as_ref(), self.stderr.as_ref());
+        let stdout = self.stdout.as_ref();
+        let stderr = self.stderr.as_ref();
         [self.stdin.as_raw_fd(), stdout.map_or(-1, AsRawFd::as_raw_fd), stderr.map_or(-1, AsRawFd::as_raw_fd)]
     }
 
@@ -66,9 +68,10 @@ impl Process {
     pub fn write(&mut self, parts: &[&str]) -> Result<(), String> {
         parts.iter().chain(&["\n"]).for_each(|part| self.unwritten.extend(part.as_bytes()));
         self.flush();
-        match self.unwritten.len() > UNREAD_MAX {
-            true => Err(format!("has left more than {} MB of its input unread", UNREAD_MAX / 1_000_000)),
-            false => Ok(()),
+        if self.unwritten.len() > UNREAD_MAX {
+            Err(format!("has left more than {} MB of its input unread", UNREAD_MAX / 1_000_000))
+        } else {
+            Ok(())
         }
     }
 
@@ -102,9 +105,10 @@ impl Process {
                 }
             });
         }
-        match self.partial.len() > LINE_MAX {
-            true => Err(format!("printed more than {} MB without ending the line", LINE_MAX / 1_000_000)),
-            false => Ok(()),
+        if self.partial.len() > LINE_MAX {
+            Err(format!("printed more than {} MB without ending the line", LINE_MAX / 1_000_000))
+        } else {
+            Ok(())
         }
     }
 

@@ -21,7 +21,8 @@ pub struct Program {
 impl Program {
     /// A bare name that is no file here is looked up on the PATH: it is an interpreter, and its arguments may name files.
     pub fn new(path: &Path, arguments: &[OsString]) -> Result<Self> {
-        let (name, preloads) = (path.display(), Preloads::write()?);
+        let name = path.display();
+        let preloads = Preloads::write()?;
         if let Some(interpreter) = on_path(path).filter(|_| !path.exists()) {
             ensure!(
                 path != "go",

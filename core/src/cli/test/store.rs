@@ -17,8 +17,8 @@ pub struct RunFolder {
 impl RunFolder {
     /// A new one, to which `current` leads.
     pub fn create(store: &Path, workload: &str) -> Result<Self> {
-        let (stamp, failure) =
-            (timestamp(wall_clock::seconds_since_1970()), || format!("{} cannot be written", store.display()));
+        let stamp = timestamp(wall_clock::seconds_since_1970());
+        let failure = || format!("{} cannot be written", store.display());
         fs::create_dir_all(store.join(workload)).with_context(failure)?;
         let mut name = Path::new(workload).join(&stamp);
         for number in 2.. {
@@ -75,15 +75,21 @@ impl RunFolder {
 
 /// Such as `20270115T080000Z`.
 fn timestamp(seconds: u64) -> String {
-    let (mut days, mut year, mut month) = (seconds / 86_400, 1970_u64, 0);
+    let mut days = seconds / 86_400;
+    let mut year = 1970_u64;
+    let mut month = 0;
     loop {
         let is_leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
         let length = [31, 28 + u64::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month];
         if days < length {
-            let (hour, minute, second) = (seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60);
+            let hour = seconds / 3_600 % 24;
+            let minute = seconds / 60 % 60;
+            let second = seconds % 60;
             return format!("{year}{:02}{:02}T{hour:02}{minute:02}{second:02}Z", month + 1, days + 1);
         }
-        (days, year, month) = (days - length, year + month as u64 / 11, (month + 1) % 12);
+        days -= length;
+        year += month as u64 / 11;
+        month = (month + 1) % 12;
     }
 }
 

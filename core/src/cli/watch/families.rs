@@ -132,7 +132,8 @@ pub fn scrape_text(origin: &str, world: &World) -> String {
 }
 
 pub fn info_labels(scenario: &Scenario, source: &str) -> String {
-    let (policies, source) = (&scenario.policies, switchyard::hint::short(source));
+    let policies = &scenario.policies;
+    let source = switchyard::hint::short(source);
     labels(&[
         ("version", env!("CARGO_PKG_VERSION")),
         ("scenario", if scenario.title.is_empty() { &source } else { &scenario.title }),

@@ -40,7 +40,8 @@ impl MetricsHistory {
             self.sample_times.retain(|at| stays(*at));
             self.series.iter_mut().flat_map(BTreeMap::values_mut).for_each(|points| points.retain(|it| stays(it.0)));
         }
-        let (view, at) = (world.view(), Time(world.now().0.next_multiple_of(1_000)));
+        let view = world.view();
+        let at = Time(world.now().0.next_multiple_of(1_000));
         if self.sample_times.last() != Some(&at) {
             self.sample_times.push(at);
         }

@@ -33,7 +33,8 @@ impl MetricsServer {
         let listener = TcpListener::bind(address).with_context(|| format!("--metrics: {address} cannot be used"))?;
         let latest = Arc::new(Mutex::new(first));
         for _ in 0..SERVERS {
-            let (listener, latest) = (listener.try_clone()?, Arc::clone(&latest));
+            let listener = listener.try_clone()?;
+            let latest = Arc::clone(&latest);
             thread::Builder::new().spawn(move || {
                 for stream in listener.incoming().flatten() {
                     // A scrape that fails is the scraper's to report.

@@ -58,7 +58,10 @@ impl Sink for Traces {
                 .extend(event.cause.and_then(|cause| self.attempts.get(&cause)).map(|request| (task, *request)));
         }
         let mut end = |request, failure| {
-            self.requests.entry(request).and_modify(|it| (it.to, it.failure) = (Some(event.at), failure));
+            self.requests.entry(request).and_modify(|it| {
+                it.to = Some(event.at);
+                it.failure = failure;
+            });
         };
         match event.kind.incident() {
             Some(Incident::RequestStarted { request, .. }) => {
@@ -119,7 +122,8 @@ fn span_id(upper: u64, number: u32) -> u64 {
 
 impl Request {
     fn span(&self, request: RequestId) -> Span {
-        let (id, Self { from, to, failure }) = (span_id(1, request.0), *self);
+        let id = span_id(1, request.0);
+        let Self { from, to, failure } = *self;
         let error = failure.map(|failure| json!(failure).as_str().unwrap_or("failed").to_owned());
         let attributes = vec![("switchyard.request", request.to_string().into())];
         Span { root: id, id, parent: None, name: "request".to_owned(), kind: CLIENT, from, to, attributes, error }
@@ -127,7 +131,8 @@ impl Request {
 }
 
 fn spans(life: &Life, request: Option<RequestId>, world: &World) -> Vec<Span> {
-    let (id, parent) = (span_id(2, life.task.0), request.map(|request| span_id(1, request.0)));
+    let id = span_id(2, life.task.0);
+    let parent = request.map(|request| span_id(1, request.0));
     let root = parent.unwrap_or(id);
     let mut spans = vec![Span {
         root,

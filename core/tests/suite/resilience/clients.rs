@@ -153,6 +153,8 @@ fn mistakes_are_told_with_their_place() {
         ("until: 1s\nredundancy: {needed: 2, mttf: 1h, repair: 1h}".into(), "redundancy.needed", "1 to 1"),
     ] {
         let error = Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{text}")).unwrap_err();
-        assert!(error.path == path && error.message.contains(message) && error.line > 0, "{text}: {error}");
+        assert!(error.path == path, "{text}: {error}");
+        assert!(error.message.contains(message), "{text}: {error}");
+        assert!(error.line > 0, "{text}: {error}");
     }
 }

@@ -57,5 +57,6 @@ fn swim_asks_others_and_a_suspect_refutes() {
     let alone = cluster("{swim: {indirect: 0, suspicion: 8}}", script);
     let refuted = incidents(&alone).iter().filter(|(_, it)| matches!(it, Incident::SuspicionRefuted { .. })).count();
     // A refutation reaches the control plane only as a rumour here, and a rumour may die out first.
-    assert!(refuted > 20 && figures(&alone, ["detector.false_alarms"])[0] <= 1.0, "{refuted}");
+    assert!(refuted > 20, "{refuted}");
+    assert!(figures(&alone, ["detector.false_alarms"])[0] <= 1.0, "{refuted}");
 }

@@ -44,7 +44,8 @@ fn one_retry_keeps_the_outage_and_each_cure_but_jitter_ends_it() {
         let [outage, goodput] = [1, 2].map(|figure| runs.iter().map(|run| run[figure]).sum::<f64>() / 10.0);
         let seen = runs.iter().filter(|run| run[0] >= 5.0).count();
         println!("{lane}: {seen} recovered, {outage} s of outage, goodput {goodput:.1}");
-        assert!(seen == recovered && (f64::from(least)..=f64::from(most)).contains(&outage), "{lane}");
+        assert!(seen == recovered, "{lane}");
+        assert!((f64::from(least)..=f64::from(most)).contains(&outage), "{lane}");
         assert!(if recovered == 0 { goodput < 4.0 } else { goodput > 63.0 }, "{lane}");
     }
 }
@@ -113,7 +114,8 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
             members - 1
         );
         let [messages, false_alarms] = figures(&parse(&quiet), ["detector.messages", "detector.false_alarms"]);
-        assert_eq!((messages, false_alarms), (2.0, 0.0), "{members} members");
+        assert_eq!(messages, 2.0, "{members} members");
+        assert_eq!(false_alarms, 0.0, "{members} members");
         let crashed = members.div_ceil(100);
         let script: Vec<_> = (1..=crashed).map(|node| format!("{{at: 1s, crash: w{node}}}")).collect();
         let scenario = parse(&format!("{}\nscript: [{}]", quiet.replace("20.1s", "10s"), script.join(", ")));

@@ -28,7 +28,9 @@ fn budgets_keep_healing_from_doing_harm() {
     let limited = |percent| built_in("half-ejected", &[("policies.heal.consecutive_errors.max_percent", percent)]);
     let [few, half, all] =
         ["20", "50", "100"].map(|percent| figures(&limited(percent), ["clients.failed", "failures.ejected"]));
-    assert!(4.0 * few[0] < half[0] && half[1] == 0.0 && all[1] > 200.0, "{few:?} {half:?} {all:?}");
+    assert!(4.0 * few[0] < half[0], "{few:?} {half:?} {all:?}");
+    assert!(half[1] == 0.0, "{few:?} {half:?} {all:?}");
+    assert!(all[1] > 200.0, "{few:?} {half:?} {all:?}");
 }
 
 #[test]

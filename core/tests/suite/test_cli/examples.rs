@@ -11,7 +11,8 @@ fn python(name: &str) -> String {
 
 /// Runs the first rows of the manual's table; without `--all`, for a shorter time.
 fn table(rows: usize, program: impl Fn(&str) -> String) {
-    let (folder, table) = (Folder::new(), fs::read_to_string(format!("{EXAMPLES}/examples.md")).unwrap());
+    let folder = Folder::new();
+    let table = fs::read_to_string(format!("{EXAMPLES}/examples.md")).unwrap();
     for row in table.lines().skip(2).take(rows) {
         let cells: Vec<_> = row.split('`').skip(1).step_by(2).collect();
         let [workload, right, wrong, flags, _, words] = cells[..] else { panic!("{row}") };
@@ -56,7 +57,8 @@ fn a_hunt_shrinks_flooding_to_1_cut_and_1_value_which_can_be_replayed_and_drawn(
     if !has_program("python3") {
         return;
     }
-    let (folder, flood) = (Folder::new(), python("broadcast_flood"));
+    let folder = Folder::new();
+    let flood = python("broadcast_flood");
     let flags = cases("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
     expect(folder.test(&flood, flags).arg("--hunt=20"), 1, &["Shrunk to 1 fault and 1 operation", "never learned"]);
     let history = folder.read("history.edn");
@@ -71,7 +73,8 @@ fn the_exit_code_follows_maelstrom_unless_strict_is_given() {
     if !has_program("python3") {
         return;
     }
-    let (folder, flood) = (Folder::new(), python("broadcast_flood"));
+    let folder = Folder::new();
+    let flood = python("broadcast_flood");
     // n0 starts again without the value, and the read that is invoked last is that of n1.
     let script = r#"{"version":1,"seed":0,"faults":[{"from":"2s","until":"3s","effect":{"kill":0}}],
         "calls":[{"at":"1s","worker":1,"operation":{"broadcast":7}}]}"#;

@@ -9,7 +9,8 @@ fn a_mistake_is_named() {
     if !has_program("python3") {
         return;
     }
-    let (folder, node) = (Folder::new(), format!("{FIXTURES}/mistakes.py"));
+    let folder = Folder::new();
+    let node = format!("{FIXTURES}/mistakes.py");
     for (flags, code, said) in [
         ("no-reply-id -w echo --node-count 1 --time-limit 1", 1, "in_reply_to"),
         ("skips -w broadcast --node-count 3 --time-limit 1 --rate 20 --strict", 1, "n0 never learned"),
@@ -28,7 +29,8 @@ fn a_wrong_node_fails_each_challenge() {
     if !has_program("python3") {
         return;
     }
-    let (folder, skips) = (Folder::new(), format!("{FIXTURES}/mistakes.py"));
+    let folder = Folder::new();
+    let skips = format!("{FIXTURES}/mistakes.py");
     expect(folder.switchyard("grade 3b --seed 0").arg(&skips), 3, &["FAIL", "n0 never learned"]);
     let wrong = [
         ("1", "echo_wrong"),

@@ -68,13 +68,15 @@ impl LogChecker {
 
     #[inline(never)]
     fn check_change(&mut self, id: ReplicaId, replica: &impl Protocol, seen: ReplicaSnapshot) -> Result<(), Violation> {
-        let (place, status) = (usize::from(id.0), seen.status);
+        let place = usize::from(id.0);
+        let status = seen.status;
         if self.replicas.len() <= place {
             self.replicas.resize(place + 1, ReplicaSnapshot::default());
         }
         let broken = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
         let before = std::mem::replace(&mut self.replicas[place], seen);
-        let (was, last) = (before.status, before.status.last);
+        let was = before.status;
+        let last = before.status.last;
         let has_grown = replica.term_at(last) == Some(before.last_term);
         let leads = status.role == Role::Leader;
         let led = was.role == Role::Leader && was.term == status.term;
@@ -169,11 +171,10 @@ impl LogChecker {
     /// `back` places before the last.
     #[inline]
     fn compare(&mut self, index: Index, known: EntryDigest, back: usize) -> Result<(), Index> {
-        match self.entries.len().checked_sub(back + 1).and_then(|place| self.entries.get(place))
-            == Some(&(index, known))
-        {
-            true => Ok(()),
-            false => self.search_and_compare(index, known),
+        if self.entries.len().checked_sub(back + 1).and_then(|place| self.entries.get(place)) == Some(&(index, known)) {
+            Ok(())
+        } else {
+            self.search_and_compare(index, known)
         }
     }
 
@@ -248,9 +249,10 @@ mod tests {
         storage.log.append(Index::ZERO, log.iter().map(entry).collect());
         let voters = (0..3).map(ReplicaId).fold(ReplicaSet::EMPTY, ReplicaSet::with);
         let boot = Boot { id: ReplicaId(id), params: Params::paper(), membership: Membership::of(voters), storage };
-        let role = match leads {
-            true => SettingRole::Leader { matched: Vec::new(), next: Vec::new() },
-            false => SettingRole::Follower { leader: None },
+        let role = if leads {
+            SettingRole::Leader { matched: Vec::new(), next: Vec::new() }
+        } else {
+            SettingRole::Follower { leader: None }
         };
         Raft::in_setting(boot, Setting { role, commit_index: Index(commit) }, &mut Outbox::default())
     }

@@ -67,9 +67,10 @@ impl Names<'_> {
             return Ok(());
         }
         let known: Vec<_> = known.iter().map(String::as_str).take(24).collect();
-        let there = match known.is_empty() {
-            true => "there is none".to_owned(),
-            false => format!("expected one of {}{}", known.join(", "), hint(&name.text, &known)),
+        let there = if known.is_empty() {
+            "there is none".to_owned()
+        } else {
+            format!("expected one of {}{}", known.join(", "), hint(&name.text, &known))
         };
         Err(error_at(name, format!("there is no {what} {:?}: {there}", short(&name.text))))
     }

@@ -108,13 +108,18 @@ impl Parser {
     /// So many of a kind; `None` when the text does not begin like that.
     fn amount(&mut self) -> ParseResult<Option<Condition>> {
         let start = self.next;
-        let how = match () {
-            () if self.phrase(["at", "least"]) => Some(Comparison::AtLeast),
-            () if self.phrase(["at", "most"]) => Some(Comparison::AtMost),
-            () if self.phrase(["more", "than"]) => Some(Comparison::More),
-            () if self.phrase(["fewer", "than"]) || self.phrase(["less", "than"]) => Some(Comparison::Less),
-            () if self.take("exactly") => Some(Comparison::Equal),
-            () => None,
+        let how = if self.phrase(["at", "least"]) {
+            Some(Comparison::AtLeast)
+        } else if self.phrase(["at", "most"]) {
+            Some(Comparison::AtMost)
+        } else if self.phrase(["more", "than"]) {
+            Some(Comparison::More)
+        } else if self.phrase(["fewer", "than"]) || self.phrase(["less", "than"]) {
+            Some(Comparison::Less)
+        } else if self.take("exactly") {
+            Some(Comparison::Equal)
+        } else {
+            None
         };
         let count = if how.is_none() && self.take("no") {
             Some((Comparison::Equal, 0.0))
@@ -153,20 +158,24 @@ impl Parser {
 
     fn comparison(&mut self) -> ParseResult<Comparison> {
         let is = self.take("is");
-        let how = match () {
-            () if self.take("<")
-                || self.take("below")
-                || self.phrase(["less", "than"])
-                || self.phrase(["fewer", "than"]) =>
-            {
-                Comparison::Less
-            }
-            () if self.take("<=") || self.phrase(["at", "most"]) => Comparison::AtMost,
-            () if self.take(">=") || self.phrase(["at", "least"]) => Comparison::AtLeast,
-            () if self.take(">") || self.take("above") || self.phrase(["more", "than"]) => Comparison::More,
-            () if self.take("!=") || is && self.take("not") => Comparison::Unequal,
-            () if self.take("=") || is => Comparison::Equal,
-            () => return Err(self.unexpected("a comparison such as > 10")),
+        let how = if self.take("<")
+            || self.take("below")
+            || self.phrase(["less", "than"])
+            || self.phrase(["fewer", "than"])
+        {
+            Comparison::Less
+        } else if self.take("<=") || self.phrase(["at", "most"]) {
+            Comparison::AtMost
+        } else if self.take(">=") || self.phrase(["at", "least"]) {
+            Comparison::AtLeast
+        } else if self.take(">") || self.take("above") || self.phrase(["more", "than"]) {
+            Comparison::More
+        } else if self.take("!=") || is && self.take("not") {
+            Comparison::Unequal
+        } else if self.take("=") || is {
+            Comparison::Equal
+        } else {
+            return Err(self.unexpected("a comparison such as > 10"));
         };
         Ok(how)
     }
@@ -185,29 +194,31 @@ impl Parser {
         if let Some(kind) = self.kind() {
             return Ok(kind);
         }
-        match () {
-            () if self.take("time") => Ok(Quantity::Time),
-            () if self.take("events") => Ok(Quantity::Events),
-            () if self.take("queue") => Ok(Quantity::Queue),
-            () => {
-                let Name { text, at } = self.name("a number or a metric")?;
-                Ok(Quantity::Figure(Name { text: released_name(&text), at }))
-            }
+        if self.take("time") {
+            Ok(Quantity::Time)
+        } else if self.take("events") {
+            Ok(Quantity::Events)
+        } else if self.take("queue") {
+            Ok(Quantity::Queue)
+        } else {
+            let Name { text, at } = self.name("a number or a metric")?;
+            Ok(Quantity::Figure(Name { text: released_name(&text), at }))
         }
     }
 
     fn kind(&mut self) -> Option<Quantity> {
-        let state = match () {
-            () if self.take("leaders") || self.take("leader") => NodeState::Leader,
-            () if self.take("candidates") || self.take("candidate") => NodeState::Candidate,
-            () if self.take("followers") || self.take("follower") => NodeState::Follower,
-            () if self.take("workers") || self.take("worker") => {
-                return Some(Quantity::Count(NodeGroup::Workers, self.word_of(&NodeState::WORDS)));
-            }
-            () if self.phrase(["control", "nodes"]) || self.phrase(["control", "node"]) => {
-                return Some(Quantity::Count(NodeGroup::Control, self.word_of(&NodeState::WORDS)));
-            }
-            () => return None,
+        let state = if self.take("leaders") || self.take("leader") {
+            NodeState::Leader
+        } else if self.take("candidates") || self.take("candidate") {
+            NodeState::Candidate
+        } else if self.take("followers") || self.take("follower") {
+            NodeState::Follower
+        } else if self.take("workers") || self.take("worker") {
+            return Some(Quantity::Count(NodeGroup::Workers, self.word_of(&NodeState::WORDS)));
+        } else if self.phrase(["control", "nodes"]) || self.phrase(["control", "node"]) {
+            return Some(Quantity::Count(NodeGroup::Control, self.word_of(&NodeState::WORDS)));
+        } else {
+            return None;
         };
         Some(Quantity::Count(NodeGroup::Control, Some(state)))
     }

@@ -97,7 +97,8 @@ impl Trace {
 
     /// The number of the first known event at or after `at`; one past the last when there is none.
     pub fn first_at(&self, at: Time) -> Seq {
-        let (mut low, mut high) = (0, self.len());
+        let mut low = 0;
+        let mut high = self.len();
         while low < high {
             let middle = low + (high - low) / 2;
             if self.at(middle).at < at { low = middle + 1 } else { high = middle }
@@ -117,7 +118,8 @@ impl Trace {
     /// Forgets every event from `seq` on: another future begins there.
     pub fn truncate(&mut self, seq: Seq) {
         let keep = (seq.0.saturating_sub(self.first().0) as usize).min(self.len()) + self.skipped;
-        let (chunks, rest) = (keep / CHUNK, keep % CHUNK);
+        let chunks = keep / CHUNK;
+        let rest = keep % CHUNK;
         if chunks < self.full.len() {
             self.open = Arc::clone(&self.full[chunks]).as_ref().clone();
             self.full.truncate(chunks);
@@ -240,7 +242,8 @@ mod tests {
         assert_holds(&trace, first..first + 5 + 2 * chunk);
         assert_holds(&old, first..6 * chunk + 50);
         trace.truncate(Seq(0));
-        assert!(trace.is_empty() && trace.first() == Seq(0));
+        assert!(trace.is_empty());
+        assert!(trace.first() == Seq(0));
         fill(&mut trace, 0..10);
         assert_holds(&trace, 0..10);
     }

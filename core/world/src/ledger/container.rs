@@ -128,7 +128,9 @@ impl Containers {
         for record in self.records.values_mut().filter(|record| stays(record)) {
             record.status = ContainerStatus::Placed;
             record.attempt += 1;
-            (record.serial, record.started, record.lost) = (0, false, false);
+            record.serial = 0;
+            record.started = false;
+            record.lost = false;
         }
     }
 
@@ -165,10 +167,13 @@ impl Containers {
     /// How what a node tells stands to what is recorded.
     pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
         match self.records.get(&container) {
-            Some(record) if record.attempt == attempt && record.node == Some(node) => match serial >= record.serial {
-                true => ReportOrder::News,
-                false => ReportOrder::Known,
-            },
+            Some(record) if record.attempt == attempt && record.node == Some(node) => {
+                if serial >= record.serial {
+                    ReportOrder::News
+                } else {
+                    ReportOrder::Known
+                }
+            }
             _ => ReportOrder::Stale,
         }
     }
@@ -241,7 +246,10 @@ impl Containers {
         let Some(record) = self.records.get_mut(&container) else { return };
         if record.is_wanted() {
             record.status = ContainerStatus::Pending;
-            (record.node, record.stop, record.started, record.lost) = (None, None, false, false);
+            record.node = None;
+            record.stop = None;
+            record.started = false;
+            record.lost = false;
         } else {
             self.records.remove(&container);
         }
@@ -272,9 +280,10 @@ impl Containers {
     }
 
     fn service(&mut self, service: ServiceId, change: impl FnOnce(&mut ServiceRecord) -> bool) -> Outcome {
-        match self.services.get_mut(service.index()).is_some_and(change) {
-            true => Outcome::Applied { attempt: 0 },
-            false => Outcome::Ignored,
+        if self.services.get_mut(service.index()).is_some_and(change) {
+            Outcome::Applied { attempt: 0 }
+        } else {
+            Outcome::Ignored
         }
     }
 
@@ -288,7 +297,10 @@ impl Containers {
         }
         self.down = !up;
         if self.down {
-            self.services.iter_mut().for_each(|service| (service.opened, service.failed) = (false, false));
+            self.services.iter_mut().for_each(|service| {
+                service.opened = false;
+                service.failed = false;
+            });
         }
         Outcome::Applied { attempt: 0 }
     }
@@ -348,14 +360,16 @@ impl Ledger {
             ContainerCommand::Scale { service, replicas, order } => containers.service(service, |record| {
                 let news = order > record.scale_order;
                 if news {
-                    (record.scale_order, record.replicas) = (order, replicas);
+                    record.scale_order = order;
+                    record.replicas = replicas;
                 }
                 news
             }),
             ContainerCommand::Update { service, version, order } => containers.service(service, |record| {
                 let news = order > record.update_order;
                 if news {
-                    (record.update_order, record.version) = (order, version);
+                    record.update_order = order;
+                    record.version = version;
                 }
                 news
             }),

@@ -183,7 +183,8 @@ mod tests {
         for kept in [4_000, 3_001, 3, 2] {
             records.forget_while(kept as usize, |_| true);
             assert_eq!(attempts(&records), (5_000 - kept..5_000).zip(5_000 - kept..).collect::<Vec<_>>());
-            assert!(records.is_next(TaskId(5_000)) && records.is_forgotten(TaskId(4_999 - kept)));
+            assert!(records.is_next(TaskId(5_000)));
+            assert!(records.is_forgotten(TaskId(4_999 - kept)));
         }
     }
 }

@@ -53,7 +53,8 @@ impl Ledger {
     /// `boot` is the start of `to` in which it got the copy.
     #[inline(never)]
     pub(super) fn move_shard(&mut self, shard: u32, [from, to]: [NodeId; 2], boot: u32) -> Outcome {
-        let (holders, target) = (self.shards.holders(shard), self.node(to));
+        let holders = self.shards.holders(shard);
+        let target = self.node(to);
         match holders.iter().position(|holder| *holder == from) {
             Some(slot) if target.serves() && target.boot == boot && !holders.contains(&to) => {
                 self.shards.slots[shard as usize * self.shards.replicas + slot] = to;

@@ -68,7 +68,8 @@ fn every_copy_closes_the_same_session() {
         assert_eq!(ledger.apply(&Command::Register { session: SessionId(3) }), Outcome::Applied { attempt: 0 });
         assert_eq!(ledger.apply(&Command::Register { session: SessionId(3) }), Outcome::Ignored);
         let gone = Stamp { session: SessionId(2), serial: 1, unanswered: 1 };
-        assert_eq!((ledger.admit(gone), ledger.sessions()), (Admission::Unknown, 2));
+        assert_eq!(ledger.admit(gone), Admission::Unknown);
+        assert_eq!(ledger.sessions(), 2);
     }
     assert_eq!(copies[0], copies[1]);
 }
@@ -84,7 +85,8 @@ fn what_a_node_given_up_was_running_is_known_until_it_begins_anew() {
     ]);
     assert_eq!(ledger.strays(A).collect::<Vec<_>>(), [(TASK, 1)]);
     ledger.apply(&Command::NodeUp { node: A });
-    assert_eq!((ledger.strays(A).count(), ledger.strays(B).count()), (1, 0));
+    assert_eq!(ledger.strays(A).count(), 1);
+    assert_eq!(ledger.strays(B).count(), 0);
     for anew in [Command::Join { node: A, boot: 2 }, down] {
         let mut ledger = ledger.clone();
         ledger.apply(&anew);

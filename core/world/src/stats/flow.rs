@@ -206,7 +206,8 @@ mod tests {
         flow.stop(Time(1_000_000));
         flow.complete(Time(1_000_000));
         let [waiting, running] = flow.means(Time(2_000_000));
-        assert_eq!((waiting, running), (0.0125, 0.4875));
+        assert_eq!(waiting, 0.0125);
+        assert_eq!(running, 0.4875);
         let series = flow.series(Time(2_000_000));
         assert_eq!(series.waiting[..4], [1.0, 1.0, 0.5, 0.0]);
         assert_eq!(series.completed.iter().sum::<u32>(), 1);

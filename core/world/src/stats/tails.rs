@@ -93,7 +93,8 @@ impl Bucket {
         let steps: Steps = steps.collect();
         let total: u64 = steps.iter().map(|(_, count)| u64::from(*count)).sum();
         let ranked = |percent: u64| {
-            let (rank, mut seen) = (nearest_rank(total, percent), 0);
+            let rank = nearest_rank(total, percent);
+            let mut seen = 0;
             let step = steps.iter().find(|(_, count)| {
                 seen += u64::from(*count);
                 seen >= rank
@@ -140,17 +141,17 @@ mod tests {
         }
         let now = Time(10_000_000);
         let latency = tails.latency(now);
-        assert!(latency.p50.len() <= LATENCY_BUCKETS && latency.p50.len() >= LATENCY_BUCKETS / 2 - 1);
+        assert!(latency.p50.len() <= LATENCY_BUCKETS);
+        assert!(latency.p50.len() >= LATENCY_BUCKETS / 2 - 1);
         assert_eq!(latency.bars.iter().map(|(_, count)| *count).sum::<u32>(), 40_000);
         for (place, found) in latency.p95.iter().enumerate() {
-            let (from, to) = (place as u64 * latency.width.0, (place as u64 + 1) * latency.width.0);
+            let from = place as u64 * latency.width.0;
+            let to = (place as u64 + 1) * latency.width.0;
             let mut here: Vec<u64> = all.iter().filter(|it| it.0 >= from && it.0 < to).map(|it| it.1).collect();
             here.sort_unstable();
             let truth = here[nearest_rank(here.len() as u64, 95) as usize - 1] as f64 / 1e6;
-            assert!(
-                f64::from(*found) >= truth * 0.999 && f64::from(*found) <= truth * (1.0 + 1.0 / 15.0),
-                "{truth} {found}"
-            );
+            assert!(f64::from(*found) >= truth * 0.999, "{truth} {found}");
+            assert!(f64::from(*found) <= truth * (1.0 + 1.0 / 15.0), "{truth} {found}");
         }
     }
 
@@ -159,8 +160,11 @@ mod tests {
         let mut tails = Tails::default();
         tails.record(Time(0), Duration(500_000));
         let latency = tails.latency(Time(440_000));
-        assert_eq!((latency.p50.len(), latency.p50[1], latency.p50[2]), (3, 0.0, 0.0));
-        assert!(latency.p99[0] >= 0.5 && latency.p99[0] < 0.54);
+        assert_eq!(latency.p50.len(), 3);
+        assert_eq!(latency.p50[1], 0.0);
+        assert_eq!(latency.p50[2], 0.0);
+        assert!(latency.p99[0] >= 0.5);
+        assert!(latency.p99[0] < 0.54);
         assert_eq!(latency.bars.len(), 1);
         assert_eq!(Tails::default().latency(Time(0)).p50.len(), 0);
     }

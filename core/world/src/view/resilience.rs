@@ -143,7 +143,8 @@ pub struct LayerFigures {
 impl LayerFigures {
     /// Two sources of one class together.
     pub(crate) fn merged(self, other: Self) -> Self {
-        let (requests, attempts) = (self.requests + other.requests, self.attempts + other.attempts);
+        let requests = self.requests + other.requests;
+        let attempts = self.attempts + other.attempts;
         Self {
             class: self.class,
             requests,

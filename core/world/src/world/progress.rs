@@ -38,7 +38,10 @@ struct Group {
 /// Keeps the group of the first cause.
 fn gather(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
     match group {
-        Some(group) if group.cause == cause => (group.tasks, group.since) = (group.tasks + 1, group.since.min(since)),
+        Some(group) if group.cause == cause => {
+            group.tasks += 1;
+            group.since = group.since.min(since);
+        }
         Some(group) if group.cause < cause => {}
         _ => *group = Some(Group { cause, tasks: 1, since, first: task }),
     }
@@ -87,7 +90,8 @@ impl World {
         let is_over = !self.must_decide() && self.is_quiet();
         let is_overdue = |since: Time| is_over || self.now.since(since.max(self.counts.last_change_at)) > bound;
         let [mut blocked, mut behind, mut overdue] = [None; 3];
-        let (mut tasks, mut dependents) = (0, 0);
+        let mut tasks = 0;
+        let mut dependents = 0;
         for (id, task) in open() {
             tasks += 1;
             match survey.wait_of(id, task) {

@@ -112,7 +112,8 @@ impl World {
 
     pub(super) fn host_elastic(&mut self, elastic: Elastic) {
         let state = self.resilience.get_or_insert_default();
-        (state.elastic, state.is_unused) = (Some(Box::new(elastic)), true);
+        state.elastic = Some(Box::new(elastic));
+        state.is_unused = true;
     }
 
     #[inline(never)]

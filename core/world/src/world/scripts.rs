@@ -92,11 +92,14 @@ impl World {
                 (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.operation_count),
             );
             // With its scripts taken out, the world steps as any other.
-            let (before, stepped) = (self.counts.arrived, self.run_steps(until, 1, sink) == 1);
+            let before = self.counts.arrived;
+            let stepped = self.run_steps(until, 1, sink) == 1;
             let meter::MeterReading { operations_spent, halt, printed } = meter::stop(self.now);
             self.scripts = None; // an alarm may have scheduled another script
             if self.now != scripts.instant {
-                (scripts.instant, scripts.operation_count, scripts.arrived_count) = (self.now, 0, before);
+                scripts.instant = self.now;
+                scripts.operation_count = 0;
+                scripts.arrived_count = before;
             }
             for line in printed.into_iter().take(PRINTED_MAX + 1 - scripts.printed.len()) {
                 Arc::make_mut(&mut scripts.printed).push(line);

@@ -79,7 +79,8 @@ fn a_new_leader_goes_on_counting() {
     let (world, trace) = run(&format!("{LOSS}control: raft\nuntil: 600s\n{script}"));
     let down = times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
     let moved = times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
-    assert!(moved.len() == 1 && (moved[0] - down - 300.0).abs() < 0.1, "{moved:?} {down}");
+    assert!(moved.len() == 1, "{moved:?} {down}");
+    assert!((moved[0] - down - 300.0).abs() < 0.1, "{moved:?} {down}");
     assert_eq!(world.view().services[0].ready, 3);
 }
 
@@ -95,12 +96,16 @@ services:
 fn a_daemon_has_one_container_on_each_node_that_takes_it() {
     let (world, _) = run(DAEMON);
     let view = world.view();
-    assert_eq!((view.services[0].desired, view.services[0].ready, view.services[1].ready), (2, 2, 2));
+    assert_eq!(view.services[0].desired, 2);
+    assert_eq!(view.services[0].ready, 2);
+    assert_eq!(view.services[1].ready, 2);
     let places = places(&view);
-    assert_eq!((places["agent-1"], places["agent-2"]), ("a", "b"));
+    assert_eq!(places["agent-1"], "a");
+    assert_eq!(places["agent-2"], "b");
     for (what, ready) in [("tolerations: [{operator: exists}]", 3), ("node_selector: {disk: ssd}", 1)] {
         let (world, _) = run(&DAEMON.replace("eviction_delay: 0", what));
-        assert_eq!((world.view().services[0].desired, world.view().services[0].ready), (ready, ready), "{what}");
+        assert_eq!(world.view().services[0].desired, ready, "{what}");
+        assert_eq!(world.view().services[0].ready, ready, "{what}");
     }
 }
 
@@ -112,8 +117,11 @@ fn a_daemon_follows_the_nodes_and_is_left_alone_by_a_drain() {
         let view = world.view();
         let places = places(&view);
         assert_eq!(places.iter().filter(|(name, _)| name.starts_with("agent")).count(), 2, "{places:?}");
-        assert_eq!((places["agent-1"], places["agent-4"]), ("a", "d"));
-        assert_eq!((view.services[0].desired, view.services[0].ready, view.services[1].ready), (2, 2, 2));
+        assert_eq!(places["agent-1"], "a");
+        assert_eq!(places["agent-4"], "d");
+        assert_eq!(view.services[0].desired, 2);
+        assert_eq!(view.services[0].ready, 2);
+        assert_eq!(view.services[1].ready, 2);
         assert_eq!(times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })).len(), 1, "but for its daemon");
     }
 }
@@ -132,7 +140,9 @@ fn a_daemon_is_updated_one_node_at_a_time() {
         }
     }
     let agent = &world.view().services[0];
-    assert_eq!((fewest, agent.ready, agent.updated), (4, 5, 5));
+    assert_eq!(fewest, 4);
+    assert_eq!(agent.ready, 5);
+    assert_eq!(agent.updated, 5);
 }
 
 #[test]
@@ -176,7 +186,10 @@ fn a_cluster_that_runs_goes_on_as_it_is() {
         ));
         let view = world.view();
         let places = places(&view);
-        assert_eq!((places["web-1"], places["web-2"], places["agent-2"], places["job-1"]), ("b", "b", "b", "a"));
+        assert_eq!(places["web-1"], "b");
+        assert_eq!(places["web-2"], "b");
+        assert_eq!(places["agent-2"], "b");
+        assert_eq!(places["job-1"], "a");
         assert_eq!(
             view.services.iter().map(|it| (it.ready, it.completed)).collect::<Vec<_>>(),
             [(4, 0), (2, 0), (0, 1)]
@@ -221,5 +234,6 @@ fn soft_spreads_over_a_label_that_no_node_has_leave_the_others_in_force() {
         let view = world.view();
         places(&view).into_values().map(str::to_owned).collect::<std::collections::BTreeSet<_>>().len()
     };
-    assert_eq!((nodes(true), nodes(false)), (3, 1));
+    assert_eq!(nodes(true), 3);
+    assert_eq!(nodes(false), 1);
 }

@@ -215,7 +215,9 @@ workload:
 
 /// When each task of the class `late` first ran, in microseconds, and how many tasks were preempted.
 fn latecomers(trace: &Trace) -> (Vec<u64>, usize) {
-    let (mut late, mut starts, mut preempted) = (Vec::new(), Vec::new(), 0);
+    let mut late = Vec::new();
+    let mut starts = Vec::new();
+    let mut preempted = 0;
     for event in trace.iter() {
         match event.kind {
             EventKind::TaskArrived { task, class, .. } if class.0 == 1 => late.push(task),
@@ -245,13 +247,15 @@ workload:
 fn a_later_tenant_gets_its_share_back_within_a_second() {
     for key in ["max_min", "drf"] {
         let (starts, preempted) = latecomers(&run(&latecomer(key, "weight: 1", "")).1);
-        assert_eq!((starts[0] / 1_000_000, preempted), (3_600, 0), "{key} without reclaim");
+        assert_eq!(starts[0] / 1_000_000, 3_600, "{key} without reclaim");
+        assert_eq!(preempted, 0, "{key} without reclaim");
         let queue = format!("{{{key}: {{reclaim: true}}}}");
         // Its share in tasks, and the tasks that make way for them.
         for (late, share, victims) in [("weight: 1", 4, 4), ("weight: 3", 6, 6), ("cpu: 2", 2, 4), ("cpu: 3", 1, 3)] {
             for rest in ["until: 62s", "until: 62s\ncontrol: {raft: {nodes: 3}}"] {
                 let (starts, preempted) = latecomers(&run(&latecomer(&queue, late, rest)).1);
-                assert_eq!((starts.len(), preempted), (share, victims), "{key}, {late}, {rest}");
+                assert_eq!(starts.len(), share, "{key}, {late}, {rest}");
+                assert_eq!(preempted, victims, "{key}, {late}, {rest}");
                 assert!(starts.iter().all(|start| *start < 61_000_000), "{key}, {late}, {rest}: {starts:?}");
             }
         }
@@ -264,7 +268,9 @@ fn tenants_that_take_shares_back_all_get_done() {
     let mut preempted = 0;
     for seed in 0..60 {
         let source = |tenant: u64| {
-            let (cpu, memory, weight) = (1 + rng.below(3), rng.below(4), 1 + rng.below(3));
+            let cpu = 1 + rng.below(3);
+            let memory = rng.below(4);
+            let weight = 1 + rng.below(3);
             format!(
                 "  - {{class: c{tenant}, tenant: t{}, cpu: {cpu}, memory: {memory}, weight: {weight}, start: {tenant}s, limit: 10,
      arrivals: {{poisson: {{rate: 5}}}}, service: {{exponential: {{mean: 2s}}}}}}\n",
@@ -287,7 +293,8 @@ workload:
         let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
         let mut trace = Trace::new(100_000);
         assert!(world.run_some(Time::NEVER, 5_000, &mut trace), "it does not end:\n{text}");
-        assert_eq!((world.tally().completed, world.broken()), (40, None), "{text}");
+        assert_eq!(world.tally().completed, 40, "{text}");
+        assert_eq!(world.broken(), None, "{text}");
         preempted += latecomers(&trace).1;
     }
     assert!(preempted > 100, "{preempted}");

@@ -43,13 +43,16 @@ fn a_lost_vote_elects_two_leaders_in_one_term() {
     // n3 is in term 1 only when it campaigns; until then no peer has heard of it.
     let (world, trace) = run(&between_two_majorities("20ms", "16"));
     let broken = world.broken().unwrap();
-    assert_eq!((broken.invariant, broken.replica, broken.term.0), (Invariant::ElectionSafety, ReplicaId(2), 1));
+    assert_eq!(broken.invariant, Invariant::ElectionSafety);
+    assert_eq!(broken.replica, ReplicaId(2));
+    assert_eq!(broken.term.0, 1);
     let event = trace.iter().find(|event| matches!(event.kind, EventKind::Broken { .. })).unwrap();
     let cause = trace.get(event.cause.unwrap()).unwrap();
     assert!(matches!(cause.kind, EventKind::Consensus { .. } | EventKind::MessageDelivered { .. }), "{cause:?}");
     assert!(trace.iter().any(|event| matches!(event.kind, EventKind::DiskForgot { writes: 1.. })));
     let view = world.view();
-    assert_eq!((view.broken, view.broken_at), (Some(broken), Some(event.seq)));
+    assert_eq!(view.broken, Some(broken));
+    assert_eq!(view.broken_at, Some(event.seq));
     assert_eq!(view.control.iter().map(|node| node.disk_forgot > 0).collect::<Vec<_>>(), [false, true, false]);
 }
 
@@ -60,7 +63,9 @@ fn a_lost_entry_elects_a_leader_without_what_was_committed() {
     let (world, _) = run(&text);
     let Violation { invariant, replica, term, index } = world.broken().unwrap();
     assert_eq!(invariant, Invariant::LeaderCompleteness);
-    assert!(replica != ReplicaId(0) && term.0 >= 2 && index.0 >= 2, "{replica} {term} {index}");
+    assert!(replica != ReplicaId(0), "{replica} {term} {index}");
+    assert!(term.0 >= 2, "{replica} {term} {index}");
+    assert!(index.0 >= 2, "{replica} {term} {index}");
 }
 
 #[test]

@@ -117,7 +117,8 @@ workload:
             _ => None,
         })
     };
-    assert_eq!((node_of_the_last("exact"), node_of_the_last("estimate")), (Some(1), Some(0)));
+    assert_eq!(node_of_the_last("exact"), Some(1));
+    assert_eq!(node_of_the_last("estimate"), Some(0));
 }
 
 #[test]

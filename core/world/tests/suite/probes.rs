@@ -98,7 +98,8 @@ fn a_container_marked_as_unhealthy_goes_on_and_recovers() {
     assert_eq!(world.view().containers[0].status, ContainerStatus::Unhealthy);
     assert_eq!(world.view().services[0].ready, 0);
     let (world, trace) = run(service, 200);
-    assert_eq!((starts(&trace), world.view().services[0].time_to_ready), (vec![0.0], Some(100.0)));
+    assert_eq!(starts(&trace), vec![0.0]);
+    assert_eq!(world.view().services[0].time_to_ready, Some(100.0));
     assert_eq!(world.view().containers[0].status, ContainerStatus::Ready);
 }
 
@@ -118,9 +119,11 @@ fn waits_before_restarts_are_those_of_the_kubelet_and_of_docker() {
 #[test]
 fn no_retries_is_not_the_same_as_no_number_of_retries() {
     let (world, _) = run("restart: {policy: on_failure, retries: 0}, fails: {after: {fixed: 1s}}", 100);
-    assert_eq!((world.view().services[0].failed, world.view().services[0].restarts), (1, 0));
+    assert_eq!(world.view().services[0].failed, 1);
+    assert_eq!(world.view().services[0].restarts, 0);
     let (world, _) = run("restart: {policy: on_failure, first: 0}, fails: {after: {fixed: 1s}, times: 4}", 100);
-    assert_eq!((world.view().services[0].ready, world.view().services[0].restarts), (1, 4));
+    assert_eq!(world.view().services[0].ready, 1);
+    assert_eq!(world.view().services[0].restarts, 4);
 }
 
 #[test]
@@ -131,10 +134,12 @@ fn a_job_fails_when_its_containers_have_failed_often_enough_all_together() {
         let (world, trace) = run(&format!("{job}, backoff_limit: {limit}"), 100);
         assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ServiceFailed { .. })), [at], "{limit}");
         let view = world.view();
-        assert!(view.services[0].gave_up && view.containers.is_empty(), "{limit}: {:?}", view.containers);
+        assert!(view.services[0].gave_up, "{limit}: {:?}", view.containers);
+        assert!(view.containers.is_empty(), "{limit}: {:?}", view.containers);
         assert_eq!(view.workers[0].used[0], 0.0);
     }
     let (world, _) =
         run("kind: job, replicas: 2, work: 10s, backoff_limit: 3, fails: {after: {fixed: 1s}, times: 1}", 99);
-    assert_eq!((world.view().services[0].gave_up, world.view().services[0].completed), (false, 2));
+    assert!(!world.view().services[0].gave_up);
+    assert_eq!(world.view().services[0].completed, 2);
 }

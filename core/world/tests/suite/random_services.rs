@@ -66,7 +66,8 @@ fn scenario(seed: u64) -> String {
     let mut at = 0;
     for step in 0..12 {
         at += 1 + rng.below(50);
-        let (node, service) = (1 + rng.below(nodes), rng.below(services));
+        let node = 1 + rng.below(nodes);
+        let service = rng.below(services);
         let what = match rng.below(8) {
             0 | 1 => format!("crash: w{node}"),
             2 | 3 => format!("restart: w{node}"),
@@ -146,13 +147,17 @@ fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>)
 
 #[test]
 fn what_must_hold_does_at_every_step() {
-    let (mut completed, mut moved, mut evictions, mut daemons) = (0, 0, 0, 0);
+    let mut completed = 0;
+    let mut moved = 0;
+    let mut evictions = 0;
+    let mut daemons = 0;
     for seed in 0..SEEDS {
         let text = scenario(seed);
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let told = std::panic::catch_unwind(|| {
             let mut world = World::new(&scenario).unwrap();
-            let (mut trace, mut runs) = (Trace::new(10_000), Runs::default());
+            let mut trace = Trace::new(10_000);
+            let mut runs = Runs::default();
             let mut next = world.next_seq();
             for service in world.view().containers.iter().filter(|it| it.node.is_some()) {
                 runs.on.entry(service.id).or_default().extend(service.node);
@@ -178,8 +183,8 @@ fn what_must_hold_does_at_every_step() {
         evictions += view.container_tally.evicted;
         daemons += view.services.iter().filter(|it| it.kind == ServiceKind::Daemon && it.ready > 0).count();
     }
-    assert!(
-        completed > 50 && moved > 50 && evictions > 20 && daemons > 10,
-        "{completed} {moved} {evictions} {daemons}"
-    );
+    assert!(completed > 50, "{completed} {moved} {evictions} {daemons}");
+    assert!(moved > 50, "{completed} {moved} {evictions} {daemons}");
+    assert!(evictions > 20, "{completed} {moved} {evictions} {daemons}");
+    assert!(daemons > 10, "{completed} {moved} {evictions} {daemons}");
 }

@@ -54,9 +54,11 @@ fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
 #[test]
 fn a_submission_that_is_asked_for_again_is_answered_as_the_first_time() {
     let (world, trace) = run(&load("", "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 3s, heal: all}\n"));
-    assert_eq!((world.tally().completed, world.broken()), (70, None));
+    assert_eq!(world.tally().completed, 70);
+    assert_eq!(world.broken(), None);
     let (times, repeats) = recorded(&trace);
-    assert!(times.len() == 70 && times.values().all(|times| *times == 1), "{times:?}");
+    assert!(times.len() == 70, "{times:?}");
+    assert!(times.values().all(|times| *times == 1), "{times:?}");
     assert!(repeats.len() > 20, "{}", repeats.len());
     let mut first = BTreeMap::new();
     for (task, session, serial, index) in repeats {
@@ -73,14 +75,16 @@ fn a_submission_that_is_asked_for_again_is_answered_as_the_first_time() {
 fn the_next_leader_knows_what_the_last_one_answered() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
     let (world, trace) = run(&load(", snapshot_entries: 20", script));
-    assert_eq!((world.tally().completed, world.broken()), (70, None));
+    assert_eq!(world.tally().completed, 70);
+    assert_eq!(world.broken(), None);
     let (times, repeats) = recorded(&trace);
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     let by_another = trace.iter().filter(|event| {
         matches!(event.kind, EventKind::SubmitRepeated { .. })
             && event.site != Site::Control(switchyard_base::ids::ReplicaId(0))
     });
-    assert!(!repeats.is_empty() && by_another.count() > 0);
+    assert!(!repeats.is_empty());
+    assert!(by_another.count() > 0);
 }
 
 /// A ledger that keeps one session closes each when the other client opens its own; nothing is lost or done twice.
@@ -88,14 +92,16 @@ fn the_next_leader_knows_what_the_last_one_answered() {
 fn clients_whose_session_was_closed_open_another() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
     let (world, trace) = run(&load(", sessions: 1, snapshot_entries: 20", script));
-    assert_eq!((world.tally().completed, world.broken()), (70, None));
+    assert_eq!(world.tally().completed, 70);
+    assert_eq!(world.broken(), None);
     let (times, _) = recorded(&trace);
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     let opened = trace.iter().filter(|event| matches!(event.kind, EventKind::SessionOpened { .. })).count();
     let expired = |event: &&switchyard_trace::trace::Event| {
         matches!(event.kind, EventKind::MessageSent { what: MessageKind::Expired, .. })
     };
-    assert!(opened > 5 && trace.iter().filter(expired).count() > 5, "{opened}");
+    assert!(opened > 5, "{opened}");
+    assert!(trace.iter().filter(expired).count() > 5, "{opened}");
     assert!(world.view().control.iter().all(|node| node.sessions == 1), "every copy keeps as many");
 }
 
@@ -128,6 +134,8 @@ script:
     let w1 = Site::Worker(NodeId(0));
     let stopped = trace.iter().find(|event| event.site == w1 && matches!(event.kind, EventKind::TaskPreempted { .. }));
     let stopped = stopped.expect("it has to let go of the task that runs elsewhere");
-    assert!(stopped.at > Time(5_000_000) && stopped.at < Time(6_000_000), "{}", stopped.at);
-    assert_eq!((world.tally().completed, world.broken()), (2, None));
+    assert!(stopped.at > Time(5_000_000), "{}", stopped.at);
+    assert!(stopped.at < Time(6_000_000), "{}", stopped.at);
+    assert_eq!(world.tally().completed, 2);
+    assert_eq!(world.broken(), None);
 }

@@ -22,7 +22,8 @@ impl Line {
     /// Listens until the program ends, and returns the address.
     pub fn before(self, server: SocketAddr) -> Result<String> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
-        let (address, free) = (format!("http://{}/", listener.local_addr()?), Arc::new(Mutex::new(Instant::now())));
+        let address = format!("http://{}/", listener.local_addr()?);
+        let free = Arc::new(Mutex::new(Instant::now()));
         thread::spawn(move || {
             for browser in listener.incoming().flatten() {
                 let free = Arc::clone(&free);
@@ -36,7 +37,8 @@ impl Line {
     fn carry(self, mut browser: TcpStream, server: SocketAddr, free: &Mutex<Instant>) -> io::Result<()> {
         let mut packet = [0; PACKET];
         let mut server = TcpStream::connect(server)?;
-        let (asking, asked) = (browser.try_clone()?, server.try_clone()?);
+        let asking = browser.try_clone()?;
+        let asked = server.try_clone()?;
         browser.set_nodelay(true)?;
         thread::spawn(move || self.carry_requests(asking, asked));
         let mut sent = Instant::now();

@@ -47,7 +47,8 @@ pub async fn slow_lines() -> Result<bool> {
                 page.as_a_newcomer().await?;
                 page.size(1366, 650).await?;
                 page.before_pages(include_str!("load.js")).await?;
-                let (first, again) = (visit(page, path).await?, visit(page, path).await?);
+                let first = visit(page, path).await?;
+                let again = visit(page, path).await?;
                 rows.push([first.still, first.running, again.running, first.task.max(again.task)]);
                 Ok(())
             })

@@ -77,7 +77,8 @@ impl Frames {
         let mut script: Vec<_> = frames.iter().map(|frame| frame.1).collect();
         let mean_ms = script.iter().sum::<f64>() / script.len() as f64;
         let seconds = (frames[frames.len() - 1].0 - frames[0].0) / 1e3;
-        let (median_ms, p95_ms) = (share_of(&mut script, 0.5), share_of(&mut script, 0.95));
+        let median_ms = share_of(&mut script, 0.5);
+        let p95_ms = share_of(&mut script, 0.95);
         Ok(Self { median_ms, p95_ms, mean_ms, a_second: (frames.len() - 1) as f64 / seconds })
     }
 
@@ -177,11 +178,13 @@ async fn seeking(page: &Page) -> Result<bool> {
             vec![],
         )
         .await?;
-    let (mut worst, mut place) = (0.0_f64, 0.5_f64);
+    let mut worst = 0.0_f64;
+    let mut place = 0.5_f64;
     for tab in tabs.iter().filter(|tab| tab.starts_with("tab-")) {
         page.click(tab).await?;
         sleep(Duration::from_millis(300)).await;
-        let (mut whole, mut script) = (Vec::new(), Vec::new());
+        let mut whole = Vec::new();
+        let mut script = Vec::new();
         for _ in 0..PLACES {
             // The golden ratio goes everywhere, near and far.
             place = (place + 0.618_034) % 1.0;

@@ -59,7 +59,8 @@ fn requests(Record { events, view, world, .. }: &Record) -> Verdict {
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
         return Err(lost.sentence);
     }
-    let (tally, open) = (view.tally, events.tasks.iter().filter(|task| task.end.is_none()).count());
+    let tally = view.tally;
+    let open = events.tasks.iter().filter(|task| task.end.is_none()).count();
     close("open tasks", (tally.submitting + tally.waiting + tally.running) as f64, open as f64)?;
     close("ended tasks", (tally.completed + tally.rejected) as f64, (events.tasks.len() - open) as f64)?;
     let Some(clients) = view.metrics.clients() else { return Ok(false) };

@@ -73,7 +73,9 @@ fn number(rng: &mut Rng, choices: &'static str) -> f64 {
 impl Draw {
     pub fn new(seed: u64) -> Self {
         let rng = &mut Rng::stream(seed, super::NAME);
-        let (nodes, cpu, load) = (1 + rng.below(4), number(rng, "1|1|2"), number(rng, "0.5|0.9|2"));
+        let nodes = 1 + rng.below(4);
+        let cpu = number(rng, "1|1|2");
+        let load = number(rng, "0.5|0.9|2");
         let mut arrival = 0;
         let task = |_| {
             arrival += 1 + rng.below(500_000);
@@ -81,7 +83,8 @@ impl Draw {
             Task { arrival: arrival as f64 / 1e6, work: work as f64 / 1e6, priority: rng.below(3), key: rng.below(9) }
         };
         let tasks = (0..30).map(task).collect();
-        let (request, replicas) = (number(rng, "0.25|0.5|1"), 1 + rng.below(4));
+        let request = number(rng, "0.25|0.5|1");
+        let replicas = 1 + rng.below(4);
         let service = (rng.below(3) == 0).then(|| Service {
             replicas,
             max: replicas + 3 * rng.below(2),

@@ -50,7 +50,8 @@ pub struct Run {
 
 impl Draw {
     pub fn run(&self) -> Record {
-        let (mut world, mut events) = (crate::soak::world(&self.scenario()), Events::default());
+        let mut world = crate::soak::world(&self.scenario());
+        let mut events = Events::default();
         assert!(world.run_some(Time::NEVER, 5_000_000, &mut events), "the run does not end");
         Record { draw: self.clone(), view: world.view(), world, events }
     }
@@ -91,7 +92,8 @@ impl Sink for Events {
             }
             EventKind::TaskFinished { task, attempt, .. } => self.stop((task.index(), attempt), at, 0.0),
             EventKind::TaskCompleted { task, node, .. } => {
-                (self.tasks[task.index()].end, self.tasks[task.index()].node) = (Some(at), Some(node));
+                self.tasks[task.index()].end = Some(at);
+                self.tasks[task.index()].node = Some(node);
             }
             EventKind::TaskRejected { task, .. } => self.tasks[task.index()].end = Some(at),
             EventKind::Resilience(ref incident) => match **incident {

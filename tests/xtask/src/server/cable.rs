@@ -23,7 +23,8 @@ pub struct Cable {
 impl Cable {
     /// Carries what comes to `port` to the port of a server on this machine.
     pub fn lay(port: u16, server: u16) -> Result<Self> {
-        let (listener, connections) = (listen(port)?, Arc::new(Mutex::new(Some(Vec::new()))));
+        let listener = listen(port)?;
+        let connections = Arc::new(Mutex::new(Some(Vec::new())));
         let cable = Self { port: listener.local_addr()?.port(), connections: Arc::clone(&connections) };
         thread::spawn(move || {
             for browser in listener.incoming().flatten().map(Arc::new) {

@@ -121,7 +121,8 @@ struct Walk<'a> {
 
 impl<'a> Walk<'a> {
     fn tree(&mut self, number: u32, depth: usize, visit: &mut Visit) -> Result<(), Damaged> {
-        let (page, start) = (self.page(number)?, if number == 1 { HEADER } else { 0 });
+        let page = self.page(number)?;
+        let start = if number == 1 { HEADER } else { 0 };
         let is_leaf = page[start] & 8 != 0;
         let tree = [Tree::Table, Tree::Index].into_iter().find(|tree| tree.flag(is_leaf) == page[start]);
         let tree = tree.filter(|_| depth < DEPTH_MAX).ok_or(Damaged)?;

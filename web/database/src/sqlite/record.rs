@@ -59,7 +59,8 @@ pub fn decode<'a>(
     let mut rest = record;
     let header = read_length(&mut rest)?;
     let mut types = record.get(record.len() - rest.len()..header).ok_or(Damaged)?;
-    let (mut body, mut values) = (&record[header..], Vec::new());
+    let mut body = &record[header..];
+    let mut values = Vec::new();
     while !types.is_empty() {
         let serial = read_length(&mut types)?;
         let mut take = |count: usize| body.split_off(..count).ok_or(Damaged);
@@ -89,7 +90,8 @@ pub fn decode<'a>(
 }
 
 pub fn encode(values: &[Value]) -> Vec<u8> {
-    let (mut types, mut body) = (Vec::new(), Vec::new());
+    let mut types = Vec::new();
+    let mut body = Vec::new();
     for value in values {
         let mut put = |bytes: &[u8], serial: usize| {
             body.extend_from_slice(bytes);

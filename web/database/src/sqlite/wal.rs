@@ -18,7 +18,8 @@ pub fn is_log(head: &[u8]) -> bool {
 
 /// The newest committed content of each page, by its number.
 pub fn pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
-    let (mut committed, mut pending) = (BTreeMap::new(), Vec::new());
+    let mut committed = BTreeMap::new();
+    let mut pending = Vec::new();
     let Some((header, frames)) = log.split_at_checked(HEADER) else { return committed };
     let word = if header[3] & 1 == 1 { u32::from_be_bytes } else { u32::from_le_bytes };
     let add = |sum: [u32; 2], bytes: &[u8]| {

@@ -105,7 +105,8 @@ impl Writer {
     /// The number of its root, which for the schema is page 1.
     fn tree(&mut self, tree: Tree, records: Vec<Vec<u8>>, is_schema: bool) -> u32 {
         let cells = (1..).zip(records).map(|(rowid, record)| self.cell(tree, rowid, &record)).collect();
-        let (mut level, start) = (Level { cells, right: None }, if is_schema { HEADER } else { 0 });
+        let mut level = Level { cells, right: None };
+        let start = if is_schema { HEADER } else { 0 };
         while fitting_count(&level.cells, level.right.is_none(), start) < level.cells.len() {
             level = self.parents(tree, &level);
         }
@@ -119,9 +120,11 @@ impl Writer {
         let is_leaf = right.is_none();
         // The leaves of a table keep all rows. Elsewhere the cell between two pages moves up.
         let keeps_all = is_leaf && tree == Tree::Table;
-        let (mut rest, mut above) = (&cells[..], Vec::new());
+        let mut rest = &cells[..];
+        let mut above = Vec::new();
         loop {
-            let (page, mut count) = (self.allocate(), fitting_count(rest, is_leaf, 0));
+            let page = self.allocate();
+            let mut count = fitting_count(rest, is_leaf, 0);
             if count == rest.len() {
                 self.fill(page, tree, rest, *right);
                 return Level { cells: above, right: Some(page.to_be_bytes()) };
@@ -158,7 +161,8 @@ impl Writer {
             if place == 0 {
                 cell.extend(number.to_be_bytes());
             }
-            let (next, page) = (if place + 1 < count { number + 1 } else { 0 }, self.page(number));
+            let next = if place + 1 < count { number + 1 } else { 0 };
+            let page = self.page(number);
             page[..4].copy_from_slice(&next.to_be_bytes());
             page[4..4 + piece.len()].copy_from_slice(piece);
         }
@@ -166,7 +170,8 @@ impl Writer {
     }
 
     fn fill(&mut self, number: u32, tree: Tree, cells: &[Vec<u8>], right: Option<[u8; 4]>) {
-        let (page, start) = (self.page(number), if number == 1 { HEADER } else { 0 });
+        let page = self.page(number);
+        let start = if number == 1 { HEADER } else { 0 };
         let put = |page: &mut [u8], at: usize, number: usize| {
             page[start + at..][..2].copy_from_slice(&(number as u16).to_be_bytes());
         };

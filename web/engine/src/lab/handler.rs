@@ -106,7 +106,8 @@ impl Handler {
                 shown.consistency = Some(consistency.words().0.to_owned());
                 let headline =
                     text!("This consistency model does not apply to this history.", "该一致性模型不适用于这段历史。");
-                let (headline, summary) = (headline.of(options.language).to_owned(), reason.clone());
+                let headline = headline.of(options.language).to_owned();
+                let summary = reason.clone();
                 shown.story = Some(Caption { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
             }
             CheckResult::Judged(judged) => {
@@ -179,10 +180,8 @@ mod tests {
         let mut handler = Handler::open(STALE)?;
         for (asked, judged, holds) in [(None, "linearizable", false), (Some("sequential"), "sequential", true)] {
             let shown = handler.show(&options(asked))?;
-            assert_eq!(
-                (shown.consistency.as_deref(), shown.story.and_then(|it| it.holds)),
-                (Some(judged), Some(holds))
-            );
+            assert_eq!(shown.consistency.as_deref(), Some(judged));
+            assert_eq!(shown.story.and_then(|it| it.holds), Some(holds));
             assert_eq!(shown.drawing.map(|drawing| drawing.stops.len()), Some(3));
         }
         assert!(handler.show(&options(Some("strong"))).is_err_and(|error| error.contains("linearizable, sequential")));
@@ -191,8 +190,8 @@ mod tests {
 
     #[test]
     fn every_model_of_the_chooser_can_be_chosen() -> Result<(), String> {
-        let (mut handler, keys) =
-            (Handler::open(STALE)?, catalogue().models.into_iter().map(|it| it.key).collect::<Vec<_>>());
+        let mut handler = Handler::open(STALE)?;
+        let keys = catalogue().models.into_iter().map(|it| it.key).collect::<Vec<_>>();
         for key in ["eventual", "read-uncommitted", "strict-serializable"] {
             assert!(keys.iter().any(|known| known == key), "{key}");
         }
@@ -207,7 +206,8 @@ mod tests {
         assert_eq!(Handler::open(STALE)?.show(&options(None))?.pages, []);
         let long: String = (1..=200).map(|it| format!("A,write,x,{it},{it}0,{it}5\n")).collect();
         let RenderedSource { pages, drawing, .. } = Handler::open(&long)?.show(&options(None))?;
-        assert_eq!((pages.len(), drawing.map(|it| it.window)), (8, Some(pages[0])));
+        assert_eq!(pages.len(), 8);
+        assert_eq!(drawing.map(|it| it.window), Some(pages[0]));
         Ok(())
     }
 

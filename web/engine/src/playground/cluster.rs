@@ -28,7 +28,8 @@ pub async fn reply(question: Question, attached: Vec<web_sys::File>) -> Result<S
 
 /// Stops once there are more bytes than the core takes, which then says so.
 async fn contents(attached: Vec<web_sys::File>) -> Result<Vec<File>, Refusal> {
-    let (mut all, mut size) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut size = 0;
     for file in attached {
         let name = file.name();
         let bytes = read::bytes(file).await.map_err(|problem| Refusal::File { name: name.clone(), problem })?;

@@ -58,7 +58,8 @@ impl Lab {
 
     /// In the place of a picture: a setting has no run before a search finds one, and the playground shows the scheduler's.
     fn placeholder(&self, seen: &Displayed) -> Html {
-        let (language, about) = (self.language, &seen.shown.about);
+        let language = self.language;
+        let about = &seen.shown.about;
         let is_finding = seen.view_settings.origin == Origin::Search;
         let (headline, words) = match (&about.playground, is_finding) {
             (Some(_), true) => (
@@ -74,7 +75,8 @@ impl Lab {
                 translate!(language, "Let the search look for a run in which it does.", "让搜索去找一次出错的运行。"),
             ),
         };
-        let (offered, hunted) = (!is_finding && !self.embedded, !about.conditions.is_empty());
+        let offered = !is_finding && !self.embedded;
+        let hunted = !about.conditions.is_empty();
         // Only the button of a search that is not running has the class `main`.
         html! {
             <div class="verdict invitation">
@@ -96,7 +98,8 @@ impl Lab {
     }
 
     fn choices(&self, cx: &Context<Self>, seen: &Displayed) -> Html {
-        let (language, shown) = (self.language, &seen.shown);
+        let language = self.language;
+        let shown = &seen.shown;
         // The address may have an alias, which the worker resolves.
         let model = [&self.requested.query.consistency, &shown.consistency]
             .into_iter()
@@ -129,7 +132,8 @@ impl Lab {
     }
 
     fn model_field(&self, cx: &Context<Self>, chosen: &str) -> Html {
-        let (language, query) = (self.language, self.requested.query.clone());
+        let language = self.language;
+        let query = self.requested.query.clone();
         let choose = cx.link().callback(move |key| Message::Choose(Query { consistency: Some(key), ..query.clone() }));
         html! {
             <span class="field">
@@ -142,7 +146,8 @@ impl Lab {
     }
 
     fn key_field(&self, cx: &Context<Self>, keys: &[String]) -> Html {
-        let (language, query) = (self.language, self.requested.query.clone());
+        let language = self.language;
+        let query = self.requested.query.clone();
         let value = query.key.clone().filter(|key| keys.contains(key)).unwrap_or_default();
         let choose = cx.link().callback(move |key: String| {
             Message::Choose(Query { key: Some(key).filter(|key| !key.is_empty()), ..query.clone() })

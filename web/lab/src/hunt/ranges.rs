@@ -93,7 +93,8 @@ mod tests {
         let mut ranges = SeedRanges::new(100, 3);
         assert_eq!([0, 1, 2].map(|thread| ranges.assign(thread)), [Some(0..4), Some(4..8), Some(8..12)]);
         ranges.finish(1, counterexample(5));
-        assert!(!ranges.is_over() && ranges.assign(1).is_none());
+        assert!(!ranges.is_over());
+        assert!(ranges.assign(1).is_none());
         ranges.finish(0, counterexample(3));
         assert!(ranges.is_over());
         assert_eq!(ranges.best(), counterexample(3).as_ref());
@@ -101,13 +102,16 @@ mod tests {
 
     #[test]
     fn without_a_counterexample_every_seed_is_tried_once() {
-        let (mut ranges, mut seeds) = (SeedRanges::new(10_001, 1), Vec::new());
+        let mut ranges = SeedRanges::new(10_001, 1);
+        let mut seeds = Vec::new();
         while let Some(range) = ranges.assign(0) {
             ranges.advance(0, 1);
-            assert!(!ranges.is_over() && ranges.tried() == range.start + 1);
+            assert!(!ranges.is_over());
+            assert!(ranges.tried() == range.start + 1);
             seeds.extend(range);
             ranges.finish(0, None);
         }
-        assert!(ranges.is_over() && seeds.into_iter().eq(0..10_001));
+        assert!(ranges.is_over());
+        assert!(seeds.into_iter().eq(0..10_001));
     }
 }

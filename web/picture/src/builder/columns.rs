@@ -51,15 +51,19 @@ pub fn columns(system: &System) -> Vec<Column> {
     }
     let greatest = edges.iter().filter_map(|edge| edge.2).fold(f64::MIN_POSITIVE, f64::max);
     for (caller, callee, rate, probability) in edges {
-        let (from, to) = (caller.map(|source| system.tier_of(source)), system.tier_of(callee));
-        let (first, weight) = (from.map_or(0, |tier| depth(tier) + 1), rate.map_or(0.5, |rate| rate / greatest));
+        let from = caller.map(|source| system.tier_of(source));
+        let to = system.tier_of(callee);
+        let first = from.map_or(0, |tier| depth(tier) + 1);
+        let weight = rate.map_or(0.5, |rate| rate / greatest);
         let mut row = from.map_or(0, |tier| rows[tier]);
         for (index, column) in columns.iter_mut().enumerate().take(depth(to) + 1).skip(first) {
             let is_last = index == depth(to);
             let next = if is_last { rows[to] } else { column.slots.len() };
             column.slots.extend((!is_last).then_some(Slot::Passing(weight)));
-            let (label, entry) = (is_last && caller.is_some(), caller.is_none() && index == 0);
-            let (label, entry) = (label.then_some((rate, probability)), entry.then_some(callee));
+            let label = is_last && caller.is_some();
+            let entry = caller.is_none() && index == 0;
+            let label = label.then_some((rate, probability));
+            let entry = entry.then_some(callee);
             column.wires.push(Wire { ends: [row as f64, next as f64], weight, label, entry });
             row = next;
         }

@@ -35,7 +35,8 @@ pub fn draw_curve(
     let span = (f64::from(*low) - 0.9, f64::from(*high) + 0.5);
     let scale =
         LineChart { title: &title, series: &series, span, x_ticks: &ticks, x_name: "", y_ticks }.draw(pen, area);
-    let (inner, bound) = (scale.area, scale.y(goal.max));
+    let inner = scale.area;
+    let bound = scale.y(goal.max);
     pen.rect(
         Area::new(inner.x, bound, inner.width, inner.bottom() - bound),
         0.0,
@@ -49,7 +50,8 @@ pub fn draw_curve(
         &lang.fill(Text::BuildGoalAt, &[&format_seconds(goal.max)]),
     );
     for (value, trials) in &found.trials {
-        let (x, estimate) = (scale.x(f64::from(*value)), trials.estimate().filter(|it| it.mean <= top));
+        let x = scale.x(f64::from(*value));
+        let estimate = trials.estimate().filter(|it| it.mean <= top);
         let colour = if trials.met as usize == trials.values.len() { Colour::Good } else { Colour::Bad };
         let Some(estimate) = estimate else {
             pen.line([x, inner.y + 16.0, x, inner.y + 2.0], Style::line(colour, 1.5));

@@ -112,7 +112,8 @@ impl System {
 
 /// A source says nothing that the scenario's policy says already.
 fn set_retries(scenario: &mut Scenario, source: usize, count: u32) {
-    let (shared, own) = (&scenario.policies.retry, &mut scenario.workload[source].retry);
+    let shared = &scenario.policies.retry;
+    let own = &mut scenario.workload[source].retry;
     let with_attempts =
         |mut policy: Policy<_>| policy.set("attempts", Value::Integer(i64::from(count) + 1)).is_ok().then_some(policy);
     let policy = match count {

@@ -109,7 +109,8 @@ impl Outcome {
 /// The sentence above the diagram.
 pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
     let Some(index) = load.busiest else { return lang.translate(Text::BuildIdle).to_owned() };
-    let (tier, utilisation) = (&system.tiers[index], load.utilisations[index]);
+    let tier = &system.tiers[index];
+    let utilisation = load.utilisations[index];
     let replicas = tier.workers.len() as f64;
     let each = tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
     if let Some((worker, own)) =
@@ -118,11 +119,14 @@ pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
         let [own, all] = [own, utilisation].map(format_percent);
         return lang.fill(Text::BuildUneven, &[&system.scenario().node_names()[worker], &own, &all]);
     }
-    let text = match () {
-        () if utilisation >= SATURATED => Text::BuildSaturated,
-        () if utilisation < BUSY => Text::BuildRoomy,
-        () if tier.autoscaler.is_none() && utilisation * replicas >= replicas - 1.0 => Text::BuildNoRoom,
-        () => Text::BuildBottleneckAt,
+    let text = if utilisation >= SATURATED {
+        Text::BuildSaturated
+    } else if utilisation < BUSY {
+        Text::BuildRoomy
+    } else if tier.autoscaler.is_none() && utilisation * replicas >= replicas - 1.0 {
+        Text::BuildNoRoom
+    } else {
+        Text::BuildBottleneckAt
     };
     lang.fill(text, &[&tier.name, &format_percent(utilisation)])
 }
@@ -130,7 +134,8 @@ pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
 /// The utilisation law for a tier, as a title and lines. `None` where it is not one product: for several classes, other speeds,
 /// or a load that depends on the answers.
 pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String, [String; 3])> {
-    let (scenario, tier) = (system.scenario(), &system.tiers[index]);
+    let scenario = system.scenario();
+    let tier = &system.tiers[index];
     let [source] = tier.sources[..] else { return None };
     let is_shared = |other: &Tier| other != tier && other.groups.iter().any(|group| tier.groups.contains(group));
     let is_plain = scenario.nodes.iter().all(|spec| spec.speed == 1.0) && scenario.workload[source].cpu.is_none();

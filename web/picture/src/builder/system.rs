@@ -175,7 +175,8 @@ impl System {
     }
 
     fn kept_paths(&self) -> Vec<String> {
-        let (scenario, mut kept) = (self.scenario(), Vec::new());
+        let scenario = self.scenario();
+        let mut kept = Vec::new();
         let plain = document(&super::TEMPLATES[0].config(""));
         let mut note = |path: String, plain: &Value, controlled: &str| {
             let keys = if path.is_empty() { Some(&self.document) } else { self.value(path.trim_end_matches('.')) };

@@ -40,7 +40,8 @@ fn pairs(system: &System) -> Vec<[Edit; 2]> {
         pairs.push([Edit::Fault(None, Some(fault)), Edit::Fault(Some(index), None)]);
     }
     if let Some(source) = scenario.workload.first() {
-        let (new, retries) = (scenario.workload.len(), system.retries(0));
+        let new = scenario.workload.len();
+        let retries = system.retries(0);
         pairs.extend([Edit::AddBehind(0), Edit::AddInFront(0)].map(|add| [add, Edit::Remove(new)]));
         pairs.push([Edit::Rename(0, "renamed".to_owned()), Edit::Rename(0, source.class.clone())]);
         pairs.push([Edit::Retries(0, retries + 1), Edit::Retries(0, retries)]);
@@ -60,7 +61,8 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         session.seek(Time::NEVER);
         session.fingerprint()
     };
-    let (mut tried, mut wrong) = (0, Vec::new());
+    let mut tried = 0;
+    let mut wrong = Vec::new();
     for (index, (key, _)) in library::builtins().enumerate() {
         let mut config = RunConfig::from(library::builtin(index).unwrap());
         config.scenario.summary.clear();
@@ -88,12 +90,9 @@ fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
     for template in &TEMPLATES {
         let config = template.config("");
         let system = System::of(config.clone());
-        assert_eq!(
-            (&system.kept, config.notes(), system.goal.is_some()),
-            (&Vec::new(), Vec::new(), true),
-            "{}",
-            template.key
-        );
+        assert!(system.kept.is_empty(), "{}", template.key);
+        assert_eq!(config.notes(), Vec::new(), "{}", template.key);
+        assert!(system.goal.is_some(), "{}", template.key);
     }
 }
 
@@ -185,7 +184,8 @@ fn a_removed_or_renamed_tier_takes_its_faults_along() {
     let renamed = System::of(after(1, &[fault.clone(), Edit::Rename(2, "store".to_owned())]));
     assert_eq!(renamed.faults[0].node, "store1");
     let config = after(1, &[fault, Edit::Remove(2)]);
-    assert_eq!((config.scenario.script.len(), config.scenario.nodes.len()), (0, 2));
+    assert_eq!(config.scenario.script.len(), 0);
+    assert_eq!(config.scenario.nodes.len(), 2);
 }
 
 #[test]

@@ -96,8 +96,8 @@ pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
     let index = system.tier_of(source);
     let tier = &system.tiers[index];
     set_autoscaler(config, tier, false);
-    let (class, calls) =
-        (system.scenario().workload[source].class.clone(), config.additions.calls(system.scenario(), source));
+    let class = system.scenario().workload[source].class.clone();
+    let calls = config.additions.calls(system.scenario(), source);
     replace_calls(config, &class, &|outer| {
         let mut inner = calls.clone();
         inner.iter_mut().for_each(|call| call.probability *= outer.probability);
@@ -168,10 +168,12 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
         (None, Some(&source), Some(&group)) if is_on => {
             let quoted = |text: &str| serde_json::to_string(text).unwrap_or_default();
             let served = config.additions.source_mut(source).served_by.take();
-            let (class, replicas) = (quoted(&scenario.workload[source].class), tier.workers.len());
+            let class = quoted(&scenario.workload[source].class);
+            let replicas = tier.workers.len();
             let name = served.as_deref().map_or_else(|| class.clone(), quoted);
             if served.is_none() {
-                let (key, cpu) = (quoted(&label(scenario, tier)), scenario.nodes[group].cpu);
+                let key = quoted(&label(scenario, tier));
+                let cpu = scenario.nodes[group].cpu;
                 let text = format!(
                     "{{name: {name}, image: {{name: {name}}}, replicas: {replicas}, requests: {{cpu: {cpu}}}, node_selector: {{{key}: {MEMBER}}}}}"
                 );

@@ -152,7 +152,9 @@ impl Gantt<'_> {
 
     /// Draws the grid, the time axis, the outages and the playhead around [`Self::draw_bars`]; true if there is an outage.
     pub fn draw(&self, pen: &mut SvgBuilder, frame: &Frame, spans: &[&Span]) -> bool {
-        let (scale, line, ticks) = (self.scale, Style::line(Colour::Line, 1.0), self.scale.ticks());
+        let scale = self.scale;
+        let line = Style::line(Colour::Line, 1.0);
+        let ticks = self.scale.ticks();
         ticks.iter().for_each(|(at, _)| scale.draw_rule(pen, *at, line));
         scale.draw_axis(pen, &ticks);
         let mut has_outage = false;
@@ -184,7 +186,8 @@ impl Gantt<'_> {
     }
 
     fn draw_part(&self, pen: &mut SvgBuilder, spans: &[&Span], part: (Time, Time)) {
-        let (mut bars, mut captions) = (Bars::default(), Vec::new());
+        let mut bars = Bars::default();
+        let mut captions = Vec::new();
         for span in spans {
             let Some(area) = self.area(span, part) else { continue };
             let first = pen.count();
@@ -239,7 +242,8 @@ mod tests {
     fn a_long_run_is_shown_in_steps_around_now() {
         let at = |now| Window::of(Time(now), Time(600_000_000), 10 * BARS_MAX);
         assert_eq!(at(301_000_000), at(318_000_000));
-        assert!(at(301_000_000).from <= Time(301_000_000) && at(301_000_000).to > Time(301_000_000));
+        assert!(at(301_000_000).from <= Time(301_000_000));
+        assert!(at(301_000_000).to > Time(301_000_000));
         assert_eq!(at(0).from, Time(0));
     }
 
@@ -252,12 +256,18 @@ mod tests {
             lanes: 2,
             run_lanes: 2,
         });
-        let (scale, now) = (Scale::new(Area::new(0.0, 0.0, 100.0, 40.0), (Time(0), Time(100))), Time(50));
+        let scale = Scale::new(Area::new(0.0, 0.0, 100.0, 40.0), (Time(0), Time(100)));
+        let now = Time(50);
         let chart = Gantt { scale, rows: &rows, now, known_until: now, caption: &|_| String::new(), group: None };
         let parts = |node, lane, end: Option<u64>| {
-            let (task, class, started, stretch, outcome) =
-                (TaskId(0), ClassId(0), Seq(0), TaskPhase::Run, Outcome::Finished);
-            let (node, start, end) = (NodeId(node), Time(40), end.map(Time));
+            let task = TaskId(0);
+            let class = ClassId(0);
+            let started = Seq(0);
+            let stretch = TaskPhase::Run;
+            let outcome = Outcome::Finished;
+            let node = NodeId(node);
+            let start = Time(40);
+            let end = end.map(Time);
             let span = Span { node, task, stretch, class, attempt: 1, start, end, outcome, lane, started };
             [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.area(&span, part))
         };

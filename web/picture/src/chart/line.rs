@@ -76,13 +76,15 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
         let named = || self.series.iter().filter(|series| !series.name.is_empty());
         let extent = |series: &Series<X>| text_width(small_style(), series.name) + 34.0;
         let all: f64 = named().map(extent).sum();
-        let (mut x, mut y) = match text_width(heading_style(), self.title) + all <= area.width {
-            true => (area.right() - all + 12.0, area.y + 12.0),
-            false => (area.x, area.y + if self.title.is_empty() || all == 0.0 { 12.0 } else { 29.0 }),
+        let (mut x, mut y) = if text_width(heading_style(), self.title) + all <= area.width {
+            (area.right() - all + 12.0, area.y + 12.0)
+        } else {
+            (area.x, area.y + if self.title.is_empty() || all == 0.0 { 12.0 } else { 29.0 })
         };
         for series in named() {
             if x > area.x && x + extent(series) - 12.5 > area.right() {
-                (x, y) = (area.x, y + 16.0);
+                x = area.x;
+                y += 16.0;
             }
             pen.line([x, y - 4.0, x + 16.0, y - 4.0], series.style);
             series.draw_marker(pen, (x + 8.0, y - 4.0));
@@ -125,9 +127,11 @@ impl<'a, X: Coordinate> Series<'a, X> {
     }
 
     fn path(&self, scale: Scale<X>) -> String {
-        let (mut data, mut is_down) = (String::new(), false);
+        let mut data = String::new();
+        let mut is_down = false;
         for (at, value) in &self.points {
-            let (x, y) = (number(scale.x(*at)), number(scale.y(*value)));
+            let x = number(scale.x(*at));
+            let y = number(scale.y(*value));
             let _ = match (is_down, self.is_stepped, value.is_nan()) {
                 (true, true, true) => write!(data, "H{x}"),
                 (_, _, true) => Ok(()),

@@ -66,9 +66,11 @@ impl<X: Coordinate> Scale<X> {
 
     /// Draws ticks in the 20 pixels below the area. A label that would touch the one before is left out.
     pub fn draw_axis(self, pen: &mut SvgBuilder, ticks: &[(X, String)]) {
-        let (area, mut free_from) = (self.area, f64::MIN);
+        let area = self.area;
+        let mut free_from = f64::MIN;
         for (at, text) in ticks {
-            let (x, half) = (self.x(*at), text_width(small_style(), text) / 2.0);
+            let x = self.x(*at);
+            let half = text_width(small_style(), text) / 2.0;
             pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
             let x = x.min(area.right() - half).max(area.x + half);
             if x - half >= free_from {

@@ -111,7 +111,9 @@ mod tests {
         let mut session = Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(500_000));
         let (lines, next) = event_lines(&session, Seq(0));
-        assert!(lines.lines().count() as u64 <= EVENTS_MAX && lines.starts_with('{'), "{lines}");
-        assert_eq!((next, event_lines(&session, next).0.as_str()), (session.view().next, ""));
+        assert!(lines.lines().count() as u64 <= EVENTS_MAX, "{lines}");
+        assert!(lines.starts_with('{'), "{lines}");
+        assert_eq!(next, session.view().next);
+        assert_eq!(event_lines(&session, next).0.as_str(), "");
     }
 }

@@ -35,7 +35,8 @@ impl OfflinePage<'_> {
     /// # Errors
     /// When the template is not one of this version.
     pub fn fill(&self, template: &str) -> Result<String, String> {
-        let (query, picture) = (self.options.query(), data_url(self.svg));
+        let query = self.options.query();
+        let picture = data_url(self.svg);
         // In the order of the template: no gap is looked for in what was filled in.
         let gaps = [
             ("{{LANG}}", self.lang.tag().to_owned()),
@@ -85,7 +86,8 @@ mod tests {
             let offline = OfflinePage { options: &wanted, lang: Lang::En, title: "", svg: "", site: "" };
             offline.fill(&format!("{GAPS}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
         };
-        assert!(carries("exercise", "write-queues") && !carries("scenario", "convoy-fcfs"));
+        assert!(carries("exercise", "write-queues"));
+        assert!(!carries("scenario", "convoy-fcfs"));
     }
 
     #[test]
@@ -104,7 +106,9 @@ mod tests {
         let file = offline.fill(GAPS).unwrap();
         assert!(file.starts_with("<html lang=zh-CN data-embed=\"scenario=version%3A+1%0A"), "{file}");
         assert!(file.contains("<title>&lt;/title&gt;&lt;b&gt;{{ALT}}&quot;</title>"), "{file}");
-        assert!(!file.contains("<script") && !file.contains("<b>") && file.contains("&lt;b&gt;"), "{file}");
+        assert!(!file.contains("<script"), "{file}");
+        assert!(!file.contains("<b>"), "{file}");
+        assert!(file.contains("&lt;b&gt;"), "{file}");
         assert_eq!(offline.fill("<p>").unwrap_err(), "embed/offline.tpl has no {{LANG}}");
     }
 }

@@ -92,11 +92,10 @@ impl Snippet<'_> {
         attributes.extend(self.height.map(|height| ("data-height".to_owned(), height.to_string())));
         let attributes: Vec<_> = attributes.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         // A frame cannot fetch a file that lies beside the host page.
-        let frame = match self.options.scenario.starts_with("./") {
-            true => String::new(),
-            false => {
-                format!("<details><summary>{}</summary>{}</details>\n", attribute_value(self.start_label), self.frame())
-            }
+        let frame = if self.options.scenario.starts_with("./") {
+            String::new()
+        } else {
+            format!("<details><summary>{}</summary>{}</details>\n", attribute_value(self.start_label), self.frame())
         };
         let script = format!("<script async src=\"{}embed.js\"></script>", attribute_value(self.site));
         format!("{}\n{}\n{frame}{script}\n</div>\n", tag("div", &attributes), self.picture())

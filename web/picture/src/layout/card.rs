@@ -112,10 +112,12 @@ pub struct WorkerModel {
 }
 
 fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
-    match () {
-        () if view.ejected.contains(&node) => Some(Text::Ejected),
-        () if view.spares.contains(&node) => Some(Text::Spare),
-        () => view.availability.as_ref().map(|_| Text::Serving),
+    if view.ejected.contains(&node) {
+        Some(Text::Ejected)
+    } else if view.spares.contains(&node) {
+        Some(Text::Spare)
+    } else {
+        view.availability.as_ref().map(|_| Text::Serving)
     }
 }
 
@@ -125,7 +127,8 @@ impl WorkerModel {
         let now = view.now;
         let own = view.containers.iter().filter(|container| container.node == Some(worker.id));
         let used = |place: usize| {
-            let (used, all) = (worker.used[place], worker.capacity[place]);
+            let used = worker.used[place];
+            let all = worker.capacity[place];
             (all > 0.0).then(|| (used / all * 100.0) as u8)
         };
         let blocked = worker.queue.blocked.iter().take(room.slots);
@@ -226,7 +229,9 @@ mod tests {
             attempt: 1,
         };
         let age = |now| Chip::of(&task, Time(now)).age;
-        assert_eq!((age(2_000_000), age(5_000_000), age(13_000_000)), (0, 1, 2));
+        assert_eq!(age(2_000_000), 0);
+        assert_eq!(age(5_000_000), 1);
+        assert_eq!(age(13_000_000), 2);
         assert_eq!(Chip::of(&task, Time(0)).class, 1);
     }
 }

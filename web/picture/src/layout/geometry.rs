@@ -102,7 +102,8 @@ impl Track {
 
 /// From one box straight to another, rim to rim. `disc` is true where the second is drawn as a disc.
 pub fn straight(from: Rect, to: Rect) -> Track {
-    let (start, end) = (from.border_point(to.middle()), to.disc_border(from.middle()));
+    let start = from.border_point(to.middle());
+    let end = to.disc_border(from.middle());
     Track::new(vec![start, end])
 }
 
@@ -111,9 +112,11 @@ const SIDE_OFFSET: f64 = 3.5;
 
 /// Between two discs, on the right-hand side of the straight line.
 pub fn chord(from: Rect, to: Rect) -> Track {
-    let (start, end) = (from.disc_border(to.middle()), to.disc_border(from.middle()));
+    let start = from.disc_border(to.middle());
+    let end = to.disc_border(from.middle());
     let far = distance(start, end).max(1e-9);
-    let (x, y) = (-(end.y - start.y) / far * SIDE_OFFSET, (end.x - start.x) / far * SIDE_OFFSET);
+    let x = -(end.y - start.y) / far * SIDE_OFFSET;
+    let y = (end.x - start.x) / far * SIDE_OFFSET;
     Track::new([start, end].map(|point| Point { x: point.x + x, y: point.y + y }).to_vec())
 }
 
@@ -194,8 +197,10 @@ mod tests {
     #[test]
     fn both_ways_between_two_discs_keep_apart() {
         let other = Rect { x: 400.0, ..CONTROL };
-        let (there, back) = (chord(CONTROL, other), chord(other, CONTROL));
-        assert_eq!((there.at(0.0), back.at(1.0)), (Point { x: 200.0, y: 153.5 }, Point { x: 200.0, y: 146.5 }));
+        let there = chord(CONTROL, other);
+        let back = chord(other, CONTROL);
+        assert_eq!(there.at(0.0), Point { x: 200.0, y: 153.5 });
+        assert_eq!(back.at(1.0), Point { x: 200.0, y: 146.5 });
         assert_eq!(there.clone().reversed().at(0.0), there.at(1.0));
     }
 
@@ -204,7 +209,8 @@ mod tests {
         let gateway = Rect { x: 0.0, y: 200.0, width: 136.0, height: 80.0 };
         let client = Rect { x: 40.0, y: 100.0, width: 60.0, height: 20.0 };
         let siding = client_track(client, gateway, true);
-        assert_eq!((siding.points[1].x, siding.at(1.0)), (32.0, Point { x: 32.0, y: 200.0 }));
+        assert_eq!(siding.points[1].x, 32.0);
+        assert_eq!(siding.at(1.0), Point { x: 32.0, y: 200.0 });
         assert_eq!(client_track(client, gateway, false).points.len(), 2);
     }
 

@@ -309,10 +309,12 @@ mod tests {
         let layers = Layers::of(&items(FOUR), SIZES);
         assert_eq!(layers.layers, [vec![1, 2], vec![0, 3]]);
         assert_eq!(layers.position(3), Some(Position { x: MARGIN + 276, y: MARGIN + 58 + 14 }));
-        assert_eq!((layers.width, layers.height), (MARGIN * 2 + 276 + 164, MARGIN * 2 + 2 * 58 + 14));
+        assert_eq!(layers.width, MARGIN * 2 + 276 + 164);
+        assert_eq!(layers.height, MARGIN * 2 + 2 * 58 + 14);
         let down = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
         assert_eq!(down.position(3), Some(Position { x: MARGIN + 164 + 14, y: MARGIN + 58 + 112 }));
-        assert_eq!((down.width, down.height), (MARGIN * 2 + 2 * 164 + 14, MARGIN * 2 + 2 * 58 + 112));
+        assert_eq!(down.width, MARGIN * 2 + 2 * 164 + 14);
+        assert_eq!(down.height, MARGIN * 2 + 2 * 58 + 112);
     }
 
     #[test]
@@ -334,7 +336,8 @@ mod tests {
         let layers = Layers::of(&all, SIZES);
         let line = layers.lines().find(|line| (line.from, line.to) == (1, 0)).unwrap();
         let beside = layers.position(2).unwrap();
-        let (x, y) = (MARGIN + 276, line.path.split('L').nth(1).unwrap().split(' ').nth(1).unwrap());
+        let x = MARGIN + 276;
+        let y = line.path.split('L').nth(1).unwrap().split(' ').nth(1).unwrap();
         let y: u32 = y.split(|c: char| !c.is_ascii_digit()).next().unwrap().parse().unwrap();
         assert!(y < beside.y || y > beside.y + 58, "{y} is beside the box at {beside:?}");
         assert!(line.path.contains(&format!("{x} {y}")));
@@ -351,6 +354,7 @@ mod tests {
 
     #[test]
     fn long_names_are_cut() {
-        assert_eq!((truncate("web", 4).as_str(), truncate("database", 4).as_str()), ("web", "dat…"));
+        assert_eq!(truncate("web", 4).as_str(), "web");
+        assert_eq!(truncate("database", 4).as_str(), "dat…");
     }
 }

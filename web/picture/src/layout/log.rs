@@ -33,8 +33,8 @@ pub fn entry(node: &ControlView, words: Vocabulary, index: u64) -> LogCell {
         }
         let letter = node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
         let is_chosen = node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
-        let (text, is_uncommitted) =
-            (letter.map_or_else(|| words.term_label(term), String::from), index > replica.commit_index.0 && !is_chosen);
+        let text = letter.map_or_else(|| words.term_label(term), String::from);
+        let is_uncommitted = index > replica.commit_index.0 && !is_chosen;
         return LogCell::Entry { term: words.ordinal(term), text, is_uncommitted };
     }
     match replica.snapshot {

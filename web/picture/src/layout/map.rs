@@ -54,7 +54,8 @@ impl MapLayout {
             }
             top += named;
             for (n, place) in places.iter().enumerate() {
-                let (x, y) = ((n % columns) as f64 * size, top + (n / columns) as f64 * size);
+                let x = (n % columns) as f64 * size;
+                let y = top + (n / columns) as f64 * size;
                 plan.tiles[*place] = Tile { id: workers[*place].0, x, y, size };
             }
             top += places.len().div_ceil(columns) as f64 * size;
@@ -76,7 +77,8 @@ impl MapLayout {
     /// The tile so many columns and rows away; the first one from nowhere.
     pub fn neighbour(&self, here: Option<NodeId>, columns: i64, rows: i64) -> Option<NodeId> {
         let Some(here) = here.and_then(|id| self.tile(id)) else { return self.tiles.first().map(|tile| tile.id) };
-        let (x, y) = (here.x + columns as f64 * here.size, here.y + rows as f64 * here.size);
+        let x = here.x + columns as f64 * here.size;
+        let y = here.y + rows as f64 * here.size;
         let off = |tile: &Tile| (tile.x - x).abs() + (tile.y - y).abs();
         let ahead = self.tiles.iter().filter(|tile| {
             (columns == 0 || (tile.x - here.x) * columns as f64 > 0.0)
@@ -119,12 +121,16 @@ impl Heat {
     /// How warm this worker is.
     pub fn of(worker: &WorkerView) -> Self {
         let waiting = worker.queue.length as f64 / worker.capacity[0].max(1.0);
-        match () {
-            () if worker.health == Health::Crashed => Self::Down,
-            () if waiting >= 3.0 => Self::Hot,
-            () if waiting >= 1.0 => Self::Warm,
-            () if !worker.running.is_empty() => Self::Busy,
-            () => Self::Idle,
+        if worker.health == Health::Crashed {
+            Self::Down
+        } else if waiting >= 3.0 {
+            Self::Hot
+        } else if waiting >= 1.0 {
+            Self::Warm
+        } else if !worker.running.is_empty() {
+            Self::Busy
+        } else {
+            Self::Idle
         }
     }
 }

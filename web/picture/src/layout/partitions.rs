@@ -29,7 +29,8 @@ pub fn groups(view: &View) -> Vec<usize> {
     for a in 0..nodes.len() {
         for b in a + 1..nodes.len() {
             if !apart(a, b) {
-                let (keep, join) = (groups[a].min(groups[b]), groups[a].max(groups[b]));
+                let keep = groups[a].min(groups[b]);
+                let join = groups[a].max(groups[b]);
                 groups.iter_mut().filter(|group| **group == join).for_each(|group| *group = keep);
             }
         }
@@ -49,12 +50,14 @@ pub fn partition_lines(groups: &[usize]) -> Vec<Line> {
     match gaps[..] {
         [] => Vec::new(),
         [a, b] => {
-            let ([x1, y1], [x2, y2]) = (at(a, OUTER_RADIUS), at(b, OUTER_RADIUS));
+            let [x1, y1] = at(a, OUTER_RADIUS);
+            let [x2, y2] = at(b, OUTER_RADIUS);
             vec![[x1, y1, x2, y2]]
         }
         _ => {
             let ray = |place: &usize| {
-                let ([x1, y1], [x2, y2]) = (at(*place, OUTER_RADIUS), at(*place, INNER_RADIUS));
+                let [x1, y1] = at(*place, OUTER_RADIUS);
+                let [x2, y2] = at(*place, INNER_RADIUS);
                 [x1, y1, x2, y2]
             };
             gaps.iter().map(ray).collect()
@@ -71,7 +74,8 @@ pub fn clip_centre([x1, y1, x2, y2]: Line) -> Vec<Line> {
     let along = (50.0 - x1) * ux + (50.0 - y1) * uy;
     let off = ((50.0 - x1) * uy - (50.0 - y1) * ux).abs();
     let half = (INNER_RADIUS * INNER_RADIUS - off * off).max(0.0).sqrt();
-    let (from, to) = (along - half, along + half);
+    let from = along - half;
+    let to = along + half;
     if half <= 0.0 || to <= 0.0 || from >= long {
         return vec![[x1, y1, x2, y2]];
     }
@@ -140,7 +144,10 @@ mod tests {
         assert_eq!(halves.len(), 1, "{halves:?}");
         // Between the second and the third, and between the fourth and the first: below right and above left.
         let [x1, y1, x2, y2] = halves[0];
-        assert!(x1 > 80.0 && y1 > 80.0 && x2 < 20.0 && y2 < 20.0, "{halves:?}");
+        assert!(x1 > 80.0, "{halves:?}");
+        assert!(y1 > 80.0, "{halves:?}");
+        assert!(x2 < 20.0, "{halves:?}");
+        assert!(y2 < 20.0, "{halves:?}");
         assert_eq!(partition_lines(&[0, 1, 2]).len(), 3);
         assert_eq!(partition_lines(&[0, 1, 0, 1]).len(), 4, "groups that sit between one another");
         assert_eq!(partition_lines(&[0, 1]).len(), 1);
@@ -165,6 +172,7 @@ mod tests {
         let unreachable = unreachable(&view);
         let cut_off: Vec<u8> = unreachable[&Site::Worker(NodeId(0))].iter().map(|id| id.0).collect();
         assert_eq!(cut_off, [0, 1]);
-        assert!(unreachable.contains_key(&Site::Gateway) && !unreachable.contains_key(&Site::Worker(NodeId(1))));
+        assert!(unreachable.contains_key(&Site::Gateway));
+        assert!(!unreachable.contains_key(&Site::Worker(NodeId(1))));
     }
 }

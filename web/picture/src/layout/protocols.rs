@@ -96,15 +96,19 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
         lang.list(&chosen.map(|(name, _)| name.clone()).collect::<Vec<_>>())
     };
     let is_out = |lane: &Frame| unavailable_for(lane).is_some() || probe(lane).unavailable;
-    let (back, out) = (those(&|lane| !is_out(lane)), those(&is_out));
+    let back = those(&|lane| !is_out(lane));
+    let out = those(&is_out);
     let outages = || lanes.iter().map(|lane| probe(lane).last_outage);
     let [least, most] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
     let after = |time: &str| those(&|lane| format_short_time(probe(lane).last_outage) == time);
-    Some(match () {
-        () if back.is_empty() => lang.translate(Text::LanesWho).to_owned(),
-        () if !out.is_empty() => lang.fill(Text::LanesSome, &[&back, &out]),
-        () if least == most => lang.fill(Text::LanesAlike, &[&least]),
-        () => lang.fill(Text::LanesAll, &[&after(&least), &least, &after(&most), &most]),
+    Some(if back.is_empty() {
+        lang.translate(Text::LanesWho).to_owned()
+    } else if !out.is_empty() {
+        lang.fill(Text::LanesSome, &[&back, &out])
+    } else if least == most {
+        lang.fill(Text::LanesAlike, &[&least])
+    } else {
+        lang.fill(Text::LanesAll, &[&after(&least), &least, &after(&most), &most])
     })
 }
 
@@ -188,7 +192,8 @@ fn row_phrase(lane: &Frame, lang: Lang, row: usize) -> &'static str {
 pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     let currents: Vec<_> = lanes.iter().map(current_row).collect();
     let cell = |lane: &Frame, row, is_current| {
-        let (word, nodes) = (row_phrase(lane, lang, row), lane.view.control.iter().map(|node| &node.replica));
+        let word = row_phrase(lane, lang, row);
+        let nodes = lane.view.control.iter().map(|node| &node.replica);
         let text = match row {
             PERIOD => {
                 let latest = nodes.map(|node| node.current_term).max().unwrap_or_default();
@@ -268,9 +273,8 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
             }
         }
     }
-    let told = |(time, lanes): (String, Vec<_>)| match lanes.len() == run.protocol_frames.len() {
-        true => time,
-        false => format!("{time} ({})", lang.list(&lanes)),
+    let told = |(time, lanes): (String, Vec<_>)| {
+        if lanes.len() == run.protocol_frames.len() { time } else { format!("{time} ({})", lang.list(&lanes)) }
     };
     said.push(
         lang.fill(

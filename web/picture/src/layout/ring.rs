@@ -126,7 +126,8 @@ pub fn side_of([x, y]: [f64; 2]) -> &'static str {
 
 /// Where in a glyph's box a vote stands, at the angle at which its voter sits.
 pub fn ballot_at(ballot: &Ballot, place: usize, count: usize) -> [f64; 2] {
-    let ([x0, y0], [x1, y1]) = (seat_at(place, count), seat_at(ballot.seat_index, count));
+    let [x0, y0] = seat_at(place, count);
+    let [x1, y1] = seat_at(ballot.seat_index, count);
     let (dx, dy) = (x1 - x0, y1 - y0);
     let far = (dx * dx + dy * dy).sqrt().max(1e-9);
     [40.0 + 21.0 * dx / far, 40.0 + 21.0 * dy / far]
@@ -166,9 +167,10 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
 /// What stands in the ledger: a figure, and of what.
 pub fn ledger_count(view: &View) -> (String, Text) {
     let tally = &view.container_tally;
-    match view.classes.is_empty() && !view.services.is_empty() {
-        true => (format!("{}/{}", tally.ready + tally.completed, tally.desired), Text::ContainersReady),
-        false => ((view.tally.arrived - view.tally.submitting).to_string(), Text::RecordedShort),
+    if view.classes.is_empty() && !view.services.is_empty() {
+        (format!("{}/{}", tally.ready + tally.completed, tally.desired), Text::ContainersReady)
+    } else {
+        ((view.tally.arrived - view.tally.submitting).to_string(), Text::RecordedShort)
     }
 }
 
@@ -180,7 +182,8 @@ mod tests {
     fn seats_stand_on_a_circle_clockwise_from_the_top() {
         assert_eq!(seat_at(0, 5), [50.0, 50.0 - RADIUS]);
         let [x, y] = seat_at(1, 4);
-        assert!((x - 50.0 - RADIUS).abs() < 1e-9 && (y - 50.0).abs() < 1e-9);
+        assert!((x - 50.0 - RADIUS).abs() < 1e-9);
+        assert!((y - 50.0).abs() < 1e-9);
         assert_eq!(seat_at(0, 1), [50.0, 50.0]);
     }
 

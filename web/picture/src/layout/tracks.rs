@@ -27,7 +27,8 @@ impl StageLayout {
         let at = |site: Site| {
             self.rects.get(&site).copied().or_else(|| matches!(site, Site::Control(_)).then_some(self.hub))
         };
-        let (start, end) = (at(from)?, at(to)?);
+        let start = at(from)?;
+        let end = at(to)?;
         let (track, forward) = match (from, to) {
             (Site::Client(_), _) => (geometry::client_track(start, end, self.clients_in_column), true),
             (_, Site::Client(_)) => (geometry::client_track(end, start, self.clients_in_column), false),

@@ -162,16 +162,20 @@ mod tests {
     #[test]
     fn the_way_to_a_cue_is_watched_and_a_second_wish_ends_it() {
         let mut player = presented("leader-crash");
-        assert!(player.play_to_cue(false, || false) && player.playing());
+        assert!(player.play_to_cue(false, || false));
+        assert!(player.playing());
         let mut frames = 0;
         while player.playing() {
             player.advance(Duration(16_667), || false);
             frames += 1;
         }
-        assert!(frames > 5 && stands(&mut player) == "event 0", "{frames} frames");
+        assert!(frames > 5, "{frames} frames");
+        assert!(stands(&mut player) == "event 0", "{frames} frames");
         // Six seconds are watched; of a longer way, the end.
-        assert!(player.play_to_cue(false, || false) && player.frame().view.now < Time(1_000_000));
-        assert!(player.play_to_cue(false, || false) && !player.playing());
+        assert!(player.play_to_cue(false, || false));
+        assert!(player.frame().view.now < Time(1_000_000));
+        assert!(player.play_to_cue(false, || false));
+        assert!(!player.playing());
         assert_eq!(stands(&mut player), "leader? 6");
     }
 }

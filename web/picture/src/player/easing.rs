@@ -118,7 +118,9 @@ mod tests {
     fn watch(scenario: Scenario) -> (Duration, usize) {
         let mut player = Player::new(scenario).unwrap();
         player.set_easing(true, true, false);
-        let (mut slowed, mut elected, mut frame) = (Duration::ZERO, 0, player.frame());
+        let mut slowed = Duration::ZERO;
+        let mut elected = 0;
+        let mut frame = player.frame();
         while player.playing() {
             player.advance(FRAME, || false);
             let before = std::mem::replace(&mut frame, player.frame());
@@ -135,7 +137,8 @@ mod tests {
     fn elections_that_cannot_succeed_do_not_hold_the_run() {
         // None can from 6 s to 8 s. Two do: when the network heals, and after the crash of the leader.
         let (slowed, elected) = watch(builtin::scenario("corrupt-disk").unwrap());
-        assert!(slowed <= SLOW_MOTION_MAX + SLOW_MOTION_MAX && elected == 2, "{elected} in {slowed}");
+        assert!(slowed <= SLOW_MOTION_MAX + SLOW_MOTION_MAX, "{elected} in {slowed}");
+        assert!(elected == 2, "{elected} in {slowed}");
         let late_votes = "{version: 1, until: 10s, control: raft, nodes: [], network: {latency: {fixed: 400ms}}}";
         assert_eq!(watch(Scenario::parse(late_votes).unwrap()), (SLOW_MOTION_MAX, 0));
     }
@@ -144,7 +147,8 @@ mod tests {
     fn an_ordinary_election_is_slow_until_it_is_won() {
         for (key, elections) in [("first-election", 1), ("split-vote", 1), ("leader-crash", 2)] {
             let (slowed, elected) = watch(builtin::scenario(key).unwrap());
-            assert!(slowed > Duration::SECOND && elected == elections, "{key}: {elected} in {slowed}");
+            assert!(slowed > Duration::SECOND, "{key}: {elected} in {slowed}");
+            assert!(elected == elections, "{key}: {elected} in {slowed}");
         }
     }
 

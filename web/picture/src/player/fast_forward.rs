@@ -27,7 +27,8 @@ pub(super) struct Highlights {
 impl Highlights {
     /// Those of the run that has this end: its marks from the turning point on, and each decision among a few tasks.
     pub fn of(ending: &Frame) -> Self {
-        let (marks, session) = (ending.timeline.marks(), ending.session());
+        let marks = ending.timeline.marks();
+        let session = ending.session();
         let point = turning_point(marks).unwrap_or(Time::NEVER);
         let mut times: Vec<_> = marks.iter().map(|mark| mark.at).filter(|at| *at >= point).collect();
         if is_exercise(session.scenario()) {
@@ -69,7 +70,8 @@ impl Player {
     /// The speed at this moment, and the moment until which it holds at most. A reader who has acted or chosen a speed sets
     /// the pace.
     pub(super) fn pace(&self) -> (Speed, Time) {
-        let (eased, session) = (self.easing.effective_speed(self.speed), self.session.borrow());
+        let eased = self.easing.effective_speed(self.speed);
+        let session = self.session.borrow();
         let may_hurry = self.playing
             && self.easing.enabled
             && !self.is_speed_chosen

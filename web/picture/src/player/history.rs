@@ -15,8 +15,13 @@ impl Player {
         self.is_behind = false;
         self.stopped_at_violation = false;
         self.easing.reset();
-        (self.race_lanes, self.lookahead, self.baseline, self.is_speed_chosen) = (None, None, None, false);
-        (self.stop_hit, self.seek_target, self.link_fingerprints) = (None, None, None);
+        self.race_lanes = None;
+        self.lookahead = None;
+        self.baseline = None;
+        self.is_speed_chosen = false;
+        self.stop_hit = None;
+        self.seek_target = None;
+        self.link_fingerprints = None;
         // They are looked for anew.
         self.cues = None;
         // What was waited for may name what is not there any more.
@@ -30,10 +35,7 @@ impl Player {
     /// Undoes what was done last, or does it again; what that was. Time stops.
     pub fn undo(&mut self, again: bool) -> Option<Deed> {
         let before = self.session.borrow().run();
-        let deed = match again {
-            false => self.session.borrow_mut().undo(),
-            true => self.session.borrow_mut().redo(),
-        };
+        let deed = if again { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
         if deed.is_some() {
             self.playing = false;
             self.carry = TimeRemainder::default();
@@ -82,7 +84,8 @@ impl Player {
     /// Goes to the next event of a kind, or to the last before this moment, and stops. `None` when there is none, or none
     /// was found before `enough`.
     pub fn jump(&mut self, kind: EventCategory, forward: bool, mut enough: impl FnMut() -> bool) -> Option<Seq> {
-        (self.playing, self.seek_target) = (false, None);
+        self.playing = false;
+        self.seek_target = None;
         self.carry = TimeRemainder::default();
         let mut session = self.session.borrow_mut();
         let known = if forward { session.next_known(kind) } else { session.last_known(kind) };

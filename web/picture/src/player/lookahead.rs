@@ -93,7 +93,8 @@ impl Player {
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
         let follows_turn =
             self.variant_run_id == Some(self.run_id) && self.session.borrow().undoable() == Some(&Deed::Edited);
-        let (computed, is_varied) = ([self.baseline.take(), self.lookahead.take()], config != origin);
+        let computed = [self.baseline.take(), self.lookahead.take()];
+        let is_varied = config != origin;
         if let Err(problem) = self.load(config) {
             [self.baseline, self.lookahead] = computed;
             return Err(problem);
@@ -135,15 +136,18 @@ mod tests {
     fn the_end_is_known_at_the_start_and_follows_what_is_done_by_hand() {
         let mut player = Player::new(builtin::scenario("leader-crash").unwrap()).unwrap();
         player.look_ahead(true);
-        assert!(!player.work_ahead(|| true) && player.frame().final_frame.is_none());
+        assert!(!player.work_ahead(|| true));
+        assert!(player.frame().final_frame.is_none());
         let untouched = player.frame_after_lookahead().final_frame.clone().unwrap();
-        assert!(player.view().now == Time::ZERO && untouched.view.over);
+        assert!(player.view().now == Time::ZERO);
+        assert!(untouched.view.over);
         player.seek(Time(2_000_000));
         player.act(Input::Crash("w1".to_owned())).unwrap();
         let ending = player.frame_after_lookahead().final_frame.clone().unwrap();
         player.seek(Time::NEVER);
         let fingerprints = [&untouched, &ending, &player.frame()].map(|frame| frame.session().fingerprint());
-        assert!(fingerprints[0] != fingerprints[1] && fingerprints[1] == fingerprints[2]);
+        assert!(fingerprints[0] != fingerprints[1]);
+        assert!(fingerprints[1] == fingerprints[2]);
         player.look_ahead(false);
         assert!(player.frame().final_frame.is_none());
     }
@@ -156,7 +160,8 @@ mod tests {
             let variant = origin.with(&[("policies.queue", queue)]).unwrap();
             player.load_variant(variant.into(), origin.clone().into()).unwrap();
         }
-        assert!(player.undo(false).is_some() && *player.frame().session().scenario() == origin);
+        assert!(player.undo(false).is_some());
+        assert!(*player.frame().session().scenario() == origin);
     }
 
     #[test]
@@ -166,7 +171,8 @@ mod tests {
         let mut player = Player::new(reloaded.clone()).unwrap();
         player.set_baseline(origin.clone().into());
         player.load_variant(turned.into(), origin.into()).unwrap();
-        assert!(player.undo(false).is_some() && *player.frame().session().scenario() == reloaded);
+        assert!(player.undo(false).is_some());
+        assert!(*player.frame().session().scenario() == reloaded);
     }
 
     #[test]

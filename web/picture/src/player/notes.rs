@@ -13,7 +13,9 @@ pub(super) struct NotesCache {
 
 impl NotesCache {
     pub fn of(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
-        let (scenario, inputs, now) = (session.scenario(), session.inputs(), session.now());
+        let scenario = session.scenario();
+        let inputs = session.inputs();
+        let now = session.now();
         let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
         let key = Some((run, session.edition(), due, session.world().skipped_steps().len()));
         if self.key != key {

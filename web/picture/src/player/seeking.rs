@@ -22,7 +22,9 @@ impl Player {
     /// The run of a link, at its moment or on the way there.
     pub(crate) fn open(mut shared: RunLink) -> Result<Self, String> {
         let link = &mut shared.link;
-        let (at, marks, engine) = (link.at, std::mem::take(&mut link.marks), hint::short(&link.engine));
+        let at = link.at;
+        let marks = std::mem::take(&mut link.marks);
+        let engine = hint::short(&link.engine);
         let link_fingerprints = link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
         let later = link.has_script().then(|| std::mem::take(&mut link.at));
         let mut player = Self::from_session(shared.open().map_err(|problem| problem.to_string())?.0);
@@ -106,8 +108,12 @@ mod tests {
     fn the_end_of_a_long_run_is_reached_in_parts() {
         let mut player = Player::new(builtin::scenario("two-choices").unwrap()).unwrap();
         player.seek_end();
-        assert!(player.is_lagging() && !player.catch_up(|| true) && !player.frame().at_end());
-        assert!(player.catch_up(|| false) && player.frame().at_end() && !player.playing());
+        assert!(player.is_lagging());
+        assert!(!player.catch_up(|| true));
+        assert!(!player.frame().at_end());
+        assert!(player.catch_up(|| false));
+        assert!(player.frame().at_end());
+        assert!(!player.playing());
     }
 
     #[test]
@@ -119,10 +125,15 @@ mod tests {
         let mut player =
             crate::share::read(&Link { at, fingerprint: Some(1), ..Link::to(scenario) }.encode()).unwrap().player;
         let opened = player.view().now;
-        assert!(player.is_lagging() && opened < at && player.destination() == at, "{opened}");
-        assert!(!player.catch_up(|| true) && player.view().now < at);
-        assert!(player.catch_up(|| false) && !player.is_lagging());
+        assert!(player.is_lagging(), "{opened}");
+        assert!(opened < at, "{opened}");
+        assert!(player.destination() == at, "{opened}");
+        assert!(!player.catch_up(|| true));
+        assert!(player.view().now < at);
+        assert!(player.catch_up(|| false));
+        assert!(!player.is_lagging());
         assert_eq!(player.view().now, at);
-        assert!(player.take_divergence().is_some() && player.take_divergence().is_none());
+        assert!(player.take_divergence().is_some());
+        assert!(player.take_divergence().is_none());
     }
 }

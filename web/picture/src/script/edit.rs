@@ -119,7 +119,8 @@ mod tests {
 
     /// The source after a key. A caret is `|`, a selection lies between 2 of them.
     fn pressed(key: &str, marked: &str) -> String {
-        let (source, from) = (marked.replace('|', ""), marked.find('|').unwrap());
+        let source = marked.replace('|', "");
+        let from = marked.find('|').unwrap();
         let to = marked.rfind('|').unwrap().saturating_sub(1).max(from);
         let Some(edit) = of_key(key, &source, from..to) else { return "as usual".to_owned() };
         let mut new = edit.apply(&source);

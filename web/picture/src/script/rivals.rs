@@ -236,7 +236,8 @@ fn outcome(session: &Session, role: Role) -> Outcome {
 fn bars(session: &Session) -> Option<Vec<Bar>> {
     let mut bars: Vec<Bar> = Vec::new();
     for span in session.spans().iter().filter(|span| span.stretch == TaskPhase::Run && span.end != Some(span.start)) {
-        let (end, is_full) = (span.end.unwrap_or(session.now()), bars.len() == BARS_MAX);
+        let end = span.end.unwrap_or(session.now());
+        let is_full = bars.len() == BARS_MAX;
         match bars.last_mut() {
             Some(last) if last.end > span.start || is_full => return None,
             Some(last) if last.task == span.task && last.end == span.start => last.end = end,
@@ -250,14 +251,16 @@ fn bars(session: &Session) -> Option<Vec<Bar>> {
 /// soon as it and the processor were there. Delays, I/O, faults and dependencies are outside the model.
 fn optimum(session: &Session, served: &Outcome) -> Option<Outcome> {
     let Outcome::Done { bars, work, .. } = served else { return None };
-    let (scenario, view) = (session.scenario(), session.view());
+    let scenario = session.scenario();
+    let view = session.view();
     let is_free =
         scenario.workload.iter().all(|it| it.clients.is_none() && it.tasks.iter().all(|it| it.after.is_empty()));
     let is_alone = matches!(&view.workers[..], [only] if only.capacity[0] <= 1.0);
     if !is_free || !is_alone || !scenario.script.is_empty() || bars.is_empty() {
         return None;
     }
-    let (mut jobs, mut free) = (Vec::new(), Time::ZERO);
+    let mut jobs = Vec::new();
+    let mut free = Time::ZERO;
     for bar in bars {
         let detail = session.task(bar.task)?;
         if bar.start != free.max(detail.task.arrival) || detail.completed != Some(bar.end) {

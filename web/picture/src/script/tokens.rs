@@ -31,7 +31,9 @@ const KEYWORDS: &str =
 
 /// The tokens of each line.
 pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
-    let (mut lines, mut line, mut rest) = (Vec::new(), Vec::new(), source);
+    let mut lines = Vec::new();
+    let mut line = Vec::new();
+    let mut rest = source;
     while let Some(first) = rest.chars().next() {
         let (kind, length) = token(first, rest, &source[..source.len() - rest.len()]);
         for (place, text) in rest[..length].split('\n').enumerate() {
@@ -61,11 +63,14 @@ fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
         _ if first.is_whitespace() => (Kind::Plain, run(char::is_whitespace)),
         _ if is_word(first) => {
             let word = &rest[..run(is_word)];
-            let kind = match () {
-                () if first.is_ascii_digit() || word == "true" || word == "false" => Kind::Literal,
-                () if before.ends_with('.') && !before.ends_with("..") => Kind::Field,
-                () if KEYWORDS.split(' ').any(|keyword| keyword == word) => Kind::Keyword,
-                () => Kind::Plain,
+            let kind = if first.is_ascii_digit() || word == "true" || word == "false" {
+                Kind::Literal
+            } else if before.ends_with('.') && !before.ends_with("..") {
+                Kind::Field
+            } else if KEYWORDS.split(' ').any(|keyword| keyword == word) {
+                Kind::Keyword
+            } else {
+                Kind::Plain
             };
             (kind, word.len())
         }

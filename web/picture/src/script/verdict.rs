@@ -112,7 +112,8 @@ mod tests {
 
     fn finished(scenario: &Scenario, role: Role, source: &str) -> Rivals {
         let mut rivals = Rivals::new(&scenario.scripted(role, Script::new(source)).into(), role, None);
-        assert!(rivals.verdict(Lang::En).is_none() && rivals.work(|| false));
+        assert!(rivals.verdict(Lang::En).is_none());
+        assert!(rivals.work(|| false));
         rivals
     }
 
@@ -153,7 +154,9 @@ mod tests {
         let failed = coding.judge(&coding.start(), &[1]).remove(0);
         let told = |value, min, max| {
             let mut judged = failed.clone();
-            (judged.value, judged.min, judged.max) = (Some(value), min, max);
+            judged.value = Some(value);
+            judged.min = min;
+            judged.max = max;
             judgement(Lang::En, &judged)
         };
         assert_eq!(told(10.25, None, Some(5.625)), "Measured 10.25, required at most 5.625.");

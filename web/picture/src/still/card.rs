@@ -63,7 +63,8 @@ pub fn card(
     header(pen, lang, face, condition, at);
     let faded = if condition == "crashed" { 0.45 } else { 1.0 };
     let pad = if small { 8.0 } else { 12.0 };
-    let (left, wide) = (x + pad, width - 2.0 * pad);
+    let left = x + pad;
+    let wide = width - 2.0 * pad;
     if small {
         bars(pen, face, worker, [left, y + height - 16.0, wide, 8.0], faded);
         return;
@@ -110,7 +111,9 @@ fn gauges(pen: &mut SvgBuilder, face: &WorkerModel, [x, y, width]: [f64; 3], fad
 fn header(pen: &mut SvgBuilder, lang: Lang, face: &WorkerModel, condition: &str, at: Rect) {
     let small = at.height < 70.0;
     let pad = if small { 8.0 } else { 12.0 };
-    let (left, right, line) = (at.x + pad, at.x + at.width - pad, at.y + if small { 17.0 } else { 22.0 });
+    let left = at.x + pad;
+    let right = at.x + at.width - pad;
+    let line = at.y + if small { 17.0 } else { 22.0 };
     let name = truncate(&face.name, 13.0, (at.width - 2.0 * pad) * if small { 1.0 } else { 0.55 });
     let room =
         right - left - text_fit::width_of(&name, 13.0) - if face.unreachable_label.is_some() { 26.0 } else { 8.0 };

@@ -11,7 +11,8 @@ const ROW: f64 = 182.0;
 
 /// Draws the charts; returns their height.
 pub fn charts(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
-    let (charts, columns) = (charts_for(frame), if width < 640.0 { 1 } else { 2 });
+    let charts = charts_for(frame);
+    let columns = if width < 640.0 { 1 } else { 2 };
     let rows = charts.len().div_ceil(columns);
     let area = Area::new(MARGIN, 14.0, width - 2.0 * MARGIN, rows as f64 * ROW - 14.0);
     for (index, chart) in charts.iter().enumerate() {
@@ -27,7 +28,8 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 
 /// In a run with clients or a detector, their charts and that of the queue.
 fn charts_for(frame: &Frame) -> Vec<Chart> {
-    let (metrics, reach) = (&frame.view.metrics, frame.view.now.max(Time(1)));
+    let metrics = &frame.view.metrics;
+    let reach = frame.view.now.max(Time(1));
     let own = metrics::resilience_charts(metrics, reach);
     let usual = if own.is_empty() { usize::MAX } else { 1 };
     own.into_iter().chain(metrics::metrics_charts(&metrics.series, reach).into_iter().take(usual)).collect()

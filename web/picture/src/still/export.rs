@@ -113,7 +113,8 @@ impl ExportRequest {
     fn session(&self) -> Result<(Session, Time), String> {
         let mut shared = RunLink::decode(&self.run).map_err(|error| error.to_string())?;
         let link = &mut shared.link;
-        (link.tree, link.fingerprint) = (Tree::lone(link.inputs().to_vec()), None);
+        link.tree = Tree::lone(link.inputs().to_vec());
+        link.fingerprint = None;
         let at = std::mem::take(&mut link.at);
         Ok((shared.open().map_err(|problem| problem.to_string())?.0, at))
     }
@@ -225,7 +226,8 @@ mod tests {
     fn data_ends_at_the_moment() {
         let first = |data: DataExport| order(data.extension()).render().unwrap();
         let events = first(DataExport::Events);
-        assert!(events.lines().count() > 500 && events.lines().all(|line| line.starts_with('{')));
+        assert!(events.lines().count() > 500);
+        assert!(events.lines().all(|line| line.starts_with('{')));
         assert!(first(DataExport::Tasks).starts_with("task,class,"));
         assert!(first(DataExport::Bars).starts_with("node,task,class,"));
         assert!(first(DataExport::Metrics).lines().any(|line| line.contains(",waiting,")));

@@ -15,7 +15,8 @@ const TOP: f64 = 16.0;
 
 /// Draws the chart; returns its height.
 pub fn gantt(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
-    let (session, now) = (frame.session(), frame.view.now);
+    let session = frame.session();
+    let now = frame.view.now;
     if session.spans().is_empty() {
         pen.text(MARGIN, TOP + 20.0, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoSpans));
         return TOP + 40.0;
@@ -35,7 +36,8 @@ pub fn gantt(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
         add_to_legend(&mut legend, lang, Symbol::Down, Text::Crashed);
     }
     for row in &rows {
-        let (name, y) = (truncate(&row.name, 12.0, names - 8.0), chart.row_area(row).middle().1 + 4.2);
+        let name = truncate(&row.name, 12.0, names - 8.0);
+        let y = chart.row_area(row).middle().1 + 4.2;
         pen.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).end(), &name);
     }
     for span in shown {
@@ -45,7 +47,8 @@ pub fn gantt(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
             add_to_legend(&mut legend, lang, Symbol::Hollow(span.class.0), Text::DoingIo);
         }
     }
-    let (mut all, y) = (legend::class_legend(frame, lang), area.bottom() + 30.0);
+    let mut all = legend::class_legend(frame, lang);
+    let y = area.bottom() + 30.0;
     all.extend(legend);
     y + legend::legend(pen, &all, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
 }

@@ -124,7 +124,8 @@ impl Picture<'_> {
         if right <= left {
             return;
         }
-        let (y, words) = (self.y(stretch.row), Vocabulary::of(&self.frame.view, lang));
+        let y = self.y(stretch.row);
+        let words = Vocabulary::of(&self.frame.view, lang);
         let bar =
             |part: f64| [left, y - self.lane_height * part / 2.0, (right - left).max(1.0), self.lane_height * part];
         match stretch.state {
@@ -194,12 +195,14 @@ impl Picture<'_> {
         let (x1, y1) = (self.x(line.times.0), self.y(line.rows.0));
         let (x2, y2) = (self.x(line.times.1), self.y(line.rows.1));
         let part = if line.lost { 0.75 } else { 1.0 };
-        let (x2, y2) = (x1 + (x2 - x1) * part, y1 + (y2 - y1) * part);
+        let x2 = x1 + (x2 - x1) * part;
+        let y2 = y1 + (y2 - y1) * part;
         if x2 < self.left || x1 > self.right {
             return None;
         }
         let at = |x: f64| y1 + (y2 - y1) * (x - x1) / (x2 - x1).max(1e-9);
-        let (left, right) = (x1.max(self.left), x2.min(self.right));
+        let left = x1.max(self.left);
+        let right = x2.min(self.right);
         let start = if x1 < self.left { [left, at(left)] } else { [x1, y1] };
         let end = if x2 > self.right { [right, at(right)] } else { [x2, y2] };
         Some(([start[0], start[1], end[0], end[1]], x2 <= self.right && line.end.is_some()))

@@ -112,11 +112,13 @@ const SIZE: f64 = 12.0;
 
 /// Draws a legend within `width`; tells how high it is.
 pub fn legend(pen: &mut SvgBuilder, legend: &Legend, [left, top]: [f64; 2], width: f64, ground: Colour) -> f64 {
-    let (mut x, mut y) = (0.0, 0.0);
+    let mut x = 0.0;
+    let mut y = 0.0;
     for (sample, words) in legend {
         let long = 20.0 + width_of(words, SIZE);
         if x > 0.0 && x + long > width {
-            (x, y) = (0.0, y + ROW);
+            x = 0.0;
+            y += ROW;
         }
         mark(pen, sample, [left + x + 7.0, top + y + ROW / 2.0], ground);
         pen.text(left + x + 20.0, top + y + ROW / 2.0 + 4.2, TextStyle::new(SIZE, Colour::Soft), words);

@@ -27,7 +27,8 @@ pub fn log(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let last = nodes.iter().map(|node| node.replica.last_index.0).max().unwrap_or(0);
     // One more than the last: where the leader writes next.
     let start = (last + 2).saturating_sub(columns).max(1);
-    let (leader, words) = (frame.leader(), Vocabulary::of(&frame.view, lang));
+    let leader = frame.leader();
+    let words = Vocabulary::of(&frame.view, lang);
     let mut legend = Legend::new();
     pen.text(MARGIN, TOP - 12.0, TextStyle::new(11.0, Colour::Soft), lang.translate(Text::Node));
     for place in 0..columns {
@@ -63,11 +64,10 @@ fn name(pen: &mut SvgBuilder, words: Vocabulary, node: &ControlView, leader: Opt
     let middle = y + ROW / 2.0;
     let faded = node.health == Health::Crashed;
     let look = Style::fill(colour).opacity(if faded { 0.45 } else { 1.0 });
-    match leader.is_some_and(|leader| leader.id == node.id) {
-        true => {
-            pen.moved(MARGIN + 7.0, middle, 1.0, |pen| pen.path("M-7 5L-8 -5L-3.5 -0.5L0 -7L3.5 -0.5L8 -5L7 5Z", look))
-        }
-        false => pen.circle(MARGIN + 7.0, middle, 5.0, look),
+    if leader.is_some_and(|leader| leader.id == node.id) {
+        pen.moved(MARGIN + 7.0, middle, 1.0, |pen| pen.path("M-7 5L-8 -5L-3.5 -0.5L0 -7L3.5 -0.5L8 -5L7 5Z", look))
+    } else {
+        pen.circle(MARGIN + 7.0, middle, 5.0, look)
     }
     let kind = TextStyle::new(13.0, if faded { Colour::Soft } else { Colour::Text }).bold();
     pen.text(MARGIN + 22.0, middle + 4.6, kind, &truncate(&node.name, 13.0, NAMES_WIDTH - 30.0));
@@ -82,7 +82,8 @@ fn cell(
     at: [f64; 4],
     legend: &mut Legend,
 ) -> bool {
-    let (replica, lang) = (&node.replica, words.lang);
+    let replica = &node.replica;
+    let lang = words.lang;
     let [x, y, width, height] = at;
     let faded = if node.health == Health::Crashed { 0.45 } else { 1.0 };
     match entry(node, words, index) {
@@ -96,9 +97,10 @@ fn cell(
         }
         LogCell::Entry { term, text, is_uncommitted } => {
             let colour = Colour::term(term);
-            let look = match is_uncommitted {
-                true => Style::fill(colour).fill_opacity(0.22).edge(colour, 1.2).dash("4 3"),
-                false => Style::fill(colour),
+            let look = if is_uncommitted {
+                Style::fill(colour).fill_opacity(0.22).edge(colour, 1.2).dash("4 3")
+            } else {
+                Style::fill(colour)
             };
             pen.rect(at, 6.0, look.opacity(faded));
             let on = if is_uncommitted { Colour::Text } else { Colour::OnTerm };

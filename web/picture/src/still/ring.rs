@@ -32,7 +32,8 @@ fn point(area: Rect, [x, y]: [f64; 2]) -> [f64; 2] {
 
 /// The lines between nodes, what cuts them apart, and what stands in the middle.
 pub fn mesh(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
-    let (view, nodes) = (&frame.view, &frame.view.control);
+    let view = &frame.view;
+    let nodes = &frame.view.control;
     let count = nodes.len();
     let unit = area.width / 100.0;
     let [x, y] = point(area, [50.0, 50.0]);
@@ -41,7 +42,8 @@ pub fn mesh(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
     let cut =
         |from: usize, to: usize| view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)));
     let drawn = |line: [f64; 4]| {
-        let ([x1, y1], [x2, y2]) = (point(area, [line[0], line[1]]), point(area, [line[2], line[3]]));
+        let [x1, y1] = point(area, [line[0], line[1]]);
+        let [x2, y2] = point(area, [line[2], line[3]]);
         [x1, y1, x2, y2]
     };
     for (a, b) in (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b))) {
@@ -49,7 +51,8 @@ pub fn mesh(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
         if groups[a] != groups[b] {
             continue;
         }
-        let ([x1, y1], [x2, y2]) = (seat_at(a, count), seat_at(b, count));
+        let [x1, y1] = seat_at(a, count);
+        let [x2, y2] = seat_at(b, count);
         let (ab, ba) = (cut(a, b), cut(b, a));
         let look = match (ab, ba) {
             (false, false) => Style::line(Colour::Link, 1.0),
@@ -100,7 +103,8 @@ pub fn arrowhead(pen: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, 
 /// The glyphs of all nodes, with their names.
 pub fn glyphs(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
     let nodes = &frame.view.control;
-    let (count, words) = (nodes.len(), Vocabulary::of(&frame.view, lang));
+    let count = nodes.len();
+    let words = Vocabulary::of(&frame.view, lang);
     for (place, (node, (_, at))) in nodes.iter().zip(node_rects(nodes, area)).enumerate() {
         let seat = ControlNodeModel::of(node, nodes, words);
         pen.moved(at.x, at.y, at.width / 80.0, |pen| glyph(pen, frame, node, &seat, place, count));
@@ -124,8 +128,8 @@ pub fn glyphs(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legen
 fn glyph(pen: &mut SvgBuilder, frame: &Frame, node: &ControlView, seat: &ControlNodeModel, place: usize, count: usize) {
     let colour = Colour::term(seat.term);
     let shape = seat.shape_class();
-    let (leads, crashed) =
-        (seat.role == Role::Leader && seat.health != Health::Crashed, seat.health == Health::Crashed);
+    let leads = seat.role == Role::Leader && seat.health != Health::Crashed;
+    let crashed = seat.health == Health::Crashed;
     pen.circle(40.0, 40.0, 40.0, Style::fill(Colour::Stage));
     let rim = Style::line(if leads && !seat.leased { colour } else { Colour::Line }, 4.0);
     let rim = match shape {

@@ -53,16 +53,18 @@ pub fn stage(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64, with_l
         sources(pen, frame, lang, &plan);
     }
     let hub = ring_area(&plan);
-    match view.control.is_empty() {
-        true => ring::disc(pen, frame, lang, plan.hub),
-        false => ring::mesh(pen, frame, lang, hub, &mut legend),
+    if view.control.is_empty() {
+        ring::disc(pen, frame, lang, plan.hub)
+    } else {
+        ring::mesh(pen, frame, lang, hub, &mut legend)
     }
     if !bare && view.binding == Binding::Late {
         central_queue(pen, frame, lang, &plan, &mut legend);
     }
-    match workers.len() > CARDS_MAX {
-        true => map(pen, &plan, &workers),
-        false => cards(pen, frame, lang, &plan, &workers, &mut legend),
+    if workers.len() > CARDS_MAX {
+        map(pen, &plan, &workers)
+    } else {
+        cards(pen, frame, lang, &plan, &workers, &mut legend)
     }
     if !view.control.is_empty() {
         ring::glyphs(pen, frame, lang, hub, &mut legend);
@@ -127,14 +129,12 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Sta
     let body = (ring_high + queue).max(beside).max(if bare { 0.0 } else { sources_high });
     let mut plan = StageLayout { clients_in_column: true, ..StageLayout::default() };
     let down = ((body - queue - ring_high) / 2.0).clamp(0.0, 60.0);
-    match replicated {
-        true => {
-            let area = Rect { x: left + (plane - side) / 2.0, y: ring_top + down, width: side, height: side };
-            plan.hub =
-                Rect { x: area.x + side * 0.14, y: area.y + side * 0.14, width: side * 0.72, height: side * 0.72 };
-            plan.rects.extend(ring::node_rects(&view.control, area));
-        }
-        false => plan.hub = Rect { x: left + (plane - side) / 2.0, y: TOP + down + 10.0, width: side, height: side },
+    if replicated {
+        let area = Rect { x: left + (plane - side) / 2.0, y: ring_top + down, width: side, height: side };
+        plan.hub = Rect { x: area.x + side * 0.14, y: area.y + side * 0.14, width: side * 0.72, height: side * 0.72 };
+        plan.rects.extend(ring::node_rects(&view.control, area));
+    } else {
+        plan.hub = Rect { x: left + (plane - side) / 2.0, y: TOP + down + 10.0, width: side, height: side };
     }
     if bare {
         return (plan, TOP + body);
@@ -144,8 +144,10 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Sta
     plan.grid = Rect { x: grid_x, y: grid_top, width: grid_width, height: grid_high };
     if workers.len() <= CARDS_MAX {
         for (place, worker) in workers.iter().enumerate() {
-            let (column, row) = ((place % sizes.columns) as f64, (place / sizes.columns) as f64);
-            let (x, y) = (grid_x + column * (sizes.width + GAP), grid_top + row * (sizes.height + GAP));
+            let column = (place % sizes.columns) as f64;
+            let row = (place / sizes.columns) as f64;
+            let x = grid_x + column * (sizes.width + GAP);
+            let y = grid_top + row * (sizes.height + GAP);
             plan.rects.insert(Site::Worker(worker.id), Rect { x, y, width: sizes.width, height: sizes.height });
         }
     }
@@ -174,10 +176,12 @@ fn sizes(count: usize, width: f64, high: f64, view: &View, below: bool) -> Cards
         return Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height: 46.0, space };
     }
     let fits = (((width + GAP) / (118.0 + GAP)) as usize).max(1);
-    let wanted = match below {
-        true => count.div_ceil(count.div_ceil(fits).max(1)),
-        false if count < FEW_WORKERS => 1,
-        false => column_counts(count).0,
+    let wanted = if below {
+        count.div_ceil(count.div_ceil(fits).max(1))
+    } else if count < FEW_WORKERS {
+        1
+    } else {
+        column_counts(count).0
     };
     let columns = wanted.min(fits).max(1);
     let rows = count.div_ceil(columns).max(1) as f64;
@@ -193,10 +197,12 @@ fn headings(pen: &mut SvgBuilder, lang: Lang, plan: &StageLayout, width: f64) {
     }
     pen.text(plan.hub.middle().x, 28.0, kind, lang.translate(Text::ControlPlane));
     if plan.grid.height > 0.0 {
-        let (x, y) = ((plan.grid.x + width - MARGIN) / 2.0, plan.grid.y - TOP + 28.0);
-        match plan.grid.y > TOP {
-            true => pen.text(MARGIN, y, TextStyle::new(12.0, Colour::Soft).bold(), lang.translate(Text::Workers)),
-            false => pen.text(x, y, kind, lang.translate(Text::Workers)),
+        let x = (plan.grid.x + width - MARGIN) / 2.0;
+        let y = plan.grid.y - TOP + 28.0;
+        if plan.grid.y > TOP {
+            pen.text(MARGIN, y, TextStyle::new(12.0, Colour::Soft).bold(), lang.translate(Text::Workers))
+        } else {
+            pen.text(x, y, kind, lang.translate(Text::Workers))
         }
     }
 }
@@ -281,9 +287,10 @@ fn map(pen: &mut SvgBuilder, plan: &StageLayout, workers: &[&WorkerView]) {
 fn central_queue(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &StageLayout, legend: &mut Legend) {
     let queue = &frame.view.central;
     let area = ring_area(plan);
-    let (x, y) = match frame.view.control.is_empty() {
-        true => (plan.hub.middle().x, plan.hub.y + plan.hub.height + 28.0),
-        false => (area.middle().x, area.y + area.height * 0.92 + 14.0),
+    let (x, y) = if frame.view.control.is_empty() {
+        (plan.hub.middle().x, plan.hub.y + plan.hub.height + 28.0)
+    } else {
+        (area.middle().x, area.y + area.height * 0.92 + 14.0)
     };
     let shown: Vec<Chip> =
         queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::of(task, frame.view.now)).collect();
@@ -296,7 +303,8 @@ fn central_queue(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &StageLa
         );
     }
     for (place, task) in shown.iter().enumerate() {
-        let (row, column) = (place / 10, place % 10);
+        let row = place / 10;
+        let column = place % 10;
         let wide = shown.len().saturating_sub(row * 10).min(10) as f64;
         let left = x - (wide - 1.0) * 8.5;
         card::task(pen, task, [left + column as f64 * 17.0, y + row as f64 * 17.0], lang, legend);
@@ -314,7 +322,8 @@ pub fn message_in_flight(pen: &mut SvgBuilder, view: &View, plan: &StageLayout, 
     let Some(track) = plan.track(message.from, message.to) else { return };
     let share = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
     let at = track.at(share);
-    let (before, after) = (track.at((share - 0.01).max(0.0)), track.at((share + 0.01).min(1.0)));
+    let before = track.at((share - 0.01).max(0.0));
+    let after = track.at((share + 0.01).min(1.0));
     let (dx, dy) = (after.x - before.x, after.y - before.y);
     let far = (dx * dx + dy * dy).sqrt();
     if far > 1e-6 && shape_of(message.what) != "heartbeat" {
@@ -326,7 +335,8 @@ pub fn message_in_flight(pen: &mut SvgBuilder, view: &View, plan: &StageLayout, 
         };
         ring::arrowhead(pen, [at.x + dx / far * 10.0, at.y + dy / far * 10.0], angle, 4.5, colour);
     }
-    let (hue, granted) = (hue_of(message, view), message.granted);
+    let hue = hue_of(message, view);
+    let granted = message.granted;
     legend::message(pen, message.what, hue, message.lost, granted, [at.x, at.y], Colour::Stage);
 }
 

@@ -66,7 +66,8 @@ pub fn key_events(trace: &Trace, end: Seq, most: usize) -> Vec<Seq> {
             found[kind].push((*at, *seq));
         }
     }
-    let (mut times, mut chosen) = (BTreeSet::new(), BTreeSet::new());
+    let mut times = BTreeSet::new();
+    let mut chosen = BTreeSet::new();
     for round in 0..PER_KIND_MAX {
         // One completion tells how all go; what is rare is worth more than that.
         let kinds = found.iter().enumerate().filter(|(kind, _)| round == 0 || (*kind != COMPLETION && *kind < PLAIN));
@@ -143,7 +144,9 @@ mod tests {
         assert_eq!(events.len(), 6);
         assert!(events.is_sorted(), "{events:?}");
         let leaders = kinds.iter().filter(|kind| **kind == Some(LEADER)).count();
-        assert!(leaders == 2 && kinds.contains(&Some(1)) && kinds.contains(&Some(COMPLETION)), "{kinds:?}");
+        assert!(leaders == 2, "{kinds:?}");
+        assert!(kinds.contains(&Some(1)), "{kinds:?}");
+        assert!(kinds.contains(&Some(COMPLETION)), "{kinds:?}");
         assert_eq!(key_events(session.trace(), session.view().next, 6), events);
     }
 

@@ -28,6 +28,7 @@ mod tests {
         assert_eq!(wrap("one two three four", 10.0, 54.0, 4), ["one two", "three four"]);
         assert_eq!(wrap("一二三四五，六", 10.0, 50.0, 4), ["一二三四", "五，六"]);
         let cut = wrap("one two three four five six", 10.0, 50.0, 2);
-        assert!(cut.len() == 2 && cut[1].ends_with('…'), "{cut:?}");
+        assert!(cut.len() == 2, "{cut:?}");
+        assert!(cut[1].ends_with('…'), "{cut:?}");
     }
 }

@@ -51,9 +51,8 @@ pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events:
         }
     }
     let stop = lang.translate(Text::FullStop);
-    let sentence = |words: &String| match words.ends_with(['.', '。', '?', '？', '!', '！']) {
-        true => words.clone(),
-        false => format!("{words}{stop}"),
+    let sentence = |words: &String| {
+        if words.ends_with(['.', '。', '?', '？', '!', '！']) { words.clone() } else { format!("{words}{stop}") }
     };
     said.iter().map(sentence).collect::<Vec<_>>().join(if lang == Lang::Zh { "" } else { " " })
 }
@@ -109,7 +108,8 @@ fn bars(frame: &Frame, lang: Lang) -> Vec<String> {
     let (_, shown) = visible_spans(frame, session.spans());
     let told = |span: &&switchyard::view::Span| {
         let end = span.end.unwrap_or(frame.view.now).min(frame.view.now);
-        let (task, node) = (frame.task_name(span.task), frame.node_name(span.node));
+        let task = frame.task_name(span.task);
+        let node = frame.node_name(span.node);
         lang.fill(Text::GanttBar, &[&task, &node, &format_time(span.start), &format_time(end)])
     };
     let begun: Vec<_> = shown.iter().filter(|span| span.start < frame.view.now).copied().collect();

@@ -28,7 +28,8 @@ pub const PICTURE: Picture = Picture {
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
-    let (model, area) = (Model::new(canvas.frame, &session, canvas.lang), canvas.area);
+    let model = Model::new(canvas.frame, &session, canvas.lang);
+    let area = canvas.area;
     let row = if model.scaler.is_some() { 100.0 + cards::RETURN_ARROW_HEIGHT } else { 100.0 };
     let (top, tiles, course) = match (canvas.is_narrow(), canvas.is_low()) {
         (true, is_low) => {

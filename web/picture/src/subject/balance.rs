@@ -29,7 +29,8 @@ pub const PICTURE: Picture = Picture {
 };
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let (area, recent) = (canvas.area, RecentPicks::of(canvas.frame));
+    let area = canvas.area;
+    let recent = RecentPicks::of(canvas.frame);
     let map = map::Map::of(canvas.frame);
     let has_room = !canvas.is_low() && (map.is_none() || !canvas.is_narrow());
     let stage = if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_low() && map.is_none() {
@@ -52,9 +53,10 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         }
         Some(map) if canvas.is_narrow() && canvas.is_low() => map.draw(pen, canvas, &recent, stage),
         Some(map) => {
-            let (first, second) = match canvas.is_narrow() || stage.height >= 400.0 && !map.is_to_scale() {
-                true => stage.split_top(stage.height * 0.56, 6.0),
-                false => stage.split_left(stage.width * 0.48, GAP),
+            let (first, second) = if canvas.is_narrow() || stage.height >= 400.0 && !map.is_to_scale() {
+                stage.split_top(stage.height * 0.56, 6.0)
+            } else {
+                stage.split_left(stage.width * 0.48, GAP)
             };
             map.draw(pen, canvas, &recent, first);
             columns::draw(pen, canvas, &recent, second, None);
@@ -74,10 +76,12 @@ fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// The card with the latencies and, where there is room, what led to them.
 fn metrics_card(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let inner = card(pen, area);
-    let (first, second) = match () {
-        () if inner.height >= 300.0 => inner.split_top(inner.height * 0.44, 18.0),
-        () if inner.width >= 560.0 => inner.split_left(inner.width * 0.46, 24.0),
-        () => return charts::latencies(pen, canvas, inner),
+    let (first, second) = if inner.height >= 300.0 {
+        inner.split_top(inner.height * 0.44, 18.0)
+    } else if inner.width >= 560.0 {
+        inner.split_left(inner.width * 0.46, 24.0)
+    } else {
+        return charts::latencies(pen, canvas, inner);
     };
     charts::latencies(pen, canvas, first);
     charts::history(pen, canvas, recent, second);

@@ -30,7 +30,8 @@ pub struct Drawn {
 
 impl Drawn {
     pub fn of(frame: &Frame, lang: Lang, size: [f64; 2]) -> Self {
-        let (mut pen, picture) = (SvgBuilder::painting(Colour::variable), picture(frame));
+        let mut pen = SvgBuilder::painting(Colour::variable);
+        let picture = picture(frame);
         let mut drawn = Self { height: (picture.draw)(&mut pen, &Canvas::new(frame, lang, size)), ..Self::default() };
         pen.take().iter().for_each(|element| drawn.read(element, (0.0, 0.0), ""));
         drawn
@@ -50,7 +51,8 @@ impl Drawn {
         self.elements += 1;
         if let Some(moved) = element.attribute("transform") {
             let by: Vec<f64> = moved.split(['(', ' ', ')']).filter_map(|part| part.parse().ok()).collect();
-            (x, y) = (x + by[0], y + by[1]);
+            x += by[0];
+            y += by[1];
         }
         let own = element.attribute("data-key");
         self.items.extend(own.map(|key| (key.to_owned(), (x, y))));
@@ -106,7 +108,9 @@ pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
     let keys = keys.filter(|key| PictureKind::of(&builtin::scenario(key).unwrap()) == subject);
     let mut faults = Vec::new();
     for key in keys.chain(others.iter().copied()) {
-        let (mut player, mut found, mut turn) = (player(key), Vec::new(), 0);
+        let mut player = player(key);
+        let mut found = Vec::new();
+        let mut turn = 0;
         let first = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
         found.extend(knob_errors(&player.frame(), subject));
         for_each_frame(&mut player, 4, |frame| {
@@ -136,7 +140,8 @@ fn picture(frame: &Frame) -> Picture {
 fn text_errors(frame: &Frame) -> Vec<String> {
     let mut faults = Vec::new();
     for lang in [Lang::En, Lang::Zh] {
-        let (caption, description) = ((picture(frame).caption)(frame, lang), (picture(frame).describe)(frame, lang));
+        let caption = (picture(frame).caption)(frame, lang);
+        let description = (picture(frame).describe)(frame, lang);
         let has_result = caption.text.contains(|letter: char| letter.is_ascii_digit());
         if caption.text.is_empty() || caption.text.chars().count() > 130 || frame.view.over && !has_result {
             faults.push(format!("the caption {:?}", caption.text));

@@ -68,7 +68,8 @@ fn detection(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel) {
     ];
     let has_heartbeats = watch.method == Method::Heartbeats;
     let chart = if has_heartbeats { curve::draw } else { lanes::opinions };
-    let (area, is_tall) = (canvas.area, canvas.area.height >= 480.0);
+    let area = canvas.area;
+    let is_tall = canvas.area.height >= 480.0;
     if area.width >= 1_000.0 && is_tall {
         let (left, right) = area.split_left(area.width * 0.46, GAP);
         let right = head(pen, canvas, &figures, right);
@@ -133,8 +134,8 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Metric; 3], area: Area
     let (row, rest) = area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
     let mut x = row.x;
     for (place, (name, value, colour)) in figures.iter().enumerate() {
-        let (name, big) =
-            (canvas.translate(*name), TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold());
+        let name = canvas.translate(*name);
+        let big = TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold();
         keyed_group(pen, &format!("figure-{place}"), (0.0, 0.0), |pen| {
             if has_cards {
                 let room = card(pen, row.cell(place, [3, 1], GAP));
@@ -163,8 +164,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let (_, key, usual) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
         return parameter_knob(lang, "detect", policy, key, usual);
     };
-    let (needed, count) =
-        (f64::from(redundancy.needed), scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>());
+    let needed = f64::from(redundancy.needed);
+    let count = scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>();
     if scenario.nodes.len() == 1 && count >= needed + 2.0 && count < 900.0 && scenario.script.is_empty() {
         let choice =
             |spares| Choice::new(format_trimmed(spares, 0), "nodes.0.count", format_trimmed(needed + spares, 0));

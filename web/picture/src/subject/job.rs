@@ -27,7 +27,8 @@ pub const PICTURE: Picture = Picture {
 };
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let (model, area) = (Model::of(canvas.frame, canvas.lang), canvas.area);
+    let model = Model::of(canvas.frame, canvas.lang);
+    let area = canvas.area;
     let share = match model.shape {
         Shape::Graph(_) => 0.52,
         Shape::Stages(_) if canvas.is_narrow() => 0.2,

@@ -37,10 +37,12 @@ pub struct RecentBars {
 impl RecentBars {
     /// About `most` bars of the first so many nodes.
     pub fn of(frame: &Frame, nodes: usize, most: usize) -> Self {
-        let (session, view) = (frame.session(), &frame.view);
+        let session = frame.session();
+        let view = &frame.view;
         let begun = &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
         let (older, recent) = begun.split_at(begun.len().saturating_sub(SPANS_LOOK_BACK));
-        let (mut bars, mut from) = (Vec::new(), None);
+        let mut bars = Vec::new();
+        let mut from = None;
         for span in recent.iter().rev().filter(|span| span.node.index() < nodes) {
             let is_open = span.end.is_none_or(|end| end > view.now);
             if from.is_none() || (is_open || span.end > from) && bars.len() < most + most / 4 {
@@ -58,10 +60,12 @@ impl RecentBars {
     /// The ends of the time axis, for a run that is expected to last until `least`. It grows in round steps.
     pub fn window(&self, frame: &Frame, least: Time) -> (Time, Time) {
         let step = ticks::time_step(self.now.since(self.from), 4).0;
-        let to = match () {
-            () if frame.view.over => self.now,
-            () if self.from == Time::ZERO && self.now <= least => least,
-            () => Time(self.now.0.div_ceil(step) * step),
+        let to = if frame.view.over {
+            self.now
+        } else if self.from == Time::ZERO && self.now <= least {
+            least
+        } else {
+            Time(self.now.0.div_ceil(step) * step)
         };
         (self.from, to.min(frame.view.until).max(Time(self.from.0 + 1)))
     }
@@ -79,7 +83,8 @@ pub fn time_labels(pen: &mut SvgBuilder, scale: Scale, y: f64, now: Time, times:
     let present = (now, duration_label(now.since(Time::ZERO)));
     for (place, (at, text)) in [&present].into_iter().chain(times).enumerate() {
         let kind = if place == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small_style() };
-        let (x, half) = (scale.x(*at), text_width(kind, text) / 2.0);
+        let x = scale.x(*at);
+        let half = text_width(kind, text) / 2.0;
         let middle = x.min(scale.area.right() + 8.0 - half).max(scale.area.x - 8.0 + half);
         if taken.iter().all(|(other, reach)| (middle - other).abs() >= half + reach + 3.0) {
             pen.line([x, y, x, y + 4.0], Style::line(Colour::Strong, 1.0));

@@ -44,8 +44,10 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     });
     of_disk.or_else(|| repair_knob(scenario, control, lang)).or_else(|| {
         let place = control.entry().params.iter().position(|param| param.key == "snapshot_entries")?;
-        let (path, own) = (format!("control.{}.snapshot_entries", control.key()), control.values().integer(place));
-        let (label, never) = (lang.translate(Text::LogsKnobSnapshot), lang.translate(Text::LogsKnobNever));
+        let path = format!("control.{}.snapshot_entries", control.key());
+        let own = control.values().integer(place);
+        let label = lang.translate(Text::LogsKnobSnapshot);
+        let never = lang.translate(Text::LogsKnobNever);
         Some(count_knob(label, &path, own as f64, &[20.0, 60.0, 150.0, 600.0], never))
     })
 }

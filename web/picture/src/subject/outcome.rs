@@ -88,7 +88,8 @@ impl Outcome {
 }
 
 fn metrics(ending: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
-    let (view, metrics) = (&ending.view, &ending.view.metrics);
+    let view = &ending.view;
+    let metrics = &ending.view.metrics;
     let named = |label: Text, key: &str| {
         let figure = FIGURES.iter().find(|figure| figure.key == key)?;
         Some((label, format_value(figure.unit, figure.of(metrics, &view.tally)?)))
@@ -96,10 +97,12 @@ fn metrics(ending: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
     let known = |key: &str| named(metric_label(key)?, key);
     let count = |label: Text, count: u64| Some((label, count.to_string()));
     let time = |label: Text, value: f64| (metrics.all.tasks > 0).then(|| (label, format_seconds(value)));
-    let (wait, longest) = (known("wait_mean"), time(Text::MeasureLongestWait, metrics.all.wait.max));
-    let (latency, tail) = (named(Text::MeasureLatency, "turnaround_mean"), named(Text::ClientP99, "turnaround_p99"));
-    let (makespan, violations) =
-        (named(Text::Makespan, "makespan"), count(Text::DisksBroken, view.control_tally.broken));
+    let wait = known("wait_mean");
+    let longest = time(Text::MeasureLongestWait, metrics.all.wait.max);
+    let latency = named(Text::MeasureLatency, "turnaround_mean");
+    let tail = named(Text::ClientP99, "turnaround_p99");
+    let makespan = named(Text::Makespan, "makespan");
+    let violations = count(Text::DisksBroken, view.control_tally.broken);
     match ending.picture_kind {
         PictureKind::Queue => vec![
             named(Text::MeasureMissed, "missed").filter(|_| metrics.all.due > 0),

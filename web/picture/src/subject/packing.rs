@@ -33,10 +33,12 @@ const TALL_HEIGHT_MIN: f64 = 440.0;
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let model = Model::new(canvas.frame, &session, canvas.lang);
-    match () {
-        () if model.topic == Topic::Holding => gangs::draw(pen, &model, canvas),
-        () if canvas.is_narrow() => draw_narrow(pen, &model, canvas),
-        () => draw_wide(pen, &model, canvas.area),
+    if model.topic == Topic::Holding {
+        gangs::draw(pen, &model, canvas)
+    } else if canvas.is_narrow() {
+        draw_narrow(pen, &model, canvas)
+    } else {
+        draw_wide(pen, &model, canvas.area)
     }
     canvas.area.height
 }
@@ -50,18 +52,16 @@ fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn draw_wide(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let has_both = area.height >= TALL_HEIGHT_MIN && schedule::is_readable(model);
-    let row = match has_both {
-        true if model.prefers_schedule() => {
-            let (above, row) = area.split_top(0.56 * area.height, GAP);
-            schedule::draw(pen, model, above);
-            row
-        }
-        true => {
-            let (row, below) = area.split_top(0.64 * area.height, GAP);
-            schedule::draw(pen, model, below);
-            row
-        }
-        false => area,
+    let row = if !has_both {
+        area
+    } else if model.prefers_schedule() {
+        let (above, row) = area.split_top(0.56 * area.height, GAP);
+        schedule::draw(pen, model, above);
+        row
+    } else {
+        let (row, below) = area.split_top(0.64 * area.height, GAP);
+        schedule::draw(pen, model, below);
+        row
     };
     let share = if model.is_multi_tenant() { 0.34 } else { 0.25 };
     let (main, side) = row.split_left(row.width - (share * row.width).max(200.0), GAP);
@@ -70,7 +70,8 @@ fn draw_wide(pen: &mut SvgBuilder, model: &Model, area: Area) {
 }
 
 fn draw_narrow(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
-    let (area, bars) = (canvas.area, bars::of(model));
+    let area = canvas.area;
+    let bars = bars::of(model);
     if canvas.is_low() && !model.is_multi_tenant() {
         return draw_main(pen, model, area, model.prefers_schedule());
     }

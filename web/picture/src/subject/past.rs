@@ -48,7 +48,9 @@ pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
 
 /// The faults so far, by their beginnings. Beyond the reach, those that inputs caused.
 pub fn faults(frame: &Frame) -> Vec<Fault> {
-    let (trace, mut faults, mut next) = (frame.trace(), Vec::new(), Seq(0));
+    let trace = frame.trace();
+    let mut faults = Vec::new();
+    let mut next = Seq(0);
     let horizon = window_start(frame, &trace);
     let early = input_times(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(4));
     for event in early.filter(|event| event.at < horizon).chain(events_since(frame, &trace, horizon)) {

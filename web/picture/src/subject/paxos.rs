@@ -30,7 +30,8 @@ pub fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
 }
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let (decree, area) = (Decree::of(canvas.frame), canvas.area);
+    let decree = Decree::of(canvas.frame);
+    let area = canvas.area;
     if area.width >= 900.0 {
         let (stage, side) = area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
         stage::draw(pen, canvas, &decree, stage);

@@ -35,7 +35,8 @@ const MAIN_HEIGHT: f64 = 220.0;
 const ROW: f64 = 66.0;
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let (model, mut area) = (Model::of(canvas.frame, canvas.lang), canvas.area);
+    let model = Model::of(canvas.frame, canvas.lang);
+    let mut area = canvas.area;
     if canvas.is_narrow() {
         let (line, rest) = area.split_top(24.0, if canvas.is_low() { 0.0 } else { 6.0 });
         goodput(pen, canvas, &model, line);
@@ -70,7 +71,8 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// The clients and the server that they call.
 fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let (model, area) = (Model::of(canvas.frame, canvas.lang), canvas.area.split_top(MAIN_HEIGHT, 0.0).0);
+    let model = Model::of(canvas.frame, canvas.lang);
+    let area = canvas.area.split_top(MAIN_HEIGHT, 0.0).0;
     if let Some(layer) = model.layers.first() {
         pipe::draw(pen, canvas, &model, layer, area);
     }
@@ -80,8 +82,10 @@ fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// The goodput in one line, where the pipeline has no room for it.
 fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let Some(layer) = model.layers.first() else { return };
-    let (name, value) = (canvas.translate(Text::RequestsGoodput), format_per_second(layer.answered));
-    let (big, y) = (TextStyle::new(21.0, layer.goodput_colour()).bold(), area.y + 18.0);
+    let name = canvas.translate(Text::RequestsGoodput);
+    let value = format_per_second(layer.answered);
+    let big = TextStyle::new(21.0, layer.goodput_colour()).bold();
+    let y = area.y + 18.0;
     let x = area.x + text_width(heading_style(), name) + 8.0;
     pen.text(area.x, y, heading_style(), name);
     keyed_group(pen, "goodput", (0.0, 0.0), |pen| pen.text(x, y, big, &value));

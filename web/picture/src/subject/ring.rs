@@ -42,22 +42,28 @@ pub fn moved_share(frame: &Frame) -> Option<f64> {
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(pen, canvas) };
-    let (area, recent) = (canvas.area, RecentPicks::of(canvas.frame));
+    let area = canvas.area;
+    let recent = RecentPicks::of(canvas.frame);
     let is_upright = area.width < 1.3 * area.height;
-    let (main, side) = match is_upright {
-        true => area.split_top((area.height * if canvas.is_narrow() { 0.6 } else { 0.58 }).round(), 8.0),
-        false => area.split_left((area.width * 0.47).min(area.height * 1.35).round(), GAP),
+    let (main, side) = if is_upright {
+        area.split_top((area.height * if canvas.is_narrow() { 0.6 } else { 0.58 }).round(), 8.0)
+    } else {
+        area.split_left((area.width * 0.47).min(area.height * 1.35).round(), GAP)
     };
     draw_owners(pen, canvas, &owners, &recent, main);
-    let (first, second) = match () {
-        () if side.height >= 340.0 => side.split_top((side.height * 0.56).round(), GAP),
-        () if side.width >= 600.0 => side.split_left((side.width * 0.56).round(), GAP),
-        () => (side, Area::default()),
+    let (first, second) = if side.height >= 340.0 {
+        side.split_top((side.height * 0.56).round(), GAP)
+    } else if side.width >= 600.0 {
+        side.split_left((side.width * 0.56).round(), GAP)
+    } else {
+        (side, Area::default())
     };
-    let (upper, lower): (Card, Card) = match () {
-        () if owners.is_bounded() => (loads::draw, rows::draw),
-        () if owners.has_changed() => (rows::draw, grids::draw_comparison),
-        () => (rows::draw, loads::draw),
+    let (upper, lower): (Card, Card) = if owners.is_bounded() {
+        (loads::draw, rows::draw)
+    } else if owners.has_changed() {
+        (rows::draw, grids::draw_comparison)
+    } else {
+        (rows::draw, loads::draw)
     };
     for (content, area) in [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0) {
         let inner = card(pen, area);
@@ -74,9 +80,10 @@ fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 }
 
 fn draw_owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
-    match owners.has_ring() {
-        true => wheel::draw(pen, canvas, owners, recent, area),
-        false => grids::owners(pen, canvas, owners, recent, area),
+    if owners.has_ring() {
+        wheel::draw(pen, canvas, owners, recent, area)
+    } else {
+        grids::owners(pen, canvas, owners, recent, area)
     }
 }
 
@@ -103,7 +110,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             choice,
         ));
     }
-    let (all, own) = (owners::PARTITIONERS, owners::key_and_label(data.partitioner).0);
+    let all = owners::PARTITIONERS;
+    let own = owners::key_and_label(data.partitioner).0;
     let name = |key: &str| all.iter().find(|it| it.1 == key).map_or("", |it| lang.translate(it.2));
     let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
     Some(Knob::categorical(lang.translate(Text::RingKnobPartitioner), own, &all.map(|it| it.1), choice))

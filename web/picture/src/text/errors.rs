@@ -98,7 +98,9 @@ fn phrase(message: &str) -> Option<&'static str> {
 /// A template in parts: what stands before each hole with the hole's name, and what stands after the last one. Holes
 /// without anything between them are one.
 fn parts(template: &str) -> (Vec<(String, &str)>, String) {
-    let (mut holes, mut own, mut rest) = (Vec::new(), String::new(), template);
+    let mut holes = Vec::new();
+    let mut own = String::new();
+    let mut rest = template;
     while let Some(at) = rest.find(['{', '}']) {
         own += &rest[..at];
         let (brace, after) = rest[at..].split_at(1);
@@ -128,7 +130,10 @@ fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Va
     let (holes, end) = parts(template);
     // `{:?}` writes a text in double quotes, and a single letter in single ones.
     let fits = |quote: &str| {
-        let (mut rest, mut before, mut own, mut values) = (message, "", 0, Vec::new());
+        let mut rest = message;
+        let mut before = "";
+        let mut own = 0;
+        let mut values = Vec::new();
         for (place, (text, name)) in holes.iter().enumerate() {
             let after = if name.ends_with(":?") { quote } else { "" };
             let text = format!("{before}{text}{after}");
@@ -136,7 +141,9 @@ fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Va
             if place > 0 {
                 values.push((&rest[..at], !before.is_empty()));
             }
-            (rest, own, before) = (&rest[at + text.len()..], own + text.len(), after);
+            rest = &rest[at + text.len()..];
+            own += text.len();
+            before = after;
         }
         let end = format!("{before}{end}");
         let last = rest.strip_suffix(&end)?;

@@ -236,8 +236,10 @@ mod tests {
     fn a_meaning_is_one_short_line_in_both_languages() {
         for (labels, english, chinese) in LINES {
             let [formula, same] = [english, chinese].map(|line| line.starts_with("= "));
-            assert!((formula || english.ends_with('.')) && english.chars().count() <= 100, "{english}");
-            assert!((same || chinese.ends_with('。')) && chinese.chars().count() <= 40, "{chinese}");
+            assert!(formula || english.ends_with('.'), "{english}");
+            assert!(english.chars().count() <= 100, "{english}");
+            assert!(same || chinese.ends_with('。'), "{chinese}");
+            assert!(chinese.chars().count() <= 40, "{chinese}");
             assert_eq!(formula, same, "{english}");
             assert!(!labels.is_empty(), "{english}");
         }

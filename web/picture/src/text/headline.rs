@@ -45,8 +45,10 @@ mod tests {
             let mut seen = Vec::new();
             for (key, _) in TITLES {
                 let headline = scenario_headline(lang, key).unwrap_or_else(|| panic!("{key} has none in {lang:?}"));
-                assert!(headline.chars().count() <= longest && headline.ends_with(stop), "{key}: {headline}");
-                assert!(stands_alone(headline) && !seen.contains(&headline), "{key}: {headline}");
+                assert!(headline.chars().count() <= longest, "{key}: {headline}");
+                assert!(headline.ends_with(stop), "{key}: {headline}");
+                assert!(stands_alone(headline), "{key}: {headline}");
+                assert!(!seen.contains(&headline), "{key}: {headline}");
                 seen.push(headline);
             }
         }

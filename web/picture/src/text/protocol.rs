@@ -243,7 +243,8 @@ mod tests {
             }
             for (reason, english) in profile.reasons {
                 let chinese = reason_sentence(Lang::Zh, key, reason).unwrap_or_default();
-                assert!(chinese != *english && fields(chinese) == fields(english), "{key}/{reason}");
+                assert!(chinese != *english, "{key}/{reason}");
+                assert!(fields(chinese) == fields(english), "{key}/{reason}");
             }
         }
     }

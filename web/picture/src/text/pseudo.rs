@@ -68,7 +68,8 @@ mod tests {
     #[test]
     fn every_string_is_two_fifths_longer_with_its_placeholders() {
         for text in Text::ALL {
-            let (plain, long) = (text.english(), stretch(text.english()));
+            let plain = text.english();
+            let long = stretch(text.english());
             assert!(long.chars().count() * 10 >= plain.chars().count() * 14, "{long}");
             for place in 0..9 {
                 let placeholder = format!("{{{place}}}");

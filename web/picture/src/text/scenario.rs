@@ -740,7 +740,8 @@ const GROUP_OF: [(&str, Text); COUNT] = {
     let mut groups = [("", Text::GroupStart); COUNT];
     let mut place = 0;
     while place < COUNT {
-        let (mut table, mut row) = (0, place);
+        let mut table = 0;
+        let mut row = place;
         while row >= TABLES[table].len() {
             row -= TABLES[table].len();
             table += 1;

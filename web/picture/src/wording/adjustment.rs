@@ -26,11 +26,10 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjust
                 None => "",
             };
             let replicas = format_replicas(lang, to.into());
-            match from == to {
-                true => fill(Text::EvReplicasHeld, &[&frame.service_name(service), &replicas, &reason, &held]),
-                false => {
-                    fill(Text::EvReplicasChanged, &[&frame.service_name(service), &from, &replicas, &reason, &held])
-                }
+            if from == to {
+                fill(Text::EvReplicasHeld, &[&frame.service_name(service), &replicas, &reason, &held])
+            } else {
+                fill(Text::EvReplicasChanged, &[&frame.service_name(service), &from, &replicas, &reason, &held])
             }
         }
         Adjustment::NodesOrdered { pool, nodes, pending } => fill(

@@ -36,17 +36,16 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 fn with_violation(frame: &Frame, lang: Lang, story: StageCaption) -> StageCaption {
     let violation = status::violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
-    match at.is_some_and(|at| frame.view.now.since(at) <= caption_duration(frame)) {
-        true => StageCaption {
-            text: violation,
-            detail: broken_assumptions(frame, lang).into_iter().next().unwrap_or_default(),
-        },
-        false => StageCaption { detail: violation, ..story },
+    if at.is_some_and(|at| frame.view.now.since(at) <= caption_duration(frame)) {
+        StageCaption { text: violation, detail: broken_assumptions(frame, lang).into_iter().next().unwrap_or_default() }
+    } else {
+        StageCaption { detail: violation, ..story }
     }
 }
 
 fn of_workers(frame: &Frame, lang: Lang) -> StageCaption {
-    let (news, view) = (narrate(frame, lang), &frame.view);
+    let news = narrate(frame, lang);
+    let view = &frame.view;
     let has_tasks_only = view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
     match status::workers(view, lang) {
         _ if news.is_news => StageCaption { text: news.text, detail: task_summary(frame, lang) },
@@ -63,7 +62,8 @@ fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
         return StageCaption { text: narrate(frame, lang).text, detail: String::new() };
     }
-    let (trace, lasts) = (frame.trace(), caption_duration(frame));
+    let trace = frame.trace();
+    let lasts = caption_duration(frame);
     let past = trace.until(frame.view.next).rev().take(LOOK_BACK);
     let mut recent = past.take_while(|event| frame.view.now.since(event.at) <= lasts);
     let news = recent
@@ -110,7 +110,8 @@ fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
 
 /// True while time passes and the leadership has only just changed: a caption that waits to be read would skip the result.
 fn is_election_fresh(frame: &Frame) -> bool {
-    let (trace, fresh) = (frame.trace(), frame.chosen_speed.simulated_micros(RESULT_SECONDS));
+    let trace = frame.trace();
+    let fresh = frame.chosen_speed.simulated_micros(RESULT_SECONDS);
     let past = trace.until(frame.view.next).rev().take(LOOK_BACK);
     frame.playing
         && past
@@ -175,10 +176,12 @@ fn is_recent(frame: &Frame, event: &Event) -> bool {
 
 /// A node has become the leader with so many votes of so many.
 fn elected_caption(frame: &Frame, lang: Lang, event: &Event, [granted, voters]: [u8; 2]) -> StageCaption {
-    let (name, voters_for) = (super::site_name(frame, lang, event.site), voters_for(frame, lang, event));
-    let said = match voters_for.is_empty() {
-        true => lang.fill(Text::StoryLeadsAlone, &[&name]),
-        false => lang.fill(Text::StoryLeads, &[&name, &voters_for]),
+    let name = super::site_name(frame, lang, event.site);
+    let voters_for = voters_for(frame, lang, event);
+    let said = if voters_for.is_empty() {
+        lang.fill(Text::StoryLeadsAlone, &[&name])
+    } else {
+        lang.fill(Text::StoryLeads, &[&name, &voters_for])
     };
     let majority = lang.fill(Text::StoryMajority, &[&granted.to_string(), &voters.to_string()]);
     StageCaption { text: said, detail: majority + &task_summary(frame, lang) }

@@ -47,7 +47,8 @@ pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
 
 /// What sets this run apart, the rarest first.
 fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
-    let (view, control) = (&frame.view, &frame.view.control_tally);
+    let view = &frame.view;
+    let control = &frame.view.control_tally;
     let disks = view.metrics.disks.unwrap_or_default();
     let healing = view.metrics.resilience.as_ref().and_then(|it| it.healing).unwrap_or_default();
     let counted = [
@@ -98,8 +99,10 @@ fn elections(frame: &Frame, lang: Lang) -> String {
 
 /// What became of the tasks, where there were any. The tally counts the `cancelled` ones as rejected.
 fn tasks(view: &View, cancelled: u64, lang: Lang) -> Option<String> {
-    let (tally, metrics) = (&view.tally, &view.metrics);
-    let (span, wait) = (format_seconds(metrics.makespan), format_seconds(metrics.all.wait.mean));
+    let tally = &view.tally;
+    let metrics = &view.metrics;
+    let span = format_seconds(metrics.makespan);
+    let wait = format_seconds(metrics.all.wait.mean);
     let mut all = vec![match tally.completed {
         _ if tally.arrived == 0 => return None,
         0 => fill_text(lang, Text::EndNoneDone, &[&tally.arrived]),

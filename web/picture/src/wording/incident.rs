@@ -13,7 +13,8 @@ use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
 
 /// What happened at a site.
 pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> String {
-    let (here, why) = (site_name(frame, lang, at), |reason| lang.translate(failure_texts(reason)[1]));
+    let here = site_name(frame, lang, at);
+    let why = |reason| lang.translate(failure_texts(reason)[1]);
     let alarm_name = |place: u16| {
         frame.session().scenario().alarms.get(usize::from(place)).map(|alarm| alarm.name.clone()).unwrap_or_default()
     };

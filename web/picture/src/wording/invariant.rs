@@ -86,7 +86,8 @@ mod tests {
         let name = frame.replica_name(violation.replica);
         assert!(said.starts_with(&format!("{name} is elected in term 2 without entry ")), "{said}");
         let excuses = broken_assumptions(&frame, Lang::En);
-        assert!(excuses.len() == 1 && excuses[0].starts_with("The disk of n2 had lost 64 writes"), "{excuses:?}");
+        assert!(excuses.len() == 1, "{excuses:?}");
+        assert!(excuses[0].starts_with("The disk of n2 had lost 64 writes"), "{excuses:?}");
         let session = frame.session();
         let event = session.trace().get(frame.view.broken_at.expect("an event tells of it")).expect("it is kept");
         let told = wording::sentence(&frame, Lang::En, event);

@@ -10,7 +10,8 @@ use switchyard::trace::JobEvent;
 pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: JobEvent) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let session = frame.session();
-    let (scenario, task_name) = (session.scenario(), |task| frame.task_name(task));
+    let scenario = session.scenario();
+    let task_name = |task| frame.task_name(task);
     let spec = |job: u16| scenario.batch.as_ref()?.jobs.get(usize::from(job));
     let name = |job| spec(job).map_or("", |job| class_name(lang, &scenario.title, &job.name));
     match event {

@@ -52,7 +52,8 @@ pub fn after_crash(frame: &Frame, lang: Lang) -> String {
 pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
     let members = || view.workers.iter().filter(|worker| worker.health != Health::Removed);
     let down = || members().filter(|worker| worker.health == Health::Crashed);
-    let (all, busy) = (members().count(), members().filter(|worker| !worker.running.is_empty()).count());
+    let all = members().count();
+    let busy = members().filter(|worker| !worker.running.is_empty()).count();
     (all > 1).then(|| match (down().next(), down().count()) {
         (None, _) => fill_text(lang, Text::StandBusy, &[&busy, &all]),
         (Some(one), 1) => fill_text(lang, Text::StandOneDown, &[&one.name, &busy, &(all - 1)]),

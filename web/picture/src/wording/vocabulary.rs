@@ -37,7 +37,8 @@ impl Vocabulary {
     pub fn of(view: &View, lang: Lang) -> Self {
         let has_own = view.control.first().is_some_and(|node| node.details.is_some());
         let own = profile(view).filter(|_| has_own).map(|profile| &profile.rosetta);
-        let (period, roles) = (own.map(|words| words[0]), own.map(|words| [words[1], words[2]]));
+        let period = own.map(|words| words[0]);
+        let roles = own.map(|words| [words[1], words[2]]);
         Self { lang, numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(), period, roles }
     }
 

@@ -9,7 +9,8 @@ use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 
 /// A chapter of `book` with the links that its page needs. mdBook then turns `.md` into `.html`.
 pub fn to_site(book: &Book, markdown: &str) -> String {
-    let (mut out, mut copied) = (String::new(), 0);
+    let mut out = String::new();
+    let mut copied = 0;
     for (event, range) in new_cmark_parser(markdown, &MarkdownOptions::default()).into_offset_iter() {
         if let Event::Start(Tag::Link { link_type: LinkType::Inline, dest_url, title, .. }) = event
             && let Some(address) = address(book, &dest_url, &title)

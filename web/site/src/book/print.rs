@@ -36,15 +36,18 @@ pub fn dedup_run_links(page: &str) -> String {
 
 /// The page without the elements of this name whose first attribute is this one.
 fn strip_elements(page: &str, name: &str, attribute: &str) -> String {
-    let (opening, closing) = (format!("<{name} {attribute}"), format!("</{name}>"));
+    let opening = format!("<{name} {attribute}");
+    let closing = format!("</{name}>");
     let opened = |text: &str| text.matches(&format!("<{name} ")).count() + text.matches(&format!("<{name}>")).count();
-    let (mut out, mut rest) = (String::with_capacity(page.len()), page);
+    let mut out = String::with_capacity(page.len());
+    let mut rest = page;
     while let Some((before, after)) = rest.split_once(&opening) {
         out.push_str(before);
         rest = after;
         let mut depth = 1;
         while let Some((inside, after)) = rest.split_once(&closing).filter(|_| depth > 0) {
-            (depth, rest) = (depth + opened(inside) - 1, after);
+            depth = depth + opened(inside) - 1;
+            rest = after;
         }
     }
     out + rest

@@ -109,7 +109,8 @@ impl Card {
             Place::Laboratory => lang.pick("Experiment", "实验"),
             _ => lang.pick("Scenario", "场景"),
         };
-        let (href, text) = (format!("../../{}", self.address()), format!("{} {}", self.sentence, self.summary));
+        let href = format!("../../{}", self.address());
+        let text = format!("{} {}", self.sentence, self.summary);
         json!({ "href": href, "kind": kind, "page": self.title, "title": "", "text": text, "keywords": self.key })
     }
 }

@@ -73,7 +73,8 @@ fn style() -> Result<String> {
 /// The picture at 3 to 2: a lower one in the middle, a higher one without its bottom.
 fn crop(svg: &str, style: &str) -> Option<String> {
     let (width, height) = svg.split_once("viewBox=\"0 0 ")?.1.split_once('"')?.0.split_once(' ')?;
-    let (width, height): (f64, f64) = (width.parse().ok()?, height.parse().ok()?);
+    let width: f64 = width.parse().ok()?;
+    let height: f64 = height.parse().ok()?;
     let room = (width / 1.5).round();
     let top = ((height - room) / 2.0).min(0.0);
     Some(format!("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 {top} {width} {room}\">{style}{svg}</svg>"))

@@ -121,6 +121,7 @@ mod tests {
         assert_eq!(ends(both).unwrap(), "(1.0, 17.0)(2.0, 3.0)(1.0, 1.0)(2.0, 4.0)");
         let moments = r#"scenario="convoy-fcfs" knob="@" values="10s | 31s" y="tally.waiting""#;
         assert_eq!(ends(moments).unwrap(), "(10.0, 2.0)(31.0, 0.0)");
-        assert!(ends(r#"formula="y" range="0 | 1""#).is_err() && ends(r#"formula="x""#).is_err());
+        assert!(ends(r#"formula="y" range="0 | 1""#).is_err());
+        assert!(ends(r#"formula="x""#).is_err());
     }
 }

@@ -40,7 +40,8 @@ impl<'a> Element<'a> {
 /// # Errors
 /// An element without its end, or the first that cannot be written.
 pub fn replace(text: &str, name: &str, mut write: impl FnMut(&Element<'_>) -> Result<String>) -> Result<String> {
-    let (opening, closing) = (format!("<{name} "), format!("</{name}>"));
+    let opening = format!("<{name} ");
+    let closing = format!("</{name}>");
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once(&opening) {
@@ -95,9 +96,8 @@ mod tests {
     fn elements_are_found_with_their_attributes() {
         let text = "a <x-y scenario=\"one\"\n at=\"2s\">Some <b>words</b>.</x-y> b";
         let replaced = replace(text, "x-y", |element| {
-            assert!(
-                element.check_attributes(&["scenario", "at"]).is_ok() && element.check_attributes(&["at"]).is_err()
-            );
+            assert!(element.check_attributes(&["scenario", "at"]).is_ok());
+            assert!(element.check_attributes(&["at"]).is_err());
             Ok(format!("[{} {} {}{}]", element.get("scenario"), element.get("at"), element.get("no"), element.inner))
         });
         assert_eq!(replaced.unwrap(), "a [one 2s Some <b>words</b>.] b");

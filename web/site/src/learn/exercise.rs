@@ -35,7 +35,8 @@ pub fn check(key: &str) -> Result<()> {
         return super::history::puzzle::check(key);
     }
     let assignment = assignment(key)?;
-    let (file, exercise) = (assignment.file(), assignment.exercise());
+    let file = assignment.file();
+    let exercise = assignment.exercise();
     let mut words = [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.goals().map(|goal| &goal.say));
     ensure!(
         words.all(|words| words.say("en") != words.say("zh")) && !file.hints.is_empty(),
@@ -65,7 +66,8 @@ impl ExerciseSpec {
     /// # Errors
     /// There is no such exercise.
     pub fn html(&self, lang: Lang) -> Result<String> {
-        let (key, tag) = (&self.exercise, lang.tag());
+        let key = &self.exercise;
+        let tag = lang.tag();
         let assignment = assignment(key)?;
         let goals: String =
             assignment.file().goals().map(|goal| format!("<li>{}</li>", escaped(goal.said(tag)))).collect();

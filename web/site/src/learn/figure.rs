@@ -62,7 +62,8 @@ pub fn stills(player: &mut Player, at: Time, views: &str, broad: u32, lang: Lang
             "main" => Some(Kind::Subject),
             _ => Kind::ALL.into_iter().find(|kind| kind.key() == view),
         };
-        let (kind, main_only) = (kind.with_context(|| format!("there is no view {view:?}"))?, view == "main");
+        let kind = kind.with_context(|| format!("there is no view {view:?}"))?;
+        let main_only = view == "main";
         let narrow = if kind == Kind::Subject { PHONE_WIDTH } else { NARROW_WIDTH };
         out += &responsive_stills([broad, narrow].map(|width| {
             draw(player, at, &Request { kind, main_only, lang, width, caption: false, ..Request::default() })
@@ -91,7 +92,10 @@ pub fn html(element: &Element<'_>, place: &str, runs: &RunCache, lang: Lang) -> 
     element.check_attributes(&ATTRIBUTES)?;
     let variants = if element.get("steps").is_empty() { values(element, lang)? } else { steps(element)? };
     ensure!(variants.len() <= VALUES_MAX, "a figure has at most {VALUES_MAX} values or steps");
-    let (mut choices, mut first, mut pictures, mut notes) = (String::new(), None, String::new(), String::new());
+    let mut choices = String::new();
+    let mut first = None;
+    let mut pictures = String::new();
+    let mut notes = String::new();
     let mut sentences = String::new();
     for (number, variant) in variants.iter().enumerate() {
         let (address, picture) = picture(element, variant, runs, lang)?;
@@ -101,7 +105,8 @@ pub fn html(element: &Element<'_>, place: &str, runs: &RunCache, lang: Lang) -> 
         if !variant.caption.is_empty() {
             sentences += &format!("<div class=\"variant v{number}\"><p class=\"said\">{}</p></div>", variant.caption);
         }
-        let (open, measured) = (UiText::Open.translate(lang), metrics_html(element, &variant.run, runs, lang)?);
+        let open = UiText::Open.translate(lang);
+        let measured = metrics_html(element, &variant.run, runs, lang)?;
         pictures += &format!("<div class=\"variant v{number}\">{picture}</div>");
         notes += &format!(
             "<div class=\"variant v{number}\">{measured}<p class=\"open\"><a href=\"{address}\">{open}</a></p></div>"
@@ -138,7 +143,9 @@ fn run_of(element: &Element<'_>) -> Result<RunSpec> {
 
 /// One for each value of the knob, or one where there is none.
 fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
-    let (run, at, knob) = (run_of(element)?, parse_time(element.get("at"))?, element.get("knob"));
+    let run = run_of(element)?;
+    let at = parse_time(element.get("at"))?;
+    let knob = element.get("knob");
     let [values, names] = ["values", "names"].map(|list| split_list(element.get(list)).collect::<Vec<_>>());
     ensure!(knob.is_empty() == values.is_empty() && values.len() != 1, "a knob has 2 values or more");
     ensure!(names.is_empty() || names.len() == values.len(), "as many names as values");
@@ -158,7 +165,8 @@ fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
 fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
     element.check_attributes(&["scenario", "set", "views", "width", "steps", "says"])?;
     let moments: Vec<_> = split_list(element.get("steps")).map(parse_time).collect::<Result<_>>()?;
-    let (run, caption): (_, Vec<_>) = (run_of(element)?, split_list(element.get("says")).collect());
+    let run = run_of(element)?;
+    let caption: Vec<_> = split_list(element.get("says")).collect();
     ensure!(moments.len() == caption.len() && moments.is_sorted(), "steps in their order, each with a sentence");
     let step =
         |(number, (at, caption)): (usize, _)| Variant { name: (number + 1).to_string(), run: run.clone(), at, caption };
@@ -167,7 +175,8 @@ fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
 
 /// One button of the knob of the figure at `place`.
 pub(super) fn knob_button(place: &str, number: usize, name: &str) -> String {
-    let (checked, name) = (if number == 0 { " checked" } else { "" }, escaped(name));
+    let checked = if number == 0 { " checked" } else { "" };
+    let name = escaped(name);
     format!("<label><input type=\"radio\" name=\"{place}\" value=\"{number}\"{checked}><span>{name}</span></label>")
 }
 
@@ -175,9 +184,10 @@ pub(super) fn knob_button(place: &str, number: usize, name: &str) -> String {
 pub(super) fn figure_frame(element: &Element<'_>, choices: &str, stills: &str, lang: Lang) -> String {
     let usual = if element.get("says").is_empty() { UiText::Knob } else { UiText::Step };
     let label = if element.get("label").is_empty() { usual.translate(lang) } else { element.get("label") };
-    let knob = match choices.is_empty() {
-        true => String::new(),
-        false => format!("<fieldset class=\"knob\"><legend>{}</legend>{choices}</fieldset>", escaped(label)),
+    let knob = if choices.is_empty() {
+        String::new()
+    } else {
+        format!("<fieldset class=\"knob\"><legend>{}</legend>{choices}</fieldset>", escaped(label))
     };
     let marks = [("slider", " data-slider"), ("from", " data-plays"), ("says", " data-steps")];
     let marks: String = marks.iter().filter(|(name, _)| !element.get(name).is_empty()).map(|(_, mark)| *mark).collect();

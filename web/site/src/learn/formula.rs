@@ -40,7 +40,8 @@ pub fn typeset(markdown: &str) -> Result<String> {
 /// # Errors
 /// A formula without its end, or the first that cannot be written.
 pub fn replace(markdown: &str, mut write: impl FnMut(&str, MathDisplay) -> Result<String>) -> Result<String> {
-    let (mut out, mut rest) = (String::new(), markdown);
+    let mut out = String::new();
+    let mut rest = markdown;
     while let Some(start) = rest.find(['$', '`', '\\']) {
         let (before, from) = rest.split_at(start);
         out += before;
@@ -48,7 +49,8 @@ pub fn replace(markdown: &str, mut write: impl FnMut(&str, MathDisplay) -> Resul
         let fence = fence.context("one of them was found")?;
         let after = &from[fence.len()..];
         if fence.starts_with('\\') {
-            (out, rest) = (out + fence, after);
+            out += fence;
+            rest = after;
             continue;
         }
         let (inside, after) =
@@ -81,13 +83,16 @@ mod tests {
     #[test]
     fn a_formula_becomes_mathml_and_code_and_prices_stay() {
         let text = typeset("$L = \\lambda |W|$ costs \\$3, `$a$`\n\n$$\\frac{1}{2}$$\n\n```text\n$b\n```\n").unwrap();
-        assert!(text.starts_with("<math><mi>L</mi><mo>=</mo><mi>λ</mi>") && !text.contains('|'), "{text}");
-        assert!(text.contains("costs \\$3, `$a$`") && text.ends_with("```text\n$b\n```\n"), "{text}");
+        assert!(text.starts_with("<math><mi>L</mi><mo>=</mo><mi>λ</mi>"), "{text}");
+        assert!(!text.contains('|'), "{text}");
+        assert!(text.contains("costs \\$3, `$a$`"), "{text}");
+        assert!(text.ends_with("```text\n$b\n```\n"), "{text}");
         assert!(text.contains("<math display=\"block\"><mfrac><mn>1</mn><mn>2</mn></mfrac></math></div>"), "{text}");
     }
 
     #[test]
     fn a_wrong_formula_stops_the_build() {
-        assert!(typeset("$\\nothing$").is_err() && typeset("$x").is_err());
+        assert!(typeset("$\\nothing$").is_err());
+        assert!(typeset("$x").is_err());
     }
 }

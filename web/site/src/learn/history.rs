@@ -56,14 +56,16 @@ pub fn html(element: &Element<'_>, place: &str, lang: Lang) -> Result<String> {
 fn variant(case: &Case, may_wake: bool, lang: Lang) -> String {
     let still = case.verdict(lang) + &case.stills(lang) + &case.reasons(lang) + &case.transcript(lang);
     let Some(link) = &case.link else { return still };
-    let (view, consistency) = (case.view_key(), escaped(&case.consistency));
-    let still = match may_wake {
-        true => format!(
+    let view = case.view_key();
+    let consistency = escaped(&case.consistency);
+    let still = if may_wake {
+        format!(
             "<switchyard-figure scenario=\"{link}\" views=\"{view}\" consistency=\"{consistency}\" language=\"{}\">{still}\
              </switchyard-figure>",
             lang.tag()
-        ),
-        false => still,
+        )
+    } else {
+        still
     };
     let open = UiText::Open.translate(lang);
     format!(
@@ -83,7 +85,8 @@ mod tests {
     #[test]
     fn a_verdict_that_the_prose_does_not_expect_stops_the_build() {
         let still = figure(r#"history="stale" consistency="sequential" holds="yes""#).unwrap();
-        assert!(still.contains("consistency=sequential#x1.") && still.matches("<svg").count() == 2, "{still}");
+        assert!(still.contains("consistency=sequential#x1."), "{still}");
+        assert!(still.matches("<svg").count() == 2, "{still}");
         let error = format!("{:#}", figure(r#"history="stale" holds="yes""#).unwrap_err());
         assert!(error.contains("the checker says: Not linearizable"), "{error}");
         assert!(figure(r#"history="stale" holds="not linearisable""#).is_err(), "a misspelt fact is not false");

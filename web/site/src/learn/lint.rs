@@ -43,7 +43,8 @@ pub fn markdown(folder: &str, key: &str) -> Result<String> {
 /// # Errors
 /// It cannot be read.
 pub fn problems(key: &str) -> Result<Vec<String>> {
-    let (mut faults, mut shared) = (Vec::new(), Vec::new());
+    let mut faults = Vec::new();
+    let mut shared = Vec::new();
     for (lang, folder) in LANGUAGES {
         let text = markdown(folder, key)?;
         let parts = Parts::of(&text).with_context(|| format!("{folder}/{key}.md"))?;
@@ -78,7 +79,10 @@ impl Parts {
         let measured =
             marker::find_all(&text).into_iter().filter(|it| !it.starts_with("ink ") && !it.starts_with("glyph "));
         let mut shared: Vec<_> = measured.map(|marker| format!("{{{{{marker}}}}}")).collect();
-        let (mut figures, mut controls, mut questions, mut figure_text) = (0, 0, Vec::new(), String::new());
+        let mut figures = 0;
+        let mut controls = 0;
+        let mut questions = Vec::new();
+        let mut figure_text = String::new();
         let mut text = replace_blocks(&marker::strip(&text), "question", |block| {
             let Question { id, scenario, set, at, views, ask, choices, least, most, because } = Question::parse(block)?;
             let decided: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.set]).collect();

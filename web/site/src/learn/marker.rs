@@ -91,7 +91,8 @@ fn check(claim: &str, runs: &RunCache) -> Result<()> {
     let claim = claim.trim_start_matches("= ");
     let sign = signs.into_iter().find(|sign| claim.contains(sign)).context("a comparison has < <= = ~ >= or >")?;
     let (left, right) = claim.split_once(sign).context("it was found just now")?;
-    let (left, right) = (value(left, runs)?, value(right.trim_start_matches("= "), runs)?);
+    let left = value(left, runs)?;
+    let right = value(right.trim_start_matches("= "), runs)?;
     let is_within = |share: f64| (left - right).abs() <= share * right.abs();
     let holds = match sign.trim() {
         "<" => left < right,
@@ -122,10 +123,15 @@ fn value(text: &str, runs: &RunCache) -> Result<f64> {
 
 /// The expression with each term in brackets replaced by its value. A term may have lists in brackets of its own.
 fn with_values(text: &str, runs: &RunCache) -> Result<String> {
-    let (mut out, mut depth, mut start) = (String::new(), 0, 0);
+    let mut out = String::new();
+    let mut depth = 0;
+    let mut start = 0;
     for (place, c) in text.char_indices() {
         match (c, depth) {
-            ('[', 0) => (depth, start) = (1, place + 1),
+            ('[', 0) => {
+                depth = 1;
+                start = place + 1;
+            }
             ('[', _) => depth += 1,
             (']', 1) => (depth, out) = (0, format!("{out}({})", term_value(&text[start..place], runs)?)),
             (']', 2..) => depth -= 1,

@@ -199,7 +199,8 @@ impl Question {
         let mut ranked: Vec<_> = (0..values.len()).collect();
         ranked.sort_by(|a, b| (sign * values[*a]).total_cmp(&(sign * values[*b])));
         let [correct_index, second, ..] = ranked[..] else { bail!("expected 2 choices or more") };
-        let (best, next) = (values[correct_index], values[second]);
+        let best = values[correct_index];
+        let next = values[second];
         ensure!(
             (best - next).abs() > MARGIN * best.abs().max(next.abs()),
             "{name} is {best} against {next}: too close"
@@ -228,7 +229,8 @@ impl Question {
     /// # Errors
     /// As for [`Question::solve`].
     pub fn html(&self, lesson: &str, runs: &RunCache, lang: Lang) -> Result<String> {
-        let (truth, place) = (self.solve(runs, lang)?, format!("{lesson}-{}", self.id));
+        let truth = self.solve(runs, lang)?;
+        let place = format!("{lesson}-{}", self.id);
         let choices = radios(&place, self.choices.iter().map(|choice| &*choice.say));
         let link = match self.at.as_str() {
             "" => String::new(),
@@ -236,7 +238,8 @@ impl Question {
                 let at: Time = parse_time(at)?;
                 let mut session = Session::from_config(runs.config(&self.run("")?)?)?;
                 session.seek(at);
-                let (stamp, open) = (format_time(at), UiText::Open.translate(lang));
+                let stamp = format_time(at);
+                let open = UiText::Open.translate(lang);
                 let link = self.playback_address(&session, &truth);
                 let drawn = stills(&mut Player::from_session(session), at, &self.views, WIDE_WIDTH, lang)?;
                 drawn + &format!("<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>")

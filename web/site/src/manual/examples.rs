@@ -46,7 +46,8 @@ pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
             let is_dull = schema["default"] == *value || ["{}", "[]", "null"].contains(&written.as_str());
             let rank = (is_dull, written.len().max(LINE), text.len());
             if best.get(key).is_none_or(|known| rank < known.rank) {
-                let (scenario, fragment) = (scenario.clone(), fragment.clone());
+                let scenario = scenario.clone();
+                let fragment = fragment.clone();
                 best.insert(key.to_owned(), Example { value: written, scenario, fragment, rank });
             }
         });

@@ -58,7 +58,8 @@ impl Writer {
     }
 
     fn section(&self, section: &Section) -> Result<String> {
-        let (key, name) = (section.key, name(section.key, self.lang));
+        let key = section.key;
+        let name = name(section.key, self.lang);
         let path = escaped(&section.path);
         let title =
             if section.page == SHARED_PAGE { name } else { format!("<code>{path}</code> <small>{name}</small>") };

@@ -39,9 +39,10 @@ fn policies(family: &str) -> String {
     let policies = reference::policies(Lang::En).into_iter().filter(|policy| policy.family == family);
     let rows: String =
         policies.map(|policy| row(&[&format!("`{}`", to_inline_yaml(&policy.value)), policy.summary])).collect();
-    match rows.is_empty() {
-        true => "A built-in rule, or a [script](en/scripts.md).".to_owned(),
-        false => format!("| With its defaults | Meaning |\n| --- | --- |\n{rows}"),
+    if rows.is_empty() {
+        "A built-in rule, or a [script](en/scripts.md).".to_owned()
+    } else {
+        format!("| With its defaults | Meaning |\n| --- | --- |\n{rows}")
     }
 }
 
@@ -83,7 +84,8 @@ fn row(cells: &[&str]) -> String {
 
 #[test]
 fn the_file_of_fields_is_that_of_the_schema() {
-    let (path, generated) = (static_folder().join("manual/fields.md"), file());
+    let path = static_folder().join("manual/fields.md");
+    let generated = file();
     if std::env::var_os("BLESS").is_some() {
         fs::write(&path, &generated).expect("the manual's folder can be written");
     }

@@ -166,7 +166,8 @@ fn sections() -> Vec<Section> {
         level = level.end..all.len();
     }
     // No field leads to it, since the fields of a policy are its family's.
-    let (path, page) = ("policies.*.script".to_owned(), "policies".to_owned());
+    let path = "policies.*.script".to_owned();
+    let page = "policies".to_owned();
     all.push(Section { key: SCRIPT, path, page, fields: fields(SCRIPT) });
     all
 }

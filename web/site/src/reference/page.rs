@@ -177,12 +177,11 @@ impl Page<'_> {
     /// A measured value, marked when it is not as claimed.
     fn cell(&self, claim: &Claim) -> String {
         let text = claim.value.map_or_else(|| "–".to_owned(), |value| value_text(&claim.name, value, self.lang));
-        match claim.is_met() {
-            true => format!("<td>{text}</td>"),
-            false => {
-                let said = self.translate("not as claimed", "不符合断言");
-                format!("<td class=\"off\">{text} <span role=\"img\" aria-label=\"{said}\">✗</span></td>")
-            }
+        if claim.is_met() {
+            format!("<td>{text}</td>")
+        } else {
+            let said = self.translate("not as claimed", "不符合断言");
+            format!("<td class=\"off\">{text} <span role=\"img\" aria-label=\"{said}\">✗</span></td>")
         }
     }
 

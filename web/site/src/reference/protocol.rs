@@ -24,6 +24,7 @@ pub fn sections(key: &str, lang: Lang) -> Result<String> {
         Ok(format!("- `{}`: <a href=\"{PLAYGROUND}#{link}\">{}</a>\n", rule.key, said(rule.question)))
     };
     let items = profile.mistakes.iter().map(item).collect::<Result<String>>()?;
-    let (words, mistakes) = (lang.pick("Words and costs", "术语与代价"), lang.translate(Text::BreakRule));
+    let words = lang.pick("Words and costs", "术语与代价");
+    let mistakes = lang.translate(Text::BreakRule);
     Ok(format!("## {words}\n\n<table class=\"facts\"><tbody>{rows}</tbody></table>\n\n## {mistakes}\n\n{items}"))
 }

@@ -61,7 +61,9 @@ fn element() -> [BTreeSet<String>; 3] {
 #[test]
 fn every_attribute_method_and_event_of_the_element_is_in_the_tables_and_nothing_else() {
     let [attributes, methods, events] = element();
-    assert!(attributes.len() == 12 && methods.len() == 8 && events.len() == 4, "{attributes:?} {methods:?} {events:?}");
+    assert!(attributes.len() == 12, "{attributes:?} {methods:?} {events:?}");
+    assert!(methods.len() == 8, "{attributes:?} {methods:?} {events:?}");
+    assert!(events.len() == 4, "{attributes:?} {methods:?} {events:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let tables: BTreeSet<_> =
@@ -126,8 +128,10 @@ fn every_order_and_every_message_is_named_with_its_fields() {
 
 #[test]
 fn views_and_bounds_are_as_the_program_has_them() {
-    let (script, talk) = (source("scripts/figure.js"), source("../web/picture/src/embed/host_messages.rs"));
-    assert!(script.contains("120), 4000)") && talk.contains("const EVENTS_MAX: u64 = 200;"));
+    let script = source("scripts/figure.js");
+    let talk = source("../web/picture/src/embed/host_messages.rs");
+    assert!(script.contains("120), 4000)"));
+    assert!(talk.contains("const EVENTS_MAX: u64 = 200;"));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let row = text.lines().find(|line| line.starts_with("| `views`")).expect("a row about views");

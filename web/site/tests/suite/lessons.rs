@@ -35,7 +35,8 @@ fn keys(lang: Lang) -> Vec<String> {
 #[test]
 fn every_lesson_keeps_the_standard_in_both_languages() {
     let keys = keys(Lang::En);
-    assert_eq!((keys.len(), &keys), (29, &self::keys(Lang::Zh)));
+    assert_eq!(keys.len(), 29);
+    assert_eq!(&keys, &self::keys(Lang::Zh));
     assert!(RELEASED.iter().all(|key| keys.contains(&(*key).to_owned())));
     let faults: Vec<_> = keys.iter().flat_map(|key| problems(key).unwrap()).collect();
     assert!(faults.is_empty(), "{}", faults.join("\n"));

@@ -28,8 +28,11 @@ fn a_name_that_ends_with_html_gets_the_figure_with_everything_in_it() {
             "https://example.org/s/"
         ]
     );
-    assert!(parts[5].starts_with("data:image/svg+xml;base64,") && parts[7].contains("n1"), "{lanes}");
-    assert_eq!((parts[3], parts[4], parts[8]), (parts[6], parts[6], "rest"));
+    assert!(parts[5].starts_with("data:image/svg+xml;base64,"), "{lanes}");
+    assert!(parts[7].contains("n1"), "{lanes}");
+    assert_eq!(parts[3], parts[6]);
+    assert_eq!(parts[4], parts[6]);
+    assert_eq!(parts[8], "rest");
     let chinese = drawn(&["first-election", "--language", "zh"]);
     assert!(chinese.starts_with("zh-CN|scenario=first-election&amp;at="), "{chinese}");
 }

@@ -109,12 +109,14 @@ fn every_link_inside_the_site_leads_somewhere() {
             let target = attribute(rest, if name == "script" { "src" } else { "href" });
             let Some(target) = target.filter(|target| !target.contains(':')) else { continue };
             let (path, fragment) = target.split_once('#').unwrap_or((target, ""));
-            let (path, root) = (path.split('?').next().unwrap_or(path), root_of(file));
+            let path = path.split('?').next().unwrap_or(path);
+            let root = root_of(file);
             if OTHERS.iter().any(|other| path == format!("{root}{other}")) {
                 // The links of the playground and of the laboratory have to be good ones.
-                let opens = match path.ends_with("lab/") {
-                    true => LabInput::open(fragment).is_ok(),
-                    false => is_named(fragment) || link::RunLink::decode(fragment).is_ok(),
+                let opens = if path.ends_with("lab/") {
+                    LabInput::open(fragment).is_ok()
+                } else {
+                    is_named(fragment) || link::RunLink::decode(fragment).is_ok()
                 };
                 assert!(fragment.is_empty() || opens, "{}: {target}", file.display());
                 continue;

@@ -16,7 +16,8 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 fn a_file_is_sent_exactly_where_it_alone_can_be_read() {
     let folders = ["scenarios", "lab/scenarios", "learn/histories", "clusters"];
     for file in folders.into_iter().flat_map(|folder| files(&static_folder().join(folder))) {
-        let (name, text) = (file.file_name().unwrap().to_string_lossy(), fs::read_to_string(&file).unwrap());
+        let name = file.file_name().unwrap().to_string_lossy();
+        let text = fs::read_to_string(&file).unwrap();
         // A case of a lesson with places for values is no file that a reader could have.
         if text.contains("$1") && file.parent().is_some_and(|folder| folder.ends_with("histories")) {
             continue;

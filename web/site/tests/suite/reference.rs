@@ -112,7 +112,8 @@ fn figures(at: &str, page: &str) {
         still.split("<svg xmlns").skip(1).map(|svg| svg.split_once("</svg>").expect("a whole picture").0).collect();
     assert!(svgs.len() >= 2, "{at}: a still for wide and one for narrow screens");
     for svg in svgs {
-        assert!(svg.contains("<title") && svg.contains("<desc"), "{at}: a still in words");
+        assert!(svg.contains("<title"), "{at}: a still in words");
+        assert!(svg.contains("<desc"), "{at}: a still in words");
         let marks = ["<rect", "<path", "<circle"].map(|mark| svg.matches(mark).count()).iter().sum::<usize>();
         assert!(marks > 3, "{at}: a still with {marks} marks is empty");
         balanced(at, svg);

@@ -26,7 +26,9 @@ fn markdown_files(folder: &Path) -> Vec<PathBuf> {
 /// The targets of a file's links and images, and the anchors of its headings as GitHub makes them.
 fn targets_and_anchors(file: &Path) -> (Vec<String>, Vec<String>) {
     let text = fs::read_to_string(file).unwrap_or_default();
-    let (mut targets, mut anchors, mut words) = (Vec::new(), Vec::new(), String::new());
+    let mut targets = Vec::new();
+    let mut anchors = Vec::new();
+    let mut words = String::new();
     for event in new_cmark_parser(&text, &MarkdownOptions::default()) {
         match event {
             Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {

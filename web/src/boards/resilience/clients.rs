@@ -89,11 +89,14 @@ pub(crate) fn tables(scene: &Scene, figures: &ClientFigures) -> Html {
 
 /// Its class of style, and its name.
 fn state(client: &ClientView) -> (&'static str, Text) {
-    match () {
-        () if client.retrying > 0 => ("retries", Text::ClientRetries),
-        () if client.open > 0 => ("waits", Text::ClientWaits),
-        () if client.gave_up => ("gave-up", Text::ClientGaveUp),
-        () => ("", Text::Idle),
+    if client.retrying > 0 {
+        ("retries", Text::ClientRetries)
+    } else if client.open > 0 {
+        ("waits", Text::ClientWaits)
+    } else if client.gave_up {
+        ("gave-up", Text::ClientGaveUp)
+    } else {
+        ("", Text::Idle)
     }
 }
 

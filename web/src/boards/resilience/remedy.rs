@@ -24,7 +24,8 @@ struct Remedy {
 
 /// The lanes that differ from the scenario in one policy, if the scenario itself is the first lane.
 fn remedies(scenario: &Scenario) -> Vec<Remedy> {
-    let (own, lanes) = (&scenario.policies, LaneChoice::declared_in(scenario));
+    let own = &scenario.policies;
+    let lanes = LaneChoice::declared_in(scenario);
     let cure = |LaneChoice { policies: lane, .. }: &LaneChoice| {
         let [apply] = lane.inputs().filter(|input| own.is_changed_by(input)).collect::<Vec<_>>().try_into().ok()?;
         Some(Remedy { apply, undo: own.inputs().find(|input| lane.is_changed_by(input))? })
@@ -44,7 +45,8 @@ fn stall(scene: &Scene, span: Duration) -> Option<(String, Option<Command>)> {
 pub(super) fn Controls(scene: &Scene) -> Html {
     let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
     let millis = use_state(|| 1_000);
-    let (span, setter) = (Duration::from_millis(*millis), millis.setter());
+    let span = Duration::from_millis(*millis);
+    let setter = millis.setter();
     let (Some(view), Some((label, command))) = (&scene.frame.view.metrics.resilience, stall(scene, span)) else {
         return html! {};
     };
@@ -87,8 +89,11 @@ type HeadlineParts = (String, Option<(String, Option<Command>)>);
 
 /// The story of a stall, for scenarios whose clients time out and that have cures.
 fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> {
-    let (frame, view) = (&scene.frame, scene.frame.view.metrics.resilience.as_ref()?);
-    let (clients, last, _) = (view.clients.as_ref()?, remedies.last()?, view.policies.client?.timeout?);
+    let frame = &scene.frame;
+    let view = scene.frame.view.metrics.resilience.as_ref()?;
+    let clients = view.clients.as_ref()?;
+    let last = remedies.last()?;
+    let _ = view.policies.client?.timeout?;
     let offer = input_command(frame, scene.ui.lang, last.apply.clone()).ok();
     let cure =
         offer.map(|command| (scene.fill(Text::CureWith, &[&name_of(scene.ui.lang, &last.apply)]), Some(command)));
@@ -98,18 +103,17 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
             .then(|| (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND)));
     }
     let failing = if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > asked / 4.0 };
-    Some(match () {
-        () if failing && attempts > 1.3 * asked && served > 2.0 * answered => {
-            (scene.translate(Text::LeadStorm).to_owned(), cure)
-        }
-        () if failing => (scene.translate(Text::LeadFailing).to_owned(), cure),
-        () if clients.outage > 0.0 => {
-            (scene.fill(Text::LeadCured, &[&format_seconds(clients.outage).replace(' ', "\u{a0}")]), None)
-        }
-        () => (
+    Some(if failing && attempts > 1.3 * asked && served > 2.0 * answered {
+        (scene.translate(Text::LeadStorm).to_owned(), cure)
+    } else if failing {
+        (scene.translate(Text::LeadFailing).to_owned(), cure)
+    } else if clients.outage > 0.0 {
+        (scene.fill(Text::LeadCured, &[&format_seconds(clients.outage).replace(' ', "\u{a0}")]), None)
+    } else {
+        (
             summary(scene),
             stall(scene, Duration::SECOND).filter(|_| frame.session().scenario().script.is_empty() && !frame.at_end()),
-        ),
+        )
     })
 }
 
@@ -128,8 +132,10 @@ mod tests {
         );
         for Remedy { apply, undo } in remedies(&scenario) {
             let mut policies = scenario.policies.clone();
-            assert!(policies.set(&apply) && policies != scenario.policies);
-            assert!(policies.set(&undo) && policies == scenario.policies);
+            assert!(policies.set(&apply));
+            assert!(policies != scenario.policies);
+            assert!(policies.set(&undo));
+            assert!(policies == scenario.policies);
         }
     }
 }

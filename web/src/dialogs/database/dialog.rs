@@ -55,7 +55,9 @@ impl Component for Listing {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let Some(opened) = &scene.ui.database else { return html! {} };
-        let (runs, sweeps, unlisted) = (&opened.contents.runs, &opened.contents.sweeps, opened.contents.unlisted);
+        let runs = &opened.contents.runs;
+        let sweeps = &opened.contents.sweeps;
+        let unlisted = opened.contents.unlisted;
         let is_growing = runs.values().any(|run| run.state == State::Unfinished)
             || sweeps.values().any(|sweep| sweep.comparisons.is_empty())
             || runs.is_empty() && sweeps.is_empty();
@@ -91,7 +93,9 @@ impl Component for Listing {
 
 impl Listing {
     fn sweep(&self, cx: &Context<Self>, number: i64, sweep: &Sweep) -> Html {
-        let (scene, design, is_unfolded) = (cx.props(), &sweep.design, self.expanded == Some(number));
+        let scene = cx.props();
+        let design = &sweep.design;
+        let is_unfolded = self.expanded == Some(number);
         let trials = scene.fill(Text::DatabaseTrials, &[&sweep.trials.to_string(), &design.trials().to_string()]);
         html! {
             <li>
@@ -115,7 +119,8 @@ impl Listing {
     }
 
     fn result(&self, cx: &Context<Self>, sweep: &Sweep) -> Html {
-        let (scene, comparisons) = (cx.props(), &sweep.comparisons);
+        let scene = cx.props();
+        let comparisons = &sweep.comparisons;
         let Some(chosen) = comparisons.get(self.metric_index) else {
             return html! { <p class="soft">{ scene.translate(Text::DatabaseNoResult) }</p> };
         };

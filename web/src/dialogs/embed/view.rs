@@ -17,7 +17,8 @@ use yew::{Context, Event, FocusEvent, Html, TargetCast, classes, html};
 impl EmbedDialog {
     /// What can be chosen.
     pub(super) fn choices(&self, cx: &Context<Self>) -> Html {
-        let (scene, link) = (cx.props(), cx.link());
+        let scene = cx.props();
+        let link = cx.link();
         let said = |key: &str, text: Text| (key.to_owned(), scene.translate(text).to_owned());
         let forms = [("element", Text::QuoteElement), ("frame", Text::QuoteFrame), ("picture", Text::QuotePicture)]
             .map(|(key, text)| said(key, text));
@@ -91,7 +92,8 @@ impl EmbedDialog {
 
     /// What is saved as a file.
     fn files(&self, cx: &Context<Self>) -> Html {
-        let (scene, link) = (cx.props(), cx.link());
+        let scene = cx.props();
+        let link = cx.link();
         let picture = self.svg.as_ref().map_or(0, |drawn| data_url(drawn).len());
         let places = self.locations();
         let said: Vec<_> = places
@@ -150,7 +152,8 @@ impl EmbedDialog {
 
     /// The figure as it will be.
     pub(super) fn preview(&self, cx: &Context<Self>) -> Html {
-        let (scene, link) = (cx.props(), cx.link());
+        let scene = cx.props();
+        let link = cx.link();
         let width = |width: Option<u32>| {
             let pressed = self.width == width;
             let label = width.map_or_else(|| scene.translate(Text::QuoteFull).to_owned(), |width| width.to_string());
@@ -202,10 +205,11 @@ impl EmbedDialog {
 
     /// The markup, and what it weighs.
     pub(super) fn result(&self, cx: &Context<Self>) -> Html {
-        let (scene, link) = (cx.props(), cx.link());
+        let scene = cx.props();
+        let link = cx.link();
         let markup = self.markup(scene.ui.lang);
-        let (letters, address) =
-            (markup.chars().count(), address::site().len() + "embed/#".len() + self.options().query().len());
+        let letters = markup.chars().count();
+        let address = address::site().len() + "embed/#".len() + self.options().query().len();
         let fact = |label: Text, id: &'static str, value: String| {
             html! {
                 <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div>

@@ -96,16 +96,23 @@ impl Component for Clip {
             Msg::Save(ending) => self.problem = self.begin(cx, ending).err(),
             Msg::Cancel => self.job = None,
             Msg::FromWorker(WorkerMessage::Written(frame)) => self.on_frame(cx, &frame),
-            Msg::FromWorker(WorkerMessage::Failed(why)) => (self.job, self.problem) = (None, Some(why)),
+            Msg::FromWorker(WorkerMessage::Failed(why)) => {
+                self.job = None;
+                self.problem = Some(why);
+            }
             Msg::FromWorker(_) => return false,
             Msg::Encoded(count) => self.job.iter_mut().for_each(|making| making.encoded = count),
-            Msg::Ended(outcome) => (self.job, self.problem) = (None, outcome.err()),
+            Msg::Ended(outcome) => {
+                self.job = None;
+                self.problem = outcome.err();
+            }
         }
         true
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let (scene, link) = (&cx.props().scene, cx.link());
+        let scene = &cx.props().scene;
+        let link = cx.link();
         let lengths = LENGTHS.map(|secs| (secs.to_string(), format!("{secs} s")));
         let widths = WIDTHS.map(|width| (width.to_string(), format!("{width} px")));
         let of_length = link.callback(|place: usize| Msg::Length(LENGTHS[place]));
@@ -174,7 +181,9 @@ impl Clip {
         }
         making.background = None;
         let started = encode_clip(&making.frames, making.extension);
-        let (name, wanted, tell) = (making.name.clone(), Rc::downgrade(&making.alive), cx.link().callback(|msg| msg));
+        let name = making.name.clone();
+        let wanted = Rc::downgrade(&making.alive);
+        let tell = cx.link().callback(|msg| msg);
         spawn_local(async move {
             let outcome = save(started, &name, &wanted, &tell).await;
             if wanted.strong_count() > 0 {

@@ -46,12 +46,15 @@ impl CodeExercise {
         if let Some(policies) = file.scenario.get_mut("policies").and_then(Value::as_object_mut) {
             policies.retain(|key, policy| key != self.role.key() || policy.get("script").is_none());
         }
-        (file.write, file.start, file.seeds) = (Some(self.role), self.start.clone(), self.seeds);
+        file.write = Some(self.role);
+        file.start = self.start.clone();
+        file.seeds = self.seeds;
         file.tests = self.bounds.iter().filter_map(|bound| self.test(bound, scenario)).collect();
     }
 
     fn test(&self, bound: &Bound, scenario: &Scenario) -> Option<Test> {
-        let (measure, max) = (measures(self.role).get(bound.measure)?, bound.max.to_string());
+        let measure = measures(self.role).get(bound.measure)?;
+        let max = bound.max.to_string();
         let rival = bound.rival.and_then(|place| reference_policies(self.role).get(place).copied());
         let say = |lang: Lang| match rival.map(|key| ScheduleAuthor::Builtin(key).name(self.role, lang)) {
             Some(name) => lang.fill(Text::MakeFactorSaid, &[lang.translate(measure.label), &max, name]),
@@ -61,8 +64,10 @@ impl CodeExercise {
             None => lang.fill(Text::MakeBoundSaid, &[lang.translate(measure.label), &max]),
         };
         let mut test = Test::default();
-        (test.metric, test.max) = (measure.metric_in(scenario), Some(bound.max));
-        (test.reference, test.say) = (rival.map(Value::from), bilingual(say));
+        test.metric = measure.metric_in(scenario);
+        test.max = Some(bound.max);
+        test.reference = rival.map(Value::from);
+        test.say = bilingual(say);
         Some(test)
     }
 }

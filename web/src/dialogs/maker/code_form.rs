@@ -37,7 +37,8 @@ fn numbered<'a>(names: impl Iterator<Item = &'a str>) -> Vec<(String, String)> {
 }
 
 pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) -> Html {
-    let (scene, all) = (cx.props(), roles.to_vec());
+    let scene = cx.props();
+    let all = roles.to_vec();
     let names: Vec<_> =
         roles.iter().map(|role| (role.key().to_owned(), scene.translate(role_texts(*role)[0]).to_owned())).collect();
     let choose = edit_callback(cx, edit_code(move |code, place: usize| *code = CodeExercise::new(all[place])));
@@ -68,7 +69,8 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
 }
 
 fn line(cx: &Context<ExerciseMaker>, code: &CodeExercise, place: usize, bound: &Bound) -> Html {
-    let (scene, role) = (cx.props(), code.role);
+    let scene = cx.props();
+    let role = code.role;
     let figures = numbered(measures(role).iter().map(|measure| scene.translate(measure.label)));
     let rivals = reference_policies(role).iter().map(|key| ScheduleAuthor::Builtin(key).name(role, scene.ui.lang));
     let rivals = numbered([scene.translate(Text::MakeNoReference)].into_iter().chain(rivals));

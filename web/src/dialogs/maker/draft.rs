@@ -52,7 +52,8 @@ pub struct CapturedRun {
 
 impl CapturedRun {
     pub fn of(session: &Session, title: String) -> Self {
-        let (scenario, now) = (session.scenario(), session.now());
+        let scenario = session.scenario();
+        let now = session.now();
         let end = scenario.until.map(|_| session.until());
         Self {
             title,
@@ -197,8 +198,11 @@ impl Draft {
             file.at = self.run.now;
             file.choices = written().map(|line| line.goal.clone()).collect();
         } else {
-            (file.may, file.inputs_max) = (self.may.clone(), self.inputs_max);
-            (file.reach, file.never, file.end) = (of(GoalKind::Reach), of(GoalKind::Never), of(GoalKind::End));
+            file.may = self.may.clone();
+            file.inputs_max = self.inputs_max;
+            file.reach = of(GoalKind::Reach);
+            file.never = of(GoalKind::Never);
+            file.end = of(GoalKind::End);
         }
         file
     }
@@ -259,10 +263,12 @@ mod tests {
         assert_eq!(from_text::<Draft>(&serde_json::to_string(&draft).unwrap()).unwrap(), draft);
         let (made, _) = draft.build(Lang::En).unwrap();
         let yaml = to_yaml(made.file());
-        assert!(Assignment::is_file(&yaml) && made.file().hints.len() == 2, "{yaml}");
+        assert!(Assignment::is_file(&yaml), "{yaml}");
+        assert!(made.file().hints.len() == 2, "{yaml}");
         for text in [made.link(), yaml] {
             let read = Assignment::parse(&text).unwrap();
-            assert_eq!((read.name(), read.file()), (made.name(), made.file()));
+            assert_eq!(read.name(), made.name());
+            assert_eq!(read.file(), made.file());
         }
     }
 
@@ -296,7 +302,8 @@ mod tests {
             [Solvability::Solved, Solvability::Untried, Solvability::SolvedWithoutInput]
         );
         let yaml = to_yaml(assignment.file());
-        assert!(!yaml.contains("task.work") && yaml.contains("at most 1 × that of “Shortest job first”"), "{yaml}");
+        assert!(!yaml.contains("task.work"), "{yaml}");
+        assert!(yaml.contains("at most 1 × that of “Shortest job first”"), "{yaml}");
         assert_eq!(Assignment::parse(&assignment.link()).unwrap().file(), assignment.file());
     }
 
@@ -305,7 +312,8 @@ mod tests {
         switchyard_script::install();
         let role = switchyard::script::Role::Queue;
         let mut code = CodeExercise { start: "fn key(task, now) { -task.work }".to_owned(), ..CodeExercise::new(role) };
-        (code.bounds[0].rival, code.bounds[0].max) = (Some(0), 1.0);
+        code.bounds[0].rival = Some(0);
+        code.bounds[0].max = 1.0;
         let run =
             CapturedRun::of(&Session::new(switchyard_picture::script::sample_scenario(role).0).unwrap(), String::new());
         let (_, finding) = Draft { code: Some(code), ..Draft::new(run) }.build(Lang::En).unwrap();

@@ -54,7 +54,8 @@ fn edit_line<T>(place: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Draft, 
 impl ExerciseMaker {
     /// The form, with the fields of a code exercise in the place of actions and goals.
     pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
-        let (scene, draft) = (cx.props(), &self.draft);
+        let scene = cx.props();
+        let draft = &self.draft;
         let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
             let onclick = edit_callback(cx, move |draft, _| {
                 draft.is_prediction = is_prediction;
@@ -88,7 +89,8 @@ impl ExerciseMaker {
     }
 
     fn run(&self, cx: &Context<Self>) -> Html {
-        let (scene, draft) = (cx.props(), &self.draft);
+        let scene = cx.props();
+        let draft = &self.draft;
         let run = &draft.run;
         let asked = draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
         let until = text_callback(cx, |draft, text| {
@@ -119,7 +121,8 @@ impl ExerciseMaker {
     }
 
     fn allowed(&self, cx: &Context<Self>) -> Html {
-        let (scene, draft) = (cx.props(), &self.draft);
+        let scene = cx.props();
+        let draft = &self.draft;
         let action = |name: &'static str| {
             let set = edit_callback(cx, move |draft, may: bool| {
                 draft.may.retain(|known| known != name);
@@ -139,9 +142,11 @@ impl ExerciseMaker {
     }
 
     fn lines(&self, cx: &Context<Self>) -> Html {
-        let (scene, draft) = (cx.props(), &self.draft);
+        let scene = cx.props();
+        let draft = &self.draft;
         let offer = |line: &GoalRow, words: &str| {
-            let (id, line) = (format!("offer-{}", line.goal.when.replace(' ', "-")), line.clone());
+            let id = format!("offer-{}", line.goal.when.replace(' ', "-"));
+            let line = line.clone();
             let onclick = edit_callback(cx, move |draft, _| draft.goal_rows_mut().push(line.clone()));
             html! { <button class="plain boxed" data-testid={id} {onclick}>{ words }</button> }
         };

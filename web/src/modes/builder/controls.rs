@@ -76,7 +76,8 @@ impl Form<'_> {
                     onclick={is_allowed.then(|| self.on(edit(value + by)))}>{ sign }</button>
             }
         };
-        let (less, more) = (button(-1.0, Text::BuildLess, "−", "less"), button(1.0, Text::BuildPlus, "+", "more"));
+        let less = button(-1.0, Text::BuildLess, "−", "less");
+        let more = button(1.0, Text::BuildPlus, "+", "more");
         let typed = Box::new(move |text: &str| text.trim().parse().ok().filter(|it: &f64| it.is_finite()).map(&edit));
         html! {
             <div class="builder-row">
@@ -138,7 +139,8 @@ pub(super) fn policy_rows<F: Family>(
     shown: usize,
     set: fn(Policy<F>) -> Edit,
 ) -> Html {
-    let (lang, view) = (form.scene.ui.lang, PolicyView::of(policy));
+    let lang = form.scene.ui.lang;
+    let view = PolicyView::of(policy);
     let Some(table) = PolicyTable::of::<F>(lang, view.key) else { return html! {} };
     let choice = |&(key, name): &(&'static str, &'static str)| {
         (key, name, Policy::new(key).filter(|_| key != view.key).map(set))

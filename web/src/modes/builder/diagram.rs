@@ -57,8 +57,8 @@ impl Diagram<'_> {
     fn clients(self) -> Html {
         let Form { scene, system } = self.form;
         let rate: f64 = system.entries().filter_map(|source| system.arrival_rate(source)).sum();
-        let (shape, listed) =
-            (system.entries().find_map(|it| Shape::arrivals(system, it)), system.listed.iter().sum::<usize>());
+        let shape = system.entries().find_map(|it| Shape::arrivals(system, it));
+        let listed = system.listed.iter().sum::<usize>();
         html! {
             <div class="builder-card builder-clients">
                 { self.title(Part::Clients, "build-clients".to_owned(), scene.translate(Text::BuildClients)) }
@@ -121,7 +121,8 @@ impl Diagram<'_> {
     fn add_button(self, text: Text, source: usize, edit: Edit) -> Html {
         let Form { scene, system } = self.form;
         let class = &system.scenario().workload[source].class;
-        let (name, side) = (scene.fill(text, &[class]), if text == Text::BuildAddBehind { "behind" } else { "before" });
+        let name = scene.fill(text, &[class]);
+        let side = if text == Text::BuildAddBehind { "behind" } else { "before" };
         html! {
             <button class="builder-add" data-testid={format!("add-{side}-{class}")} title={name.clone()} aria-label={name} onclick={self.form.on(edit)}>{ "+" }</button>
         }
@@ -130,8 +131,10 @@ impl Diagram<'_> {
     /// With room, a row for each replica; else one for all.
     fn tier(self, index: usize, has_room: bool) -> Html {
         let Form { scene, system } = self.form;
-        let (tier, view) = (&system.tiers[index], &scene.frame.view);
-        let (replicas, utilisation) = (tier.replicas(view).collect::<Vec<_>>(), self.load.utilisations[index]);
+        let tier = &system.tiers[index];
+        let view = &scene.frame.view;
+        let replicas = tier.replicas(view).collect::<Vec<_>>();
+        let utilisation = self.load.utilisations[index];
         let is_bottleneck = self.load.bottleneck() == Some(index);
         let first = tier.sources.first().copied();
         let holds = first.is_some_and(|source| system.holds_worker(source));
@@ -179,7 +182,8 @@ impl Diagram<'_> {
             Health::Removed => Some(Text::BuildOff),
             Health::Up => is_off.then_some(Text::BuildOff),
         };
-        let (waiting, utilisation) = (worker.queue.length, self.load.workers.get(worker.id.index()).copied().flatten());
+        let waiting = worker.queue.length;
+        let utilisation = self.load.workers.get(worker.id.index()).copied().flatten();
         html! {
             <div class={classes!("builder-replica", (worker.health != Health::Up).then_some("faulty"))}>
                 <b>{ &worker.name }</b>
@@ -200,8 +204,8 @@ impl Diagram<'_> {
 /// The workers of some replicas: at work, held by a call, or idle. Many are counted.
 fn dots(replicas: &[&WorkerView], holds: bool) -> Html {
     let running = || replicas.iter().flat_map(|worker| &worker.running);
-    let (all, busy) =
-        (replicas.iter().map(|worker| worker.capacity[0].ceil() as usize).sum::<usize>(), running().count());
+    let all = replicas.iter().map(|worker| worker.capacity[0].ceil() as usize).sum::<usize>();
+    let busy = running().count();
     let working = running().filter(|task| !holds || !task.remaining.is_zero()).count();
     let class = |place: usize| (place < busy).then_some(if place < working { "taken" } else { "held" });
     html! {

@@ -29,7 +29,8 @@ fn grid(end: Time) -> u64 {
 
 /// A new fault. A slow node is slow throughout; the others strike a quarter into the run, or after the last fault.
 fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
-    let (end, step) = (form.scene.frame.timeline_end, grid(form.scene.frame.timeline_end));
+    let end = form.scene.frame.timeline_end;
+    let step = grid(form.scene.frame.timeline_end);
     let last = form.system.faults.iter().filter_map(|fault| fault.to).max().filter(|last| last.0 < end.0 / 4 * 3);
     let from = last.map_or(end.0 / 4, |last| last.0 + end.0 / 6) / step * step;
     let (from, to) = match kind {
@@ -76,7 +77,8 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     };
     let start = |fault: &mut Fault, text: &str| {
         let from = Time(text.parse::<Duration>().ok()?.0);
-        (fault.to, fault.from) = (fault.to.map(|to| from + to.since(fault.from)), from);
+        fault.to = fault.to.map(|to| from + to.since(fault.from));
+        fault.from = from;
         Some(())
     };
     let length = |fault: &mut Fault, text: &str| {
@@ -122,17 +124,21 @@ struct Drag {
 pub fn FaultBars(scene: &Scene) -> Html {
     let drag = use_state(|| None::<Drag>);
     // Measured only after a change: asking an element for its size makes the browser lay the page out.
-    let (node, width) = (use_node_ref(), use_state_eq(|| 0));
+    let node = use_node_ref();
+    let width = use_state_eq(|| 0);
     use_effect_with((node.clone(), width.setter()), |(node, width)| {
-        let (element, width) = (node.cast::<Element>(), width.clone());
+        let element = node.cast::<Element>();
+        let width = width.clone();
         let watch =
             |element: Element| browser::ResizeWatcher::of(&element.clone(), move || width.set(element.client_width()));
         let watcher = element.and_then(watch);
         move || drop(watcher)
     });
     let Some(state) = &scene.ui.builder else { return html! {} };
-    let (form, faults) = (Form { scene, system: &state.system }, &state.system.faults);
-    let (end, width) = (scene.frame.timeline_end, f64::from(*width).max(1.0));
+    let form = Form { scene, system: &state.system };
+    let faults = &state.system.faults;
+    let end = scene.frame.timeline_end;
+    let width = f64::from(*width).max(1.0);
     let step = grid(end) as i64;
     let dragged = move |fault: &Fault, held: Drag| {
         let by = (f64::from(held.to_px - held.from_px) / width * end.0 as f64 / step as f64).round() as i64 * step;
@@ -142,7 +148,9 @@ pub fn FaultBars(scene: &Scene) -> Html {
     let bar = |(index, own): (usize, &Fault)| {
         let held = drag.filter(|held| held.index == index);
         let fault = held.map_or_else(|| own.clone(), |held| dragged(own, held));
-        let (left, right, name) = (px(fault.from), px(fault.to.unwrap_or(end)), fault.describe(scene.ui.lang));
+        let left = px(fault.from);
+        let right = px(fault.to.unwrap_or(end));
+        let name = fault.describe(scene.ui.lang);
         let next = faults.iter().map(|other| px(other.from)).filter(|x| *x > px(own.from)).fold(width, f64::min);
         let taken = faults
             .iter()
@@ -158,7 +166,9 @@ pub fn FaultBars(scene: &Scene) -> Html {
             let (side, _) = rooms.into_iter().find(|(_, room)| FONT.width(text) < *room)?;
             Some(html! { <span class={side}>{ text }</span> })
         });
-        let (state_of_drag, original, emit) = (drag.clone(), own.clone(), scene.emit.clone());
+        let state_of_drag = drag.clone();
+        let original = own.clone();
+        let emit = scene.emit.clone();
         let onpointer = Callback::from(move |event: PointerEvent| {
             let (x, Some(target)) = (event.client_x(), event.target_dyn_into::<Element>()) else { return };
             match (event.type_().as_str(), held.map(|held| Drag { to_px: x, ..held })) {
@@ -185,8 +195,9 @@ pub fn FaultBars(scene: &Scene) -> Html {
                 _ => {}
             }
         });
-        let (original, edit, select) =
-            (own.clone(), form.emit(), scene.on(Command::Build(BuildRequest::Select(Part::Fault(index)))));
+        let original = own.clone();
+        let edit = form.emit();
+        let select = scene.on(Command::Build(BuildRequest::Select(Part::Fault(index))));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let moved = |by: i64| Some(original.moved(if event.shift_key() { [0, by] } else { [by, by] }, end));
             match event.key().as_str() {

@@ -13,7 +13,8 @@ use switchyard_picture::text::Text;
 use yew::{Event, Html, html};
 
 pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
-    let (variable, counts_failures) = (state.variable(), state.system.scenario().has_clients());
+    let variable = state.variable();
+    let counts_failures = state.system.scenario().has_clients();
     let search = state.search.as_ref().zip(state.system.goal.as_ref()).zip(variable);
     html! {
         <section class="builder-goal" aria-label={scene.translate(Text::BuildGoal)}>
@@ -47,7 +48,8 @@ fn statement(form: Form) -> Html {
 }
 
 fn verdict(scene: &Scene, state: &BuilderState) -> Html {
-    let (lang, outcome) = (scene.ui.lang, state.outcome.as_deref());
+    let lang = scene.ui.lang;
+    let outcome = state.outcome.as_deref();
     let (class, said) = match (outcome.map(|it| it.latency), &state.system.goal) {
         (None, _) if scene.frame.is_looking_ahead => ("soft", scene.translate(Text::BuildComputing).to_owned()),
         (None, _) => ("soft", scene.translate(Text::BuildTooLong).to_owned()),
@@ -72,7 +74,8 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
 fn finder(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
     let vary = |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));
     let option = |variable: &Variable| {
-        let (label, selected) = (variable.label(scene.ui.lang), variable.path == chosen.path);
+        let label = variable.label(scene.ui.lang);
+        let selected = variable.path == chosen.path;
         html! { <option key={format!("{}{selected}", variable.path)} value={variable.path.clone()} {selected}>{ label }</option> }
     };
     let is_running = state.search.as_ref().is_some_and(|search| search.progress.is_some());
@@ -89,7 +92,10 @@ fn finder(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
 }
 
 fn curve(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Html {
-    let (lang, goal, variable, findings) = (scene.ui.lang, goal.clone(), variable.clone(), Rc::clone(&search.findings));
+    let lang = scene.ui.lang;
+    let goal = goal.clone();
+    let variable = variable.clone();
+    let findings = Rc::clone(&search.findings);
     let points = findings.trials.iter().map(|(value, trials)| {
         let mean = trials.estimate().map_or(f64::INFINITY, |estimate| estimate.mean);
         format!("{}: {}", variable.amount(lang, *value), format_latency(lang, mean))
@@ -99,7 +105,8 @@ fn curve(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Ht
 }
 
 fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Html {
-    let (lang, findings) = (scene.ui.lang, &search.findings);
+    let lang = scene.ui.lang;
+    let findings = &search.findings;
     let progress = search.progress.map(|share| {
         html! { <progress max="1" value={share.to_string()} data-testid="build-progress" aria-label={scene.translate(Text::BuildSearching)}></progress> }
     });
@@ -112,7 +119,8 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
             }
         };
     };
-    let (amount, seeds) = (variable.amount(lang, *fewest), trials.values.len().to_string());
+    let amount = variable.amount(lang, *fewest);
+    let seeds = trials.values.len().to_string();
     let interval = trials.estimate().and_then(|estimate| {
         let [low, high] = estimate.interval?;
         let [mean, low, high] = [estimate.mean, low.max(0.0), high].map(|it| format_seconds(it).replace(' ', "\u{a0}"));

@@ -11,7 +11,8 @@ use yew::{Html, html};
 
 pub(super) fn controls(form: Form, index: usize) -> Html {
     let Form { scene, system } = form;
-    let (tier, policies) = (&system.tiers[index], &system.scenario().policies);
+    let tier = &system.tiers[index];
+    let policies = &system.scenario().policies;
     let only = if let [source] = tier.sources[..] { Some(source) } else { None };
     let fault =
         |kind: FaultKind, id| faults::of_tier(form, index, kind).map(|edit| form.button(kind.label(), id, edit));
@@ -70,7 +71,8 @@ fn group(form: Form, index: usize, is_named: bool) -> Html {
 fn patience(form: Form, source: usize) -> Html {
     let shared = form.system.text("policies.client.timeout");
     let hint = if shared.is_empty() { form.scene.translate(Text::BuildNoLimit) } else { &shared };
-    let (path, retries) = (format!("workload.{source}.timeout"), f64::from(form.system.retries(source)));
+    let path = format!("workload.{source}.timeout");
+    let retries = f64::from(form.system.retries(source));
     html! {
         <>
             { form.row(Text::BuildTimeout, form.path_input(&path, form.system.text(&path), ("", hint))) }

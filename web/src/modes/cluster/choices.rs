@@ -107,7 +107,8 @@ impl Choices {
 
     pub fn change(&mut self, choice: Choice) {
         if !matches!(choice, Choice::MoreRows) {
-            (self.rows, self.remedy) = (ROWS, 0);
+            self.rows = ROWS;
+            self.remedy = 0;
         }
         match choice {
             Choice::Tab(tab) => self.tab = tab,
@@ -115,7 +116,10 @@ impl Choices {
             Choice::Remedy(place) => self.remedy = place,
             Choice::ChangeKind(verb) => self.change_kind = verb,
             Choice::Nodes(nodes) => self.nodes = nodes,
-            Choice::Workload(workload) => (self.workload, self.replicas) = (workload, None),
+            Choice::Workload(workload) => {
+                self.workload = workload;
+                self.replicas = None;
+            }
             Choice::Replicas(replicas) => self.replicas = replicas,
             Choice::FitWorkload(like) => self.fit_workload = like,
             Choice::Manifest(text) => self.manifest = text,

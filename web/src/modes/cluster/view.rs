@@ -61,7 +61,8 @@ impl Component for View {
     type Properties = Props;
 
     fn create(cx: &Context<Self>) -> Self {
-        let (state, answers) = (State::Reading, VecDeque::new());
+        let state = State::Reading;
+        let answers = VecDeque::new();
         let mut view =
             Self { state, worker: None, pending_question: None, answers, wants_file: false, status: String::new() };
         match &*cx.props().dump.0 {
@@ -92,7 +93,8 @@ impl Component for View {
             }
             (Msg::Choose(_), _) => return false,
             (Msg::Share(Request::Save), _) => {
-                (self.wants_file, self.status) = (true, scene.translate(Text::ClusterWorking).to_owned())
+                self.wants_file = true;
+                self.status = scene.translate(Text::ClusterWorking).to_owned();
             }
             (Msg::Share(Request::Copy(link)), _) => {
                 let is_copied = browser::copy(&link);
@@ -162,7 +164,8 @@ impl View {
 
     fn ask_next(&mut self, cx: &Context<Self>) {
         let (State::Read(read), None) = (&self.state, &self.pending_question) else { return };
-        let (choices, is_sharing) = (&read.1, cx.props().scene.ui.dialog == Dialog::Cluster);
+        let choices = &read.1;
+        let is_sharing = cx.props().scene.ui.dialog == Dialog::Cluster;
         let list = std::mem::take(&mut self.wants_file).then_some(Question::List(choices.names));
         let mut wanted =
             [list, is_sharing.then_some(Question::Link(choices.names)), choices.question()].into_iter().flatten();
@@ -204,7 +207,8 @@ impl View {
     }
 
     fn answers(&self, cx: &Context<Self>, board: &ViewContext) -> Html {
-        let (tab, question) = (board.choices.tab, board.choices.question());
+        let tab = board.choices.tab;
+        let question = board.choices.question();
         let answer = question.as_ref().and_then(|question| self.answer(question));
         let controls = match tab {
             Tab::Why => why::controls(board),

@@ -12,7 +12,8 @@ use yew::{Event, Html, TargetCast, html};
 const POINTS_MAX: usize = 2_000;
 
 pub fn controls(board: &ViewContext) -> Html {
-    let (choices, overview) = (board.choices, board.overview);
+    let choices = board.choices;
+    let overview = board.overview;
     let chosen = CHANGE_KINDS.iter().find(|(verb, ..)| *verb == choices.change_kind).map_or("", |(_, key, _)| key);
     let possible =
         CHANGE_KINDS.iter().filter(|(verb, ..)| *verb != ChangeKind::Scale || !overview.workloads.is_empty());
@@ -38,7 +39,8 @@ fn targets(board: &ViewContext) -> Html {
         };
         groups.iter().map(line).collect()
     };
-    let (overview, nodes) = (board.overview, (Text::NodeCountOne, Text::NodeCount));
+    let overview = board.overview;
+    let nodes = (Text::NodeCountOne, Text::NodeCount);
     html! {
         <>
             { group(board.translate(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }

@@ -120,7 +120,8 @@ fn zone(board: &ViewContext, why: &Explanation, zone: &Zone) -> Html {
 }
 
 fn bar(board: &ViewContext, why: &Explanation, bar: &Bar) -> Html {
-    let (rows, fits) = (why.rows.len(), bar.passed >= why.rows.len());
+    let rows = why.rows.len();
+    let fits = bar.passed >= why.rows.len();
     let is_farthest = why.zones.iter().flat_map(|zone| &zone.bars).all(|other| other.passed <= bar.passed);
     let marked = why.remedies.get(board.choices.remedy).map_or(&why.node, |remedy| &remedy.node);
     let is_marked = marked.as_ref().is_some_and(|node| bar.nodes.contains(node));

@@ -44,7 +44,8 @@ fn family(name: &str) -> Option<PolicyFamily> {
 
 /// What may be done, and how much of it is left.
 pub fn input_controls(scene: &Scene, task: &ActiveExercise) -> Html {
-    let (exercise, done) = (task.assignment.exercise(), task.inputs.len());
+    let exercise = task.assignment.exercise();
+    let done = task.inputs.len();
     let has_begun = done > 0 || scene.frame.view.now > task.assignment.file().at;
     let starts_over = has_begun && task.starts_over_for_policy(scene.frame.at_end());
     let left = exercise.inputs_max.saturating_sub(done);
@@ -91,7 +92,8 @@ fn selected(scene: &Scene) -> Selected {
 
 /// The chooser of the node that is acted on; a click in the figure does the same, where that draws the node.
 fn nodes(scene: &Scene) -> Html {
-    let (view, selected) = (&scene.frame.view, selected(scene));
+    let view = &scene.frame.view;
+    let selected = selected(scene);
     let replicas = view.control.iter().map(|node| (Selected::Replica(node.id), node.name.clone()));
     let workers = view.workers.iter().map(|worker| (Selected::Worker(worker.id), worker.name.clone()));
     let all: Vec<_> = replicas.chain(workers).take(NODES_MAX).collect();
@@ -195,7 +197,8 @@ mod tests {
     fn everything_that_an_exercise_may_allow_can_be_done_here() {
         for name in INPUTS {
             let there = node_input(name).is_some() || family(name).is_some() || ["heal", "partition"].contains(&name);
-            assert!(there && label(name).is_some(), "{name}");
+            assert!(there, "{name}");
+            assert!(label(name).is_some(), "{name}");
         }
     }
 }

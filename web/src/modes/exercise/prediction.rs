@@ -54,7 +54,8 @@ impl Component for Prediction {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let (Some(task), Some((right, at))) = (&scene.ui.exercise, self.answer) else { return html! {} };
-        let (file, tag) = (task.assignment.file(), scene.ui.lang.tag());
+        let file = task.assignment.file();
+        let tag = scene.ui.lang.tag();
         let choices = file.choices.iter().enumerate().map(|(place, choice)| {
             let is_chosen = self.guess == Some(place);
             let is_closed = !is_chosen && (self.guess.is_some() || self.is_seen);

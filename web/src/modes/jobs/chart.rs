@@ -90,7 +90,8 @@ pub(super) fn chart(
     solution: &Solution,
     axis: &Axis,
 ) -> Html {
-    let ([name, long], schedule) = (names(method), &solution.schedule);
+    let [name, long] = names(method);
+    let schedule = &solution.schedule;
     let rule = rule_of(scene.ui.lang, method, &set.settings);
     let row = |(place, times): (usize, &Times)| {
         let job = &set.jobs[place];
@@ -139,14 +140,18 @@ fn sum(schedule: &Schedule) -> String {
 
 /// When one job arrived, waited, ran and did I/O.
 fn bars(scene: &Scene, set: &JobSet, places: &[usize], solution: &Solution, axis: &Axis, index: usize) -> Html {
-    let (arrival, colour, axis, lang) =
-        (set.jobs[index].arrival, Colour::class(places[index] as u16), *axis, scene.ui.lang);
+    let arrival = set.jobs[index].arrival;
+    let colour = Colour::class(places[index] as u16);
+    let axis = *axis;
+    let lang = scene.ui.lang;
     let all = solution.schedule.bars.iter().map(|bar| (bar, false)).chain(solution.io.iter().map(|bar| (bar, true)));
     let mut runs: Vec<_> =
         all.filter(|(bar, _)| bar.job == index).map(|(bar, is_io)| (bar.start, bar.end, is_io)).collect();
     switchyard::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
     drawing(None, Some(40.0), move |pen, area| {
-        let (scale, mut bars, mut idle_from) = (axis.scale(area), Bars::default(), arrival);
+        let scale = axis.scale(area);
+        let mut bars = Bars::default();
+        let mut idle_from = arrival;
         axis.ticks(area).into_iter().for_each(|(at, _)| scale.draw_rule(pen, at, Style::line(Colour::Line, 1.0)));
         for &(start, end, is_io) in &runs {
             let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
@@ -174,9 +179,11 @@ fn bars(scene: &Scene, set: &JobSet, places: &[usize], solution: &Solution, axis
 /// All jobs in one strip, with the times at which bars begin and end.
 pub(super) fn strip(set: &JobSet, places: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
     let run = |bar: &Bar| ((bar.start, bar.end), Colour::class(places[bar.job] as u16), set.jobs[bar.job].name.clone());
-    let (runs, axis) = (schedule.bars.iter().map(run).collect::<Vec<_>>(), *axis);
+    let runs = schedule.bars.iter().map(run).collect::<Vec<_>>();
+    let axis = *axis;
     drawing(None, Some(46.0), move |pen, area| {
-        let (scale, mut bars) = (axis.scale(Area { height: 26.0, ..area }), Bars::default());
+        let scale = axis.scale(Area { height: 26.0, ..area });
+        let mut bars = Bars::default();
         for (times, colour, name) in &runs {
             let run = bar_area(scale, scale.area, *times);
             bars.add(pen, run, Style::fill(*colour));

@@ -71,11 +71,14 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
 
 fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slots: &Slots) -> Html {
     let method = jobs.method;
-    let (last, cursor) = (slots.jobs.len() - 1, practice.cursor);
+    let last = slots.jobs.len() - 1;
+    let cursor = practice.cursor;
     let given = |slot: usize| practice.answer.get(slot).copied().flatten();
     let wrong = slots.first_wrong(&practice.answer);
     let is_solved = practice.is_checked && practice.first_unsolved_slot().is_none();
-    let (fill, erase, check) = (PracticeRequest::Fill, PracticeRequest::Erase, PracticeRequest::Check);
+    let fill = PracticeRequest::Fill;
+    let erase = PracticeRequest::Erase;
+    let check = PracticeRequest::Check;
     let onkeydown = filter_callback(&scene.emit, move |event: KeyboardEvent| {
         let request = match event.key().as_str() {
             _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return None,
@@ -142,8 +145,9 @@ fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slot
 /// What runs at a moment, why the student's job does not, the ready queue, and the rule.
 fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, [right, given]: [Option<usize>; 2]) -> Html {
     let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::of(set, method, at) else { return html! {} };
-    let (name, time, [measure, rule]) =
-        (|job: usize| set.jobs[job].name.as_str(), number(at.0), rule_texts(set, method));
+    let name = |job: usize| set.jobs[job].name.as_str();
+    let time = number(at.0);
+    let [measure, rule] = rule_texts(set, method);
     let ranked = |(job, value): &RankedJob| match value {
         Some(value) => {
             scene.fill(Text::PracticeRanked, &[name(*job), scene.translate(measure), &format_trimmed(*value, 2)])
@@ -156,10 +160,12 @@ fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, [right, gi
         (_, None) => scene.fill(Text::PracticeNoneRuns, &[&time]),
     };
     let absent = given.filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job)).map(|job| {
-        let why = match () {
-            () if set.jobs[job].arrival > at => Text::PracticeNotArrived,
-            () if in_io.contains(&job) => Text::PracticeInIo,
-            () => Text::PracticeDone,
+        let why = if set.jobs[job].arrival > at {
+            Text::PracticeNotArrived
+        } else if in_io.contains(&job) {
+            Text::PracticeInIo
+        } else {
+            Text::PracticeDone
         };
         scene.fill(why, &[name(job)])
     });

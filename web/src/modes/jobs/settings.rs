@@ -11,7 +11,8 @@ use yew::{Event, Html, InputEvent, TargetCast, html};
 /// Those that change anything for these jobs under any of `methods`.
 pub(super) fn settings(scene: &Scene, jobs: &JobTable, set: &JobSet, methods: &[Method]) -> Html {
     let has = |discipline| methods.contains(&Method::Of(discipline)) && discipline.suits(&set.jobs);
-    let (settings, has_feedback) = (&jobs.settings, methods.contains(&Method::Feedback));
+    let settings = &jobs.settings;
+    let has_feedback = methods.contains(&Method::Feedback);
     html! {
         <div class="jobs-rules">
             if has(Discipline::RoundRobin) {

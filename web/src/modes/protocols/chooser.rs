@@ -52,7 +52,9 @@ impl Component for Chooser {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let (frame, lang, chosen) = (scene.frame.clone(), scene.ui.lang, self.chosen.clone());
+        let frame = scene.frame.clone();
+        let lang = scene.ui.lang;
+        let chosen = self.chosen.clone();
         let run = scene.emit.reform(move |_| {
             let scenario = frame.session().scenario().under(&chosen);
             let scenario = Scenario { title: title(&chosen, lang), ..scenario };
@@ -75,7 +77,9 @@ impl Component for Chooser {
 
 impl Chooser {
     fn line(&self, cx: &Context<Self>, entry: &'static Entry<Plan>) -> Option<Html> {
-        let (scene, key, rules) = (cx.props(), entry.key, profile(entry.key)?.mistakes);
+        let scene = cx.props();
+        let key = entry.key;
+        let rules = profile(entry.key)?.mistakes;
         let lang = scene.ui.lang;
         let own = self.chosen.iter().find(|control| control.key() == key);
         let mistake = own.and_then(ControlPolicy::mistake);

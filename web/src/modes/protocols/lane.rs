@@ -15,7 +15,8 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
     let lang = scene.ui.lang;
     let status = protocols::status(lane, lang);
     let open = {
-        let (lane, name) = (lane.clone(), name.clone());
+        let lane = lane.clone();
+        let name = name.clone();
         scene.emit.reform(move |_| open_lane(&lane, &name))
     };
     html! {
@@ -44,15 +45,17 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
 pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     let mut config = lane.session().to_config();
     let scenario = &mut config.scenario;
-    (scenario.title, scenario.summary, scenario.expect) = (name.to_owned(), String::new(), Default::default());
+    scenario.title = name.to_owned();
+    scenario.summary = String::new();
+    scenario.expect = Default::default();
     scenario.compare.iter_mut().for_each(|compare| compare.with.clear());
     Command::Begin(Box::new(config), Some(lane.view.now))
 }
 
 /// From the leader's fault to the next answer, on a scale that all lanes share.
 fn failover(scene: &Scene, lane: &Frame) -> Html {
-    let (stretches, scale) =
-        (protocols::failover(lane, scene.ui.lang), protocols::failover_axis_length(&scene.frame.protocol_frames));
+    let stretches = protocols::failover(lane, scene.ui.lang);
+    let scale = protocols::failover_axis_length(&scene.frame.protocol_frames);
     let bar = |stretch: &Interval| {
         let style = format!("width:{}%", format_decimal(stretch.length.0 as f64 / scale.0 as f64 * 100.0, 2));
         html! { <i class={format!("phase-{}", stretch.phase)} ~style={style}></i> }

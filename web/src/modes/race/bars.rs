@@ -26,7 +26,9 @@ pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
 pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
     let height = f64::from((lane_count(&axes.rows) * ROW).min(ROWS_MAX[axes.lanes.saturating_sub(2).min(4)]));
     let SharedAxes { window, now, queue_max, .. } = *axes;
-    let (spans, rows, series) = (running(lane, window), axes.rows.clone(), &lane.view.metrics.series);
+    let spans = running(lane, window);
+    let rows = axes.rows.clone();
+    let series = &lane.view.metrics.series;
     let waiting = bucket_points(series.waiting.iter().copied().map(f64::from), series.width);
     let waiting = waiting.into_iter().map(|(at, value)| (at.min(now), value)).collect();
     let queue = Series {

@@ -45,8 +45,8 @@ fn title(measure: Measure) -> Text {
 fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
     let crossings = curves.crossings(measure);
     let sentences = describe_curves(scene, curves, measure, &crossings);
-    let (curves, [title, x_name]) =
-        (curves.clone(), [title(measure), Text::LoadAxis].map(|text| scene.translate(text)));
+    let curves = curves.clone();
+    let [title, x_name] = [title(measure), Text::LoadAxis].map(|text| scene.translate(text));
     let drawing = drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |pen, area| {
         let names: Vec<_> = (0..curves.lanes.len()).map(|lane| letter(lane).to_string()).collect();
         let series: Vec<_> = names.iter().enumerate().map(|(lane, name)| line(&curves, measure, lane, name)).collect();
@@ -63,10 +63,8 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
             };
             scale.draw_rule(pen, crossing.rho, style);
             if crossing.clear {
-                let (at, text) = (
-                    (scale.x(crossing.rho) - 5.0, scale.area.y + 14.0),
-                    format!("ρ {}", format_trimmed(crossing.rho, 2)),
-                );
+                let at = (scale.x(crossing.rho) - 5.0, scale.area.y + 14.0);
+                let text = format!("ρ {}", format_trimmed(crossing.rho, 2));
                 pen.haloed(at, TextStyle::new(12.0, Colour::Text).bold().end(), Colour::Ground, &text);
             }
         }
@@ -163,7 +161,8 @@ mod tests {
     fn the_top_of_an_axis_is_round_and_near() {
         for (most, expected) in [(9.7, 10.0), (57.6, 60.0), (10.5, 12.0), (0.33, 0.4), (4.2, 5.0)] {
             let top = axis_max(most);
-            assert!((top - expected).abs() < 1e-9 && top >= most, "{most}: {top}");
+            assert!((top - expected).abs() < 1e-9, "{most}: {top}");
+            assert!(top >= most, "{most}: {top}");
         }
         assert!(axis_max(0.0) > 0.0);
     }

@@ -45,10 +45,12 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
         let class = classes!(letter_class(place), (!is_on[place]).then_some("beaten"));
         Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ letter(place) }</span> })
     };
-    let verdict = match steps.is_empty() {
-        false => Text::VerdictFrontier,
-        true if shortfalls.iter().all(Option::is_some) => Text::VerdictAllUndone,
-        true => Text::VerdictNone,
+    let verdict = if !steps.is_empty() {
+        Text::VerdictFrontier
+    } else if shortfalls.iter().all(Option::is_some) {
+        Text::VerdictAllUndone
+    } else {
+        Text::VerdictNone
     };
     Some(html! {
         <>

@@ -95,7 +95,8 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneState, course: &Shar
     let label = scene.fill(Text::LaneChart, &[&letter(place).to_string(), &counts[0], &counts[1], &counts[2]]);
     let at = |at: Time| left_style(course.window.percent(at));
     let onclick = {
-        let (emit, window) = (scene.emit.clone(), course.window);
+        let emit = scene.emit.clone();
+        let window = course.window;
         Callback::from(move |event: MouseEvent| {
             let chart =
                 event.target_dyn_into::<Element>().and_then(|target| target.closest(".racer-chart").ok().flatten());
@@ -146,7 +147,8 @@ pub(super) fn divergence(scene: &Scene, place: usize, lanes: &[LaneState]) -> Ht
         };
         scene.fill(text, &[&lane.session().task_name(one.task), &lane.session().node_name(one.node)])
     };
-    let (here, there) = (parted.there.map(|one| words(lane, one)), parted.here.map(|one| words(first, one)));
+    let here = parted.there.map(|one| words(lane, one));
+    let there = parted.here.map(|one| words(first, one));
     let said = match (&here, &there) {
         (Some(here), Some(there)) => scene.fill(Text::PartedBoth, &[here, there]),
         (Some(here), None) => scene.fill(Text::PartedHere, &[here]),

@@ -41,7 +41,8 @@ pub(super) struct MetricRow {
 
 /// All metrics of all lanes.
 pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Work>]) -> Vec<MetricRow> {
-    let (due, reserves) = (has_deadlines(scene), scene.frame.session().scenario().reserves_cpu());
+    let due = has_deadlines(scene);
+    let reserves = scene.frame.session().scenario().reserves_cpu();
     let line = |(key, label): (&'static str, Text)| {
         let known = FIGURES.iter().find(|figure| figure.key == key);
         let value = |lane: &LaneState| match known {
@@ -58,9 +59,8 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
         MetricRow { key, label, unit, better, values, best, disqualified }
     };
     // Where nothing is due, nothing is missed; how busy the nodes are says more.
-    let swapped = |shown: (&'static str, Text)| match shown.0 == "missed" && !due {
-        true => ("utilisation", Text::BusyShort),
-        false => shown,
+    let swapped = |shown: (&'static str, Text)| {
+        if shown.0 == "missed" && !due { ("utilisation", Text::BusyShort) } else { shown }
     };
     let known = |figures: &[(&'static str, Text)]| -> Vec<MetricRow> {
         // The lanes' metrics keep their places while a run has no value for them yet.
@@ -72,13 +72,18 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
             .filter(|line| is_due(line) || line.values.iter().any(Option::is_some))
             .collect()
     };
-    let (own, metrics) = (known(&RESILIENCE), &scene.frame.view.metrics);
-    match () {
-        () if !own.is_empty() => own,
-        () if metrics.batch.is_some() => known(&BATCH),
-        () if metrics.elastic.is_some() => known(&ELASTIC),
-        () if metrics.disks.is_some() => known(&DISKS),
-        () => DEFAULT_METRICS.map(swapped).map(line).into(),
+    let own = known(&RESILIENCE);
+    let metrics = &scene.frame.view.metrics;
+    if !own.is_empty() {
+        own
+    } else if metrics.batch.is_some() {
+        known(&BATCH)
+    } else if metrics.elastic.is_some() {
+        known(&ELASTIC)
+    } else if metrics.disks.is_some() {
+        known(&DISKS)
+    } else {
+        DEFAULT_METRICS.map(swapped).map(line).into()
     }
 }
 
@@ -168,7 +173,8 @@ fn first_verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]
 
 /// How far a figure is from the first lane's, in percent of that.
 fn change(line: &MetricRow, place: usize) -> Option<String> {
-    let (first, own) = ((*line.values.first()?)?, line.values[place]?);
+    let first = (*line.values.first()?)?;
+    let own = line.values[place]?;
     if place == 0 || first == 0.0 {
         return None;
     }

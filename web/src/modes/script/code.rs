@@ -102,14 +102,17 @@ impl Component for CodeField {
         // An example, a file or an undo, as opposed to the echo of what was typed.
         if new.source != old.source && new.source != self.text {
             self.replaced = self.replaced.take().or(Some(Rc::clone(&self.text))).filter(|text| *text != new.source);
-            (self.text, self.has_stale_area, self.pause) = (Rc::clone(&new.source), true, None);
+            self.text = Rc::clone(&new.source);
+            self.has_stale_area = true;
+            self.pause = None;
         }
         (&new.source, &new.fault, new.stopped, new.lang) != (&old.source, &old.fault, old.stopped, old.lang)
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { fault, lang, .. } = cx.props();
-        let (link, takes_tab) = (cx.link(), Rc::clone(&self.takes_tab));
+        let link = cx.link();
+        let takes_tab = Rc::clone(&self.takes_tab);
         let onblur = link.callback(move |_| {
             takes_tab.set(false);
             Msg::Pause
@@ -145,14 +148,16 @@ impl Component for CodeField {
 
 impl CodeField {
     fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
-        let (area, takes_tab) = (self.area.clone(), Rc::clone(&self.takes_tab));
+        let area = self.area.clone();
+        let takes_tab = Rc::clone(&self.takes_tab);
         let can_restore = self.replaced.is_some();
         cx.link().batch_callback(move |event: KeyboardEvent| {
             if can_restore && (event.ctrl_key() || event.meta_key()) && event.key() == "z" {
                 event.prevent_default();
                 return Some(Msg::Restore);
             }
-            let (key, area) = (key_name(&event.key(), event.shift_key()), area.cast::<HtmlTextAreaElement>()?);
+            let key = key_name(&event.key(), event.shift_key());
+            let area = area.cast::<HtmlTextAreaElement>()?;
             if event.is_composing() || event.ctrl_key() || event.meta_key() || event.key() == "Shift" {
                 return None;
             }
@@ -216,9 +221,10 @@ fn span(token: &Token, at: &mut usize, culprit: &Range<usize>) -> Html {
 }
 
 fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
-    let (old, select) = (area.value(), |text: &str, range: &Range<usize>| {
+    let old = area.value();
+    let select = |text: &str, range: &Range<usize>| {
         let _ = area.set_selection_range(to_utf16(text, range.start), to_utf16(text, range.end));
-    });
+    };
     let new = edit.apply(&old);
     let _ = area.focus();
     select(&old, &edit.range);

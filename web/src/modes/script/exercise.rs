@@ -52,7 +52,8 @@ impl Component for Tests {
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        let (Props { scene, task, script }, link) = (cx.props(), cx.link().clone());
+        let Props { scene, task, script } = cx.props();
+        let link = cx.link().clone();
         if matches!(msg, Msg::RunTests) {
             // Leaving the editor puts what was typed last in force.
             browser::focus("run-tests");
@@ -118,9 +119,12 @@ impl Tests {
                 [self.judged.iter().filter(|it| it.passed).count(), self.judged.len()].map(|it| it.to_string());
             return html! { if !self.judged.is_empty() { <p>{ scene.fill(Text::CodePassed, &[&passed, &all]) }</p> } };
         }
-        let (emit, source, lang) = (scene.emit.clone(), script.source().to_owned(), scene.ui.lang);
+        let emit = scene.emit.clone();
+        let source = script.source().to_owned();
+        let lang = scene.ui.lang;
         let copy = move |_| {
-            let (is_copied, emit) = (browser::copy(&source), emit.clone());
+            let is_copied = browser::copy(&source);
+            let emit = emit.clone();
             spawn_local(async move {
                 emit.emit(Command::ShowNote(lang.translate(if is_copied.await {
                     Text::QuoteCopied

@@ -75,7 +75,8 @@ impl Comparison {
     }
 
     fn work(&mut self, cx: &Context<Self>) {
-        let (began, link) = (browser::now_ms(), cx.link().clone());
+        let began = browser::now_ms();
+        let link = cx.link().clone();
         let is_done = self.rivals.as_mut().is_none_or(|rivals| rivals.work(|| browser::now_ms() - began > SLICE_MS));
         self.timer = (!is_done).then(|| Timeout::new(0, move || link.send_message(())));
     }

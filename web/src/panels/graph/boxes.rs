@@ -74,7 +74,8 @@ impl Boxes {
 
     fn vertex(&self, props: &Props, place: usize, aim: usize) -> Html {
         let Some(Position { x, y }) = self.layers.position(place) else { return html! {} };
-        let (vertex, mark) = (&props.plan.vertices[place], &props.marks[place]);
+        let vertex = &props.plan.vertices[place];
+        let mark = &props.marks[place];
         let (state, ..) = mark.state.appearance();
         let chosen = props.chosen == Some(place);
         let class = classes!(
@@ -120,7 +121,8 @@ impl Boxes {
 
     /// Arrows lead along the graph, Enter looks closer.
     fn keys(&self, props: &Props, place: usize) -> impl Fn(KeyboardEvent) + use<> {
-        let (props, near) = (props.clone(), self.layers.neighbours(place));
+        let props = props.clone();
+        let near = self.layers.neighbours(place);
         move |event: KeyboardEvent| {
             let way = match event.key().as_str() {
                 "ArrowLeft" => near[0],
@@ -176,9 +178,11 @@ mod tests {
     #[test]
     fn a_chain_runs_to_the_right_and_a_fan_downwards_where_there_is_width() {
         let (_, chain) = drawn("{name: a, work: 1s}, {name: b, work: 1s, after: [a]}", false);
-        assert!(chain.named && chain.layers.width > chain.layers.height);
+        assert!(chain.named);
+        assert!(chain.layers.width > chain.layers.height);
         let (_, fan_of_40) = drawn(&fan(40), false);
-        assert!(!fan_of_40.named && fan_of_40.layers.width > 4 * fan_of_40.layers.height);
+        assert!(!fan_of_40.named);
+        assert!(fan_of_40.layers.width > 4 * fan_of_40.layers.height);
         let (_, on_a_phone) = drawn(&fan(40), true);
         assert!(on_a_phone.layers.height > on_a_phone.layers.width);
     }

@@ -54,12 +54,15 @@ impl Squares {
         let levels = vertices.iter().map(|vertex| vertex.level as usize + 1).max().unwrap_or(1);
         let band = |place: usize| vertices[place].level as usize / levels.div_ceil(BANDS_MAX);
         let each = vertices.len().div_ceil(SQUARES_MAX).max(1);
-        let (mut cells, mut x, mut start) = (Vec::new(), GAP, 0);
+        let mut cells = Vec::new();
+        let mut x = GAP;
+        let mut start = 0;
         while start < order.len() {
             let same = order[start..].iter().take_while(|place| band(**place) == band(order[start])).count();
             let squares = same.div_ceil(each);
             for square in 0..squares {
-                let (column, row) = ((square / rows) as u32, (square % rows) as u32);
+                let column = (square / rows) as u32;
+                let row = (square % rows) as u32;
                 let first = start + square * each;
                 cells.push(Cell {
                     x: x + column * (side + GAP),
@@ -183,15 +186,15 @@ mod tests {
     #[test]
     fn levels_stand_apart_and_each_square_is_found_where_it_is_drawn() {
         let squares = Squares::of(&vertices(&[1, 0, 1, 2]), false);
-        assert_eq!((squares.order.as_slice(), squares.cells.len()), (&[1, 0, 2, 3][..], 4));
+        assert_eq!(squares.order.as_slice(), &[1, 0, 2, 3][..]);
+        assert_eq!(squares.cells.len(), 4);
         let at = |cell: usize| (f64::from(squares.cells[cell].x) + 1.0, f64::from(squares.cells[cell].y) + 1.0);
         let marks = marks(&[State::Held; 4]);
         let found: Vec<_> = (0..4).map(|cell| squares.hit(at(cell), &marks)).collect();
         assert_eq!(found, [Some(1), Some(0), Some(2), Some(3)]);
         assert_eq!(squares.hit((0.0, 0.0), &marks), None);
-        assert!(
-            squares.cells[1].x == squares.cells[2].x && squares.cells[3].x > squares.cells[2].x + squares.side + GAP
-        );
+        assert!(squares.cells[1].x == squares.cells[2].x);
+        assert!(squares.cells[3].x > squares.cells[2].x + squares.side + GAP);
     }
 
     #[test]

@@ -10,7 +10,8 @@ use yew::{Html, html};
 /// Draws the bars with their median and their 99th percentile.
 pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else { return html! {} };
-    let (from, to) = (bucket(first.0), bucket(last.0));
+    let from = bucket(first.0);
+    let to = bucket(last.0);
     let count = (to - from + 1) as f64;
     let most = bars.iter().map(|(_, tasks)| *tasks).max().unwrap_or(1);
     let width = 1_000.0 / count;
@@ -103,6 +104,7 @@ mod tests {
         session.seek(switchyard::clock::Time(60_000_000));
         let bars = session.view().metrics.series.latency.bars;
         let ranges: Vec<_> = bars.iter().map(|(upper, _)| bucket(*upper)).collect();
-        assert!(ranges.len() > 5 && ranges.is_sorted_by(|a, b| a < b), "{bars:?}");
+        assert!(ranges.len() > 5, "{bars:?}");
+        assert!(ranges.is_sorted_by(|a, b| a < b), "{bars:?}");
     }
 }

@@ -54,9 +54,11 @@ type Style<'a> = (&'a str, u8, u8, bool);
 impl Canvas {
     /// The canvas, as sharp as the screen is.
     pub fn of(element: &HtmlCanvasElement) -> Option<Self> {
-        let (width, height) = (f64::from(element.client_width()), f64::from(element.client_height()));
+        let width = f64::from(element.client_width());
+        let height = f64::from(element.client_height());
         let dots = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
-        let (wide, high) = ((width * dots) as u32, (height * dots) as u32);
+        let wide = (width * dots) as u32;
+        let high = (height * dots) as u32;
         if (element.width(), element.height()) != (wide, high) {
             element.set_width(wide);
             element.set_height(high);
@@ -107,7 +109,8 @@ impl Canvas {
 
     /// The time axis, and the lanes under it.
     fn background(&self, colours: &Colours, picture: &Picture) {
-        let (pen, lane) = (&self.context, self.lane_height(picture.rows));
+        let pen = &self.context;
+        let lane = self.lane_height(picture.rows);
         if let Some(row) = picture.row {
             self.fill(&colours.accent, 0.09);
             pen.fill_rect(0.0, AXIS + row as f64 * lane, self.width, lane);
@@ -145,7 +148,8 @@ impl Canvas {
         if right <= left {
             return;
         }
-        let (lane, y) = (self.lane_height(picture.rows), self.y(picture.rows, stretch.row));
+        let lane = self.lane_height(picture.rows);
+        let y = self.y(picture.rows, stretch.row);
         let bar = |part: f64| pen.fill_rect(left, y - lane * part / 2.0, (right - left).max(1.0), lane * part);
         match stretch.state {
             LaneState::Role(term, Role::Leader) => {
@@ -225,8 +229,10 @@ impl Canvas {
 
     /// Where a line begins and ends: one that is lost ends three quarters of the way, where its cross stands.
     pub fn line_endpoints(&self, picture: &Picture, line: &Line) -> [f64; 4] {
-        let (x1, y1) = (self.x(&picture.window, line.times.0), self.y(picture.rows, line.rows.0));
-        let (x2, y2) = (self.x(&picture.window, line.times.1), self.y(picture.rows, line.rows.1));
+        let x1 = self.x(&picture.window, line.times.0);
+        let y1 = self.y(picture.rows, line.rows.0);
+        let x2 = self.x(&picture.window, line.times.1);
+        let y2 = self.y(picture.rows, line.rows.1);
         let part = if line.lost { 0.75 } else { 1.0 };
         [x1, y1, x1 + (x2 - x1) * part, y1 + (y2 - y1) * part]
     }
@@ -268,7 +274,8 @@ impl Canvas {
 
     fn dot(&self, colours: &Colours, picture: &Picture, dot: &Dot) {
         let pen = &self.context;
-        let (x, y) = (self.x(&picture.window, dot.at), self.y(picture.rows, dot.row));
+        let x = self.x(&picture.window, dot.at);
+        let y = self.y(picture.rows, dot.row);
         let class = dot.task.and_then(|task| picture.classes.get(task.index()));
         let outside = picture.cone.is_some_and(|cone| {
             picture
@@ -320,7 +327,8 @@ impl Canvas {
 
     /// What is only known to come is paler, and a line stands where it is now.
     fn playhead(&self, colours: &Colours, picture: &Picture) {
-        let (x, height) = (self.x(&picture.window, picture.now), self.height - AXIS);
+        let x = self.x(&picture.window, picture.now);
+        let height = self.height - AXIS;
         if x < self.width {
             self.fill(&colours.panel, 0.55);
             self.context.fill_rect(x, AXIS, self.width - x, height);

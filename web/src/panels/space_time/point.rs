@@ -45,7 +45,8 @@ impl SpaceTime {
         let session = cx.props().frame.session();
         let window = self.window(session.now());
         let dots = self.marks.dots.iter().map(|dot| {
-            let (dx, dy) = (canvas.x(&window, dot.at) - x, canvas.y(&self.rows, dot.row) - y);
+            let dx = canvas.x(&window, dot.at) - x;
+            let dy = canvas.y(&self.rows, dot.row) - y;
             ((dx * dx + dy * dy).sqrt() / NEAR_DOT, dot.seq)
         });
         let lines = self.marks.lines.iter().map(|line| {
@@ -99,7 +100,8 @@ fn distance(point: (f64, f64), from: (f64, f64), to: (f64, f64)) -> (f64, f64) {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = (dx * dx + dy * dy).max(1e-9);
     let along = (((point.0 - from.0) * dx + (point.1 - from.1) * dy) / length).clamp(0.0, 1.0);
-    let (nx, ny) = (from.0 + dx * along - point.0, from.1 + dy * along - point.1);
+    let nx = from.0 + dx * along - point.0;
+    let ny = from.1 + dy * along - point.1;
     ((nx * nx + ny * ny).sqrt(), along)
 }
 

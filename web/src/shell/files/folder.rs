@@ -22,7 +22,8 @@ pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
 /// The files in YAML or JSON below some entries; `None` when there are too many entries. Hidden ones are left out.
 pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
     let mut open: Vec<(JsValue, usize)> = entries.into_iter().map(|entry| (entry, 0)).collect();
-    let (mut found, mut left) = (Vec::new(), ENTRIES_MAX);
+    let mut found = Vec::new();
+    let mut left = ENTRIES_MAX;
     while let Some((entry, depth)) = open.pop() {
         let name = get(&entry, "name").as_string().unwrap_or_default();
         if depth > 0 && name.starts_with('.') {

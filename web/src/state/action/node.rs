@@ -49,7 +49,8 @@ pub(super) fn isolate(s: &ActionContext) -> Result<Command, String> {
 
 /// What the selected site sends is lost, doubled or late from now on.
 pub(super) fn impair(s: &ActionContext) -> Result<Command, String> {
-    let (from, to) = (selected_site(s)?, ALL.to_owned());
+    let from = selected_site(s)?;
+    let to = ALL.to_owned();
     allowed_command(
         s,
         Input::Impair(Impair { from, to, loss: 0.25, duplicate: 0.25, delay: Duration::from_millis(80) }),

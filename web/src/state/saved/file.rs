@@ -115,7 +115,8 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
         return Err(format!("{FORMAT_KEY}: {} was written by another version: expected {VERSION}", list.version));
     }
     let (runs, more) = list.runs.split_at(list.runs.len().min(RUNS_MAX));
-    let (mut brought, mut problems) = (Vec::new(), Vec::new());
+    let mut brought = Vec::new();
+    let mut problems = Vec::new();
     for run in runs {
         match decode_run(&run.name, Some(run.saved_ms), &run.link) {
             Ok(run) => brought.push(run),
@@ -158,7 +159,9 @@ mod tests {
         let (back, problems) = read("all.switchyard", file.as_bytes());
         assert_eq!(problems, [""; 0]);
         for (run, (entry, text)) in back.iter().zip(&runs) {
-            assert_eq!((&run.name, run.saved_ms, &run.text), (&entry.name, Some(entry.kept_ms), text));
+            assert_eq!(&run.name, &entry.name);
+            assert_eq!(run.saved_ms, Some(entry.kept_ms));
+            assert_eq!(&run.text, text);
             assert_eq!(run.link.link.at, entry.at);
         }
         assert_eq!(back.len(), 2);
@@ -170,18 +173,22 @@ mod tests {
         runs[0].1.truncate(40);
         let (back, problems) = read("all.switchyard", list(&runs).as_bytes());
         assert_eq!(back.iter().map(|run| run.name.as_str()).collect::<Vec<_>>(), ["Two"]);
-        assert!(problems[0].starts_with("all.switchyard: \"One\"") && problems[0].contains("cut"), "{problems:?}");
+        assert!(problems[0].starts_with("all.switchyard: \"One\""), "{problems:?}");
+        assert!(problems[0].contains("cut"), "{problems:?}");
     }
 
     #[test]
     fn a_link_and_a_scenario_are_runs_named_by_their_files() {
         let (_, text) = run("One", 1_000_000);
         let (back, _) = read("My run.switchyard", format!("https://example.org/play/#{text}\n").as_bytes());
-        assert_eq!((back[0].name.as_str(), &back[0].text), ("My run", &text));
+        assert_eq!(back[0].name.as_str(), "My run");
+        assert_eq!(&back[0].text, &text);
         let (back, _) = read("own.yaml", b"version: 1\nnodes: [{count: 3}]\n");
-        assert_eq!((back[0].name.as_str(), back[0].link.link.at), ("own", Time::ZERO));
+        assert_eq!(back[0].name.as_str(), "own");
+        assert_eq!(back[0].link.link.at, Time::ZERO);
         let (none, problems) = read("bad.yaml", b"version: 1\nnodes: 3\n");
-        assert!(none.is_empty() && problems[0].starts_with("bad.yaml: nodes"), "{problems:?}");
+        assert!(none.is_empty(), "{problems:?}");
+        assert!(problems[0].starts_with("bad.yaml: nodes"), "{problems:?}");
     }
 
     #[test]
@@ -190,7 +197,9 @@ mod tests {
         let wide = |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
         for file in [wide(&list(&runs)), wide(&runs[0].1)] {
             let (back, problems) = read("One.switchyard", &file);
-            assert_eq!((back.len(), back[0].name.as_str(), problems.len()), (1, "One", 0));
+            assert_eq!(back.len(), 1);
+            assert_eq!(back[0].name.as_str(), "One");
+            assert_eq!(problems.len(), 0);
         }
     }
 

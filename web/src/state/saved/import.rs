@@ -25,7 +25,8 @@ pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError>
 /// # Errors
 /// Why none was saved.
 pub async fn import_runs(lang: Lang, read: Vec<(String, Result<Vec<u8>, String>)>) -> Result<String, StorageError> {
-    let (mut runs, mut said) = (Vec::new(), Vec::new());
+    let mut runs = Vec::new();
+    let mut said = Vec::new();
     for (name, bytes) in read {
         let (more, problems) = match bytes {
             Ok(bytes) => match file::read_links(&name, &bytes) {

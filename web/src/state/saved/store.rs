@@ -229,7 +229,8 @@ async fn open() -> Result<Database, StorageError> {
 async fn transact(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>) -> Result<(), StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES, LINKS], TransactionMode::ReadWrite)?;
-    let (entries, links) = (transaction.object_store(ENTRIES)?, transaction.object_store(LINKS)?);
+    let entries = transaction.object_store(ENTRIES)?;
+    let links = transaction.object_store(LINKS)?;
     let over = transaction.into_future();
     ask(&entries, &links)?;
     let result = over.await;

@@ -164,7 +164,8 @@ impl Cluster {
     /// By node: the id of the first node with the same taints and the same `unschedulable`.
     pub(in crate::kube) fn taint_classes(&self) -> &[u32] {
         self.taint_classes.get_or_init(|| {
-            let (mut classes, mut known) = (vec![0; self.node_id_count()], BTreeMap::new());
+            let mut classes = vec![0; self.node_id_count()];
+            let mut known = BTreeMap::new();
             for (id, node) in self.nodes() {
                 classes[id.index()] = *known.entry((node.unschedulable, &node.taints)).or_insert(id.0);
             }

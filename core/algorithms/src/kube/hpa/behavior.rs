@@ -107,7 +107,8 @@ pub struct Autoscaler {
 impl Autoscaler {
     /// One with upstream's default behaviour.
     pub fn new(min: u32, max: u32) -> Self {
-        let (recommendations, changes) = (VecDeque::new(), VecDeque::new());
+        let recommendations = VecDeque::new();
+        let changes = VecDeque::new();
         Self { min, max, up: Behavior::up(), down: Behavior::down(), recommendations, changes }
     }
 
@@ -127,7 +128,8 @@ impl Autoscaler {
     }
 
     fn stabilize(&mut self, now: Time, current: u32, recommended: u32) -> u32 {
-        let (mut least, mut most) = (recommended, recommended);
+        let mut least = recommended;
+        let mut most = recommended;
         for (at, earlier) in &self.recommendations {
             if now.since(*at) < self.up.stabilization {
                 least = least.min(*earlier);
@@ -240,7 +242,8 @@ mod tests {
             select,
             policies: policies.to_vec(),
         };
-        let (pods, percent) = (PolicyKind::Pods, PolicyKind::Percent);
+        let pods = PolicyKind::Pods;
+        let percent = PolicyKind::Percent;
         for (select, policies, recommended, expected) in [
             (Select::Max, &[policy(pods, 4, 15), policy(percent, 10, 15)][..], 99, [24, 28, 32]),
             (Select::Min, &[policy(pods, 4, 15), policy(percent, 10, 15)], 99, [22, 25, 28]),

@@ -23,7 +23,10 @@ pub(super) fn kinds_bound(kinds: &ItemKinds, count: &[u32]) -> usize {
     let above_half = kinds.size.partition_point(|&size| size > kinds.capacity - size);
     let large: i128 = (0..above_half).map(|place| kind(place).1).sum();
     // Down to each size, what the medium ones need beside the room of the large ones that share a bin with them.
-    let (mut most, mut medium, mut room, mut alone) = (large, 0, 0, above_half);
+    let mut most = large;
+    let mut medium = 0;
+    let mut room = 0;
+    let mut alone = above_half;
     for place in above_half..kinds.size.len() {
         let (size, items) = kind(place);
         medium += size * items;

@@ -188,7 +188,9 @@ impl<'a> Program<'a> {
 
     /// The pattern that is worth most at these prices, and how much; `None` when that takes too long to find.
     fn best_pattern(&self, prices: &[u64], meter: &mut StepMeter) -> Option<(u64, Pattern)> {
-        let (mut weights, mut profits, mut row_of) = (Vec::new(), Vec::new(), Vec::new());
+        let mut weights = Vec::new();
+        let mut profits = Vec::new();
+        let mut row_of = Vec::new();
         for (row, &kind) in self.rows.iter().enumerate() {
             let size = self.kinds.size[kind];
             for _ in 0..(self.kinds.capacity / size).min(self.kinds.count[kind].into()) {
@@ -227,7 +229,8 @@ impl<'a> Program<'a> {
         let pivot = change[leaving];
         self.multiplicities[leaving] /= pivot;
         self.inverse[leaving].iter_mut().for_each(|value| *value /= pivot);
-        let (times, pivot_row) = (self.multiplicities[leaving], self.inverse[leaving].clone());
+        let times = self.multiplicities[leaving];
+        let pivot_row = self.inverse[leaving].clone();
         for row in (0..self.rows.len()).filter(|&row| row != leaving && change[row] != 0.0) {
             self.multiplicities[row] = (self.multiplicities[row] - change[row] * times).max(0.0);
             for (value, pivot) in self.inverse[row].iter_mut().zip(&pivot_row) {

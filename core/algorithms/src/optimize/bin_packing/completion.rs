@@ -23,10 +23,7 @@ pub(super) fn complete(kinds: &ItemKinds, bins: usize, meter: &mut StepMeter) ->
     let spare = i64::try_from(spare).unwrap_or(i64::MAX);
     let left = kinds.count.clone();
     let mut search = Completion { kinds, left, bins: Vec::new(), failures: BTreeSet::new(), is_complete: true };
-    match search.fill(bins, spare, meter) {
-        true => Some(Some(search.bins)),
-        false => search.is_complete.then_some(None),
-    }
+    if search.fill(bins, spare, meter) { Some(Some(search.bins)) } else { search.is_complete.then_some(None) }
 }
 
 struct Completion<'a> {

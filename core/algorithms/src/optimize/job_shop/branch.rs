@@ -114,9 +114,13 @@ mod tests {
             let Some(&Operation { machine, time }) = jobs[job].get(done[job]) else { continue };
             let before = (job_ready[job], machine_ready[machine]);
             let end = before.0.max(before.1) + time;
-            (done[job], job_ready[job], machine_ready[machine]) = (done[job] + 1, end, end);
+            done[job] += 1;
+            job_ready[job] = end;
+            machine_ready[machine] = end;
             least = least.min(self::least(jobs, done, job_ready, machine_ready));
-            (done[job], job_ready[job], machine_ready[machine]) = (done[job] - 1, before.0, before.1);
+            done[job] -= 1;
+            job_ready[job] = before.0;
+            machine_ready[machine] = before.1;
         }
         if least == u64::MAX { job_ready.iter().copied().max().unwrap_or(0) } else { least }
     }

@@ -22,7 +22,8 @@ pub(super) fn raise_heads(by_head: &[usize], head: &Row, deadline: &Row, time: &
             continue;
         }
         // The set is all that is due by then; `ends` is when those with no smaller head than the place's can be done.
-        let (mut work, mut end) = (0, NEVER);
+        let mut work = 0;
+        let mut end = NEVER;
         for (position, &operation) in by_head.iter().enumerate().rev() {
             if deadline[operation] <= due {
                 work += time[operation];

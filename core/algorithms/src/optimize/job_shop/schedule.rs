@@ -127,10 +127,12 @@ impl<'a> Sequence<'a> {
     /// Takes what stands at one place of a machine's order to another. The caller sees to it that no cycle comes of it,
     /// and measures afterwards.
     pub(super) fn shift(&mut self, machine: usize, from: usize, to: usize) {
-        let (low, high) = (from.min(to), from.max(to));
-        match from < to {
-            true => self.order[machine][low..=high].rotate_left(1),
-            false => self.order[machine][low..=high].rotate_right(1),
+        let low = from.min(to);
+        let high = from.max(to);
+        if from < to {
+            self.order[machine][low..=high].rotate_left(1)
+        } else {
+            self.order[machine][low..=high].rotate_right(1)
         }
         for position in low..=high {
             self.position[self.order[machine][position]] = position;

@@ -66,7 +66,8 @@ impl<'a> Tabu<'a> {
         for _ in 0..10 + self.rng.below(20) {
             let operation = self.rng.below(self.shop.len() as u64) as usize;
             if sequence.machine_successor(operation).is_some() {
-                let (machine, position) = (self.shop.machine[operation], sequence.position[operation]);
+                let machine = self.shop.machine[operation];
+                let position = sequence.position[operation];
                 sequence.shift(machine, position, position + 1);
                 if !sequence.compute_paths() {
                     sequence.shift(machine, position, position + 1);
@@ -80,7 +81,9 @@ impl<'a> Tabu<'a> {
     fn walk(&mut self, sequence: &mut Sequence, best: &mut Schedule, bound: i64, meter: &mut StepMeter, until: u64) {
         self.forbidden.fill(0);
         let mut best_makespan = best.makespan(self.shop);
-        let (mut lowest, mut lowest_at, mut moves) = (sequence.makespan, 0, 0);
+        let mut lowest = sequence.makespan;
+        let mut lowest_at = 0;
+        let mut moves = 0;
         loop {
             if sequence.makespan < best_makespan {
                 best_makespan = sequence.makespan;
@@ -96,7 +99,8 @@ impl<'a> Tabu<'a> {
             sequence.shift(next.machine, next.from, next.to);
             assert!(sequence.compute_paths(), "moves that could close a cycle are not made");
             if sequence.makespan < lowest {
-                (lowest, lowest_at) = (sequence.makespan, moves);
+                lowest = sequence.makespan;
+                lowest_at = moves;
             }
         }
     }
@@ -137,7 +141,8 @@ impl<'a> Tabu<'a> {
                 several => starts[self.rng.below(several as u64) as usize],
             };
             if shop.time[operation] > 0 {
-                let (machine, position) = (shop.machine[operation], sequence.position[operation]);
+                let machine = shop.machine[operation];
+                let position = sequence.position[operation];
                 match blocks.last_mut().filter(|last| last.0 == machine && last.2 + 1 == position) {
                     Some(last) => last.2 = position,
                     None => blocks.push((machine, position, position)),
@@ -185,7 +190,8 @@ fn moves_of((machine, first, last): (usize, usize, usize)) -> impl Iterator<Item
 /// way of this length would be longer than the longest.
 fn is_acyclic(sequence: &Sequence, next: Move) -> bool {
     let order = &sequence.order[next.machine];
-    let (moved, reached) = (order[next.from], order[next.to]);
+    let moved = order[next.from];
+    let reached = order[next.to];
     if next.from < next.to {
         let follower = sequence.shop.job_successor(moved);
         follower.is_none_or(|follower| {
@@ -201,7 +207,8 @@ fn is_acyclic(sequence: &Sequence, next: Move) -> bool {
 fn estimate(sequence: &Sequence, next: Move, segment: &mut Vec<(usize, i64)>) -> i64 {
     let shop = sequence.shop;
     let order = &sequence.order[next.machine];
-    let (low, high) = (next.from.min(next.to), next.from.max(next.to));
+    let low = next.from.min(next.to);
+    let high = next.from.max(next.to);
     segment.clear();
     segment.extend(order[low..=high].iter().map(|&operation| (operation, 0)));
     if next.from < next.to {

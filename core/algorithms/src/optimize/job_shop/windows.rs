@@ -74,13 +74,15 @@ impl<'a> Windows<'a> {
 
     /// The least horizon that the windows alone do not refute, at most `above`.
     pub(super) fn bound(&mut self, above: i64, meter: &mut StepMeter) -> i64 {
-        let (mut low, mut high) = (trivial_bound(self.shop), above);
+        let mut low = trivial_bound(self.shop);
+        let mut high = above;
         while low < high {
             let middle = low + (high - low) / 2;
             let mark = self.mark();
-            match self.try_horizon(middle, meter) {
-                true => high = middle,
-                false => low = middle + 1,
+            if self.try_horizon(middle, meter) {
+                high = middle;
+            } else {
+                low = middle + 1;
             }
             self.undo_to(mark);
         }
@@ -153,7 +155,8 @@ impl<'a> Windows<'a> {
     }
 
     fn raise_head(&mut self, operation: usize, head: i64) -> bool {
-        let (mut at, mut head) = (Some(operation), head);
+        let mut at = Some(operation);
+        let mut head = head;
         while let Some(operation) = at.filter(|&operation| head > self.head[operation]) {
             if !self.fits(operation, head, self.tail[operation]) {
                 return false;
@@ -168,7 +171,8 @@ impl<'a> Windows<'a> {
     }
 
     fn raise_tail(&mut self, operation: usize, tail: i64) -> bool {
-        let (mut at, mut tail) = (Some(operation), tail);
+        let mut at = Some(operation);
+        let mut tail = tail;
         while let Some(operation) = at.filter(|&operation| tail > self.tail[operation]) {
             if !self.fits(operation, self.head[operation], tail) {
                 return false;
@@ -204,23 +208,30 @@ impl<'a> Windows<'a> {
         if !self.order_pairs(load) {
             return false;
         }
-        let (mut head, mut tail, mut time) = ([0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX]);
-        let (mut deadline, mut release) = ([0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX]);
+        let mut head = [0; ON_MACHINE_MAX];
+        let mut tail = [0; ON_MACHINE_MAX];
+        let mut time = [0; ON_MACHINE_MAX];
+        let mut deadline = [0; ON_MACHINE_MAX];
+        let mut release = [0; ON_MACHINE_MAX];
         let mut before = [0_u64; ON_MACHINE_MAX];
         for (position, &operation) in load.iter().enumerate() {
-            (head[position], tail[position]) = (self.head[operation], self.tail[operation]);
+            head[position] = self.head[operation];
+            tail[position] = self.tail[operation];
             time[position] = shop.time[operation];
-            (deadline[position], release[position]) = (self.horizon - tail[position], self.horizon - head[position]);
+            deadline[position] = self.horizon - tail[position];
+            release[position] = self.horizon - head[position];
             let mut behind = self.successors[operation];
             while behind != 0 {
                 before[behind.trailing_zeros() as usize] |= 1 << position;
                 behind &= behind - 1;
             }
         }
-        let (mut by_head, mut by_tail) = ([0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX]);
-        let (by_head, by_tail) =
-            (sorted_indices(&mut by_head, &head, load.len()), sorted_indices(&mut by_tail, &tail, load.len()));
-        let (mut raised_head, mut raised_tail) = (head, tail);
+        let mut by_head = [0; ON_MACHINE_MAX];
+        let mut by_tail = [0; ON_MACHINE_MAX];
+        let by_head = sorted_indices(&mut by_head, &head, load.len());
+        let by_tail = sorted_indices(&mut by_tail, &tail, load.len());
+        let mut raised_head = head;
+        let mut raised_tail = tail;
         for (position, &operation) in load.iter().enumerate() {
             raised_head[position] = head[position].max(earliest_completion(by_head, before[position], &head, &time));
             raised_tail[position] =
@@ -273,7 +284,8 @@ fn earliest_completion(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i
 
 /// The time of each job up to each operation, and after it.
 fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
-    let (mut head, mut tail) = (vec![0; shop.len()], vec![0; shop.len()]);
+    let mut head = vec![0; shop.len()];
+    let mut tail = vec![0; shop.len()];
     for operation in 0..shop.len() {
         head[operation] = shop.job_predecessor(operation).map_or(0, |previous| head[previous] + shop.time[previous]);
     }

@@ -183,7 +183,8 @@ impl Attempt<'_> {
         }
         let packing = self.packing;
         let takes = |item: &usize| packing.conflicts[*item] & held == 0 && fits(&packing.items[*item], &room);
-        let (mut fitting, mut all): (Items, Amounts) = (0, [0; RESOURCES_MAX]);
+        let mut fitting: Items = 0;
+        let mut all: Amounts = [0; RESOURCES_MAX];
         for item in set_bits(candidates).filter(takes) {
             fitting |= 1 << item;
             all = plus(&all, &packing.items[item]);

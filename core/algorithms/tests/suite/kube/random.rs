@@ -162,13 +162,15 @@ impl World {
     }
 
     fn taint(&mut self) -> Taint {
-        let (key, value) = (self.one(&["x", "y"]), self.one(&["a", "b"]));
+        let key = self.one(&["x", "y"]);
+        let value = self.one(&["a", "b"]);
         Taint { key: key.into(), value: value.into(), effect: self.effect() }
     }
 
     fn toleration(&mut self) -> Toleration {
         let operator = self.one(&[TolerationOperator::Equal, TolerationOperator::Exists]);
-        let (key, value) = (self.one(&["x", "y"]), self.one(&["a", "b"]));
+        let key = self.one(&["x", "y"]);
+        let value = self.one(&["a", "b"]);
         Toleration { key: key.into(), operator, value: value.into(), effect: self.maybe(Self::effect) }
     }
 

@@ -24,7 +24,8 @@ fn is_valid(schedule: &Schedule, time: &[Vec<u64>], edges: &Edges) -> bool {
     let slots = &schedule.slots;
     let times = slots.iter().zip(time).all(|(slot, time)| slot.finish - slot.start == time[slot.processor]);
     let needs = edges.iter().all(|&(from, to, data)| {
-        let (from, to) = (slots[from], slots[to]);
+        let from = slots[from];
+        let to = slots[to];
         to.start >= from.finish + if from.processor == to.processor { 0 } else { data }
     });
     let apart = slots.iter().enumerate().all(|(place, a)| {
@@ -133,7 +134,8 @@ fn the_critical_path_on_one_processor_is_longer_here() {
         (8, 9, 13),
     ];
     let dag = Dag::new(time.map(Vec::from).to_vec(), &edges).unwrap();
-    assert_eq!((dag.heft().makespan(), dag.cpop().makespan()), (80, 86));
+    assert_eq!(dag.heft().makespan(), 80);
+    assert_eq!(dag.cpop().makespan(), 86);
     let critical = [0, 1, 8, 9].map(|task| dag.cpop().slots[task].processor);
     assert_eq!(critical, [1; 4]);
 }

@@ -26,7 +26,8 @@ fn cheapest(cost: &[Vec<i64>], used: u32) -> i64 {
 
 /// The least that every job can be done for.
 fn least(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64]) -> Option<i64> {
-    let (agents, jobs) = (capacity.len(), cost[0].len());
+    let agents = capacity.len();
+    let jobs = cost[0].len();
     let value = |mut number: usize| {
         let mut free = capacity.to_vec();
         let mut value = 0;

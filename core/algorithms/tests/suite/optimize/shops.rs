@@ -102,5 +102,6 @@ fn a_shop_of_many_jobs_is_scheduled_all_the_same() {
     let best = found.best.as_ref().unwrap();
     assert!(is_valid(2, &jobs, &best.answer));
     let load: u64 = (0..80).map(|number| 1 + number % 7).sum();
-    assert_eq!((best.value as u64, found.proved), (load, true));
+    assert_eq!(best.value as u64, load);
+    assert!(found.proved);
 }

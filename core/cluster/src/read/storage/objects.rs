@@ -97,7 +97,8 @@ pub struct Volume {
 impl Volume {
     pub fn of(node: &Node) -> Result<Self, ReadError> {
         let affinity = read(node, "spec", |spec| read(spec, "nodeAffinity", |it| read(it, "required", node_terms)))?;
-        let (labels, size) = (own_labels(node)?, read(node, "spec", |spec| quantities(spec, "capacity"))?);
+        let labels = own_labels(node)?;
+        let size = read(node, "spec", |spec| quantities(spec, "capacity"))?;
         let reserved = |key| text_at(node, &["spec", "claimRef", key]);
         Ok(Self {
             affinity: affinity.flatten().flatten(),
@@ -170,7 +171,9 @@ fn term(requirements: Vec<Requirement>) -> NodeTerm {
 /// `__` parts the zones in a label. A node may have the present key for the volume's older one, and a node without any of
 /// these labels reaches every volume.
 fn zones(labels: &Labels) -> Option<Vec<NodeTerm>> {
-    let (mut own, mut present, mut none) = (Vec::new(), Vec::new(), Vec::new());
+    let mut own = Vec::new();
+    let mut present = Vec::new();
+    let mut none = Vec::new();
     for (key, newest) in [ZONES, REGIONS].iter().flat_map(|keys| keys.map(|key| (key, keys[0]))) {
         none.extend(Requirement::new(key, Operator::DoesNotExist, Vec::new()));
         let Some(values) = labels.get(key) else { continue };

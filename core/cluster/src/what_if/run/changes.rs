@@ -71,7 +71,8 @@ impl Run<'_> {
     /// The pods of a workload, those last that scaling down deletes first: without a node, not ready, new; in a
     /// StatefulSet the highest ordinals.
     pub fn replicas(&self, workload: usize) -> Vec<usize> {
-        let (pods, name) = (&self.snapshot.pods, &self.snapshot.workloads[workload].name);
+        let pods = &self.snapshot.pods;
+        let name = &self.snapshot.workloads[workload].name;
         let is_own = |pod: &Pod| pod.workload == Some(workload) && pod.phase != Phase::Terminating && pod.name != *name;
         let mut own: Vec<usize> = (0..pods.len()).filter(|place| is_own(&pods[*place])).collect();
         order::sort_by_key(&mut own, |place| {
@@ -83,7 +84,8 @@ impl Run<'_> {
     }
 
     pub fn scale(&mut self, workload: &Workload, own: &[usize], replicas: usize) {
-        let (next, pods) = (&workload.next_pod, &self.snapshot.pods);
+        let next = &workload.next_pod;
+        let pods = &self.snapshot.pods;
         self.availability.scaled_workload = next.workload;
         own.iter().skip(replicas).for_each(|place| self.delete(*place));
         let is_free = |ordinal: &u32| own.binary_search_by_key(&Some(*ordinal), |place| pods[*place].ordinal).is_err();

@@ -129,7 +129,8 @@ impl Run<'_> {
             let cause = obstacles.cause(&Alike::all(&self.scheduler, *template));
             all.extend(line.iter().filter(is_wanted).map(|place| (SetbackKind::Pending, *place, cause.clone())));
         }
-        let (mut setbacks, mut known) = (Vec::<Setback>::new(), BTreeMap::new());
+        let mut setbacks = Vec::<Setback>::new();
+        let mut known = BTreeMap::new();
         for (kind, place, cause) in all.iter().chain(&self.setbacks) {
             let at = *known.entry(cause.text.as_str()).or_insert(setbacks.len() as u32) as usize;
             if at == setbacks.len() {

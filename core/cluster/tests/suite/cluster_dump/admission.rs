@@ -35,7 +35,8 @@ fn a_new_pod_counts_with_what_admission_gives_it() {
         (vec![node("n2", 1, 8).spec("unschedulable", json!(true))], web().spec("nodeName", json!("n2")), 4),
     ] {
         let fits = fits(&more, &new);
-        assert_eq!((fits.count, fits.summary.is_unchecked()), (count, false), "{new}");
+        assert_eq!(fits.count, count, "{new}");
+        assert!(!fits.summary.is_unchecked(), "{new}");
     }
 }
 
@@ -61,7 +62,9 @@ fn a_refused_pod_does_not_fit() {
     ] {
         let fits = fits(&[rule], &new);
         let limit = fits.limit.unwrap().text;
-        assert!(fits.count == 0 && limit.starts_with("It is not created") && limit.contains(words), "{limit}");
+        assert!(fits.count == 0, "{limit}");
+        assert!(limit.starts_with("It is not created"), "{limit}");
+        assert!(limit.contains(words), "{limit}");
     }
 }
 

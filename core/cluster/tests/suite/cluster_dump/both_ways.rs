@@ -50,8 +50,10 @@ fn quota(hard: Value) -> Value {
 fn agree(others: &[Value], web: &Value, runs: bool, words: &str) {
     for own in [workload("Deployment", web, 1), bare(web)] {
         let items = [&[node("n1", 4, 8)], others, &[own]].concat();
-        let (why, (ready, notes)) = (cluster(&items).why("web").unwrap(), run(&items));
-        assert_eq!((why.schedulable, ready), (runs, runs.into()), "{}\n{notes}\n{}", why.cause, json!(items));
+        let why = cluster(&items).why("web").unwrap();
+        let (ready, notes) = run(&items);
+        assert_eq!(why.schedulable, runs, "{}\n{notes}\n{}", why.cause, json!(items));
+        assert_eq!(ready, u64::from(runs), "{}\n{notes}\n{}", why.cause, json!(items));
         assert!(notes.contains(words), "{notes}");
     }
 }
@@ -141,7 +143,8 @@ fn constraints_hold_alike() {
     }
     let pinned = workload("Deployment", &web(1), 1).at(&["spec", "template", "spec", "nodeName"], json!("n2"));
     let items = [tainted[0].clone(), pinned];
-    assert_eq!((cluster(&items).why("web").unwrap().schedulable, run(&items).0), (true, 1));
+    assert!(cluster(&items).why("web").unwrap().schedulable);
+    assert_eq!(run(&items).0, 1);
 }
 
 #[test]
@@ -151,7 +154,8 @@ fn a_quota_admits_as_many_replicas_as_fit() {
     for existing in [vec![], vec![old("web-1"), old("web-2")]] {
         let items = [&others[..], &existing, &[workload("Deployment", &web(1_000), 5)]].concat();
         let (ready, notes) = run(&items);
-        assert_eq!((ready, existing.len() + cluster(&items).fits_like("web").unwrap().count), (3, 3));
+        assert_eq!(ready, 3);
+        assert_eq!(existing.len() + cluster(&items).fits_like("web").unwrap().count, 3);
         assert!(notes.contains("web gets only 3 of its 5 pods"), "{notes}");
     }
 }
@@ -167,7 +171,8 @@ fn existing_pods_outlive_a_limit_range_and_new_ones_follow_the_template() {
     ] {
         let items = [vec![node("n1", 4, 8), old.clone()], more].concat();
         let (ready, notes) = run(&items);
-        assert_eq!((cluster(&items).why("web").unwrap().schedulable, ready), (false, 1), "{notes}");
+        assert!(!cluster(&items).why("web").unwrap().schedulable, "{notes}");
+        assert_eq!(ready, 1, "{notes}");
         assert!(notes.contains(words), "{notes}");
     }
 }
@@ -186,7 +191,8 @@ fn a_pod_that_waits_for_a_gate_or_a_volume_stays_pending() {
         {
             let items = [vec![node("n1", 4, 8)], pods].concat();
             let (ready, notes) = run(&items);
-            assert_eq!((cluster(&items).why("web-2").unwrap().schedulable, ready), (false, running));
+            assert!(!cluster(&items).why("web-2").unwrap().schedulable);
+            assert_eq!(ready, running);
             assert!(notes.contains("wait for a scheduling gate or a volume"), "{notes}");
         }
     }
@@ -206,7 +212,8 @@ fn quotas_bound_daemons_and_the_parallelism_of_jobs() {
     ] {
         let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
         let (ready, notes) = run(&[&nodes[..], &[quota(json!({"pods": pods})), own.clone()]].concat());
-        assert!(ready == done && notes.contains(words), "{ready}: {notes}");
+        assert!(ready == done, "{ready}: {notes}");
+        assert!(notes.contains(words), "{ready}: {notes}");
     }
 }
 
@@ -220,7 +227,8 @@ fn a_run_leaves_out_what_it_can_do_without_and_cannot_read() {
     ] {
         let items = [items, vec![node("n1", 4, 8)]].concat();
         let (ready, notes) = run(&items);
-        assert!(ready == 1 && notes.contains("left out, as it cannot be read: line 1, column"), "{notes}");
+        assert!(ready == 1, "{notes}");
+        assert!(notes.contains("left out, as it cannot be read: line 1, column"), "{notes}");
         assert!(Snapshot::read(&[list(&items)]).is_err());
     }
 }
@@ -229,5 +237,6 @@ fn a_run_leaves_out_what_it_can_do_without_and_cannot_read() {
 fn a_manifest_without_nodes_may_name_the_classes_of_its_cluster() {
     let (ready, notes) =
         run(&[object("PriorityClass", "own"), bare(&web(1).spec("priorityClassName", json!("theirs")))]);
-    assert!(ready == 1 && notes.contains("the priority class theirs is not in the file"), "{notes}");
+    assert!(ready == 1, "{notes}");
+    assert!(notes.contains("the priority class theirs is not in the file"), "{notes}");
 }

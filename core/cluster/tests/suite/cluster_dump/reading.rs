@@ -64,7 +64,8 @@ fn three_nodes_and_a_deployment_are_three_pods_where_they_are() {
     assert_eq!(overview.nodes.iter().map(|node| node.count).collect::<Vec<_>>(), [1, 0, 2]);
     let workloads: Vec<_> = overview.workloads.iter().map(|it| (it.name.as_str(), it.count)).collect();
     assert_eq!(workloads, [("default/deployment/web", 3)]);
-    assert_eq!((overview.usage[0].requested, overview.usage[0].allocatable), (3_000, 12_000));
+    assert_eq!(overview.usage[0].requested, 3_000);
+    assert_eq!(overview.usage[0].allocatable, 12_000);
 }
 
 #[test]
@@ -73,7 +74,8 @@ fn files_are_put_together_and_the_later_object_counts() {
         file(r#"{"kind": "NodeList", "items": [{"metadata": {"name": "n1"}, "status": {"capacity": {"cpu": 2}}}]}"#);
     let pods = file(format!("{}\n{}", pod("web-1", "n1", 100, 64), pod("web-2", "gone", 100, 64)));
     let snapshot = Snapshot::read(&[pods, nodes, list(&[pod("web-1", "n1", 700, 64)])]).unwrap();
-    assert_eq!((snapshot.overview().pods, snapshot.overview().usage[0].requested), (1, 700));
+    assert_eq!(snapshot.overview().pods, 1);
+    assert_eq!(snapshot.overview().usage[0].requested, 700);
     assert!(said(snapshot.notes()).starts_with("1 pod is on nodes that are not in the files"));
 }
 
@@ -83,7 +85,8 @@ fn a_large_text_is_read_like_a_small_one() {
     for count in [2, 500] {
         let snapshot = Snapshot::read(&[file(printed(count))]).unwrap();
         let cpu = &snapshot.overview().usage[0];
-        assert_eq!((cpu.requested, cpu.allocatable), (250 * count as i64, 3_920 * count as i64));
+        assert_eq!(cpu.requested, 250 * count as i64);
+        assert_eq!(cpu.allocatable, 3_920 * count as i64);
         assert_eq!(snapshot.fits_like("web-1").unwrap().count, 14 * count);
     }
 }

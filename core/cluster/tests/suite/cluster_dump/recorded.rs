@@ -26,7 +26,9 @@ fn answers_are_those_of_a_real_control_plane() {
     let cases: Vec<Value> = serde_json::from_str(include_str!("../../recorded.json")).unwrap();
     assert!(cases.len() >= 25);
     for case in &cases {
-        let (name, subject, real) = (text(&case["name"]), text(&case["subject"]), &case["real"]);
+        let name = text(&case["name"]);
+        let subject = text(&case["subject"]);
+        let real = &case["real"];
         let snapshot = cluster(each(&case["items"]));
         match text(&case["question"]) {
             "why" if real["scores"].is_object() => {

@@ -22,7 +22,8 @@ fn limit_ranges_and_quotas_apply_to_a_new_pod() {
         object("ResourceQuota", "team").spec("hard", json!({"requests.cpu": 3})),
     ];
     let fits = cluster(&items).fits(&file("kind: Pod\nmetadata: {name: bare}\nspec: {containers: [{}]}")).unwrap();
-    assert_eq!((fits.count, fits.room), (6, 16));
+    assert_eq!(fits.count, 6);
+    assert_eq!(fits.room, 16);
 }
 
 #[test]
@@ -32,8 +33,10 @@ fn a_repacking_frees_the_least_used_node_that_may_go() {
     let repack = cluster(&[&nodes[..], &pods, &[budget("db", "minAvailable", json!(1))]].concat()).repack();
     let summary = "1 move frees 1 of 3 nodes, with 4 cpu and 8Gi memory. One by one that takes 40 s.";
     assert_eq!(repack.summary.text, summary);
-    assert_eq!((repack.freed[0].node.as_str(), repack.freed[0].moves[0].to.as_str()), ("n2", "n1"));
-    assert_eq!((repack.kept[0].node.as_str(), repack.kept[0].cause.phrase), ("n3", Phrase::BudgetBlocks));
+    assert_eq!(repack.freed[0].node.as_str(), "n2");
+    assert_eq!(repack.freed[0].moves[0].to.as_str(), "n1");
+    assert_eq!(repack.kept[0].node.as_str(), "n3");
+    assert_eq!(repack.kept[0].cause.phrase, Phrase::BudgetBlocks);
 }
 
 /// A drawn cluster, with what the properties need to know of it. Nodes are `n0`, `n1`, ..., apps `app0`, `app1`, ...
@@ -57,15 +60,18 @@ struct Placed {
 fn draw(rng: &mut Rng) -> Drawn {
     let mut drawn = Drawn { items: Vec::new(), free: Vec::new(), pods: Vec::new(), least: Vec::new() };
     for place in 0..3 + rng.below(5) {
-        let (cores, gibibytes) = (2 + rng.below(6), 2 + rng.below(10));
+        let cores = 2 + rng.below(6);
+        let gibibytes = 2 + rng.below(10);
         let node = node(&format!("n{place}"), cores, gibibytes).label(ZONE, &format!("z{}", rng.below(3)));
         drawn.items.push(node.spec("unschedulable", json!(rng.below(10) == 0)));
         drawn.free.push([cores as i64 * 1_000, gibibytes as i64 * 1_024]);
     }
     for app in 0..4 {
-        let (name, asks) = (format!("app{app}"), [100 + rng.below(1_200), 64 + rng.below(1_500)]);
+        let name = format!("app{app}");
+        let asks = [100 + rng.below(1_200), 64 + rng.below(1_500)];
         for _ in 0..1 + rng.below(5) {
-            let (node, is_ready) = (rng.below(drawn.free.len() as u64) as usize, rng.below(8) > 0);
+            let node = rng.below(drawn.free.len() as u64) as usize;
+            let is_ready = rng.below(8) > 0;
             let is_avoided = app == 0 && drawn.pods.iter().any(|other| other.node == node);
             if is_avoided || (0..2).any(|at| drawn.free[node][at] < asks[at] as i64) {
                 continue;
@@ -77,7 +83,8 @@ fn draw(rng: &mut Rng) -> Drawn {
             (0..2).for_each(|at| drawn.free[node][at] -= asks[at] as i64);
             drawn.pods.push(Placed { app, node, asks: asks.map(|it| it as i64), is_ready });
         }
-        let (replicas, slack) = (drawn.pods.iter().filter(|pod| pod.app == app).count(), rng.below(3) as usize);
+        let replicas = drawn.pods.iter().filter(|pod| pod.app == app).count();
+        let slack = rng.below(3) as usize;
         drawn.least.push(replicas.saturating_sub(slack));
         drawn.items.push(match rng.below(2) {
             0 => budget(&name, "maxUnavailable", json!(slack)),
@@ -92,7 +99,8 @@ fn as_many_fit_as_repeated_placement_places() {
     let mut total = 0;
     for seed in 0..48 {
         let mut rng = Rng::stream(seed, "fits");
-        let (mut items, asks) = (draw(&mut rng).items, [700 + rng.below(1_500), 500 + rng.below(2_500)]);
+        let mut items = draw(&mut rng).items;
+        let asks = [700 + rng.below(1_500), 500 + rng.below(2_500)];
         let new = |number: usize, on: &str| match (seed % 4, pod(&format!("new-{number}"), on, asks[0], asks[1])) {
             (0, pod) => pod,
             (1, pod) => pod.avoiding("new"),
@@ -115,12 +123,15 @@ fn as_many_fit_as_repeated_placement_places() {
 #[test]
 fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
     let number = |name: &str| name.rsplit(['-', 'n']).next().unwrap().parse::<usize>().unwrap();
-    let (mut moves, mut blocked) = (0, 0);
+    let mut moves = 0;
+    let mut blocked = 0;
     for seed in 0..500 {
         let Drawn { items, mut free, mut pods, least } = draw(&mut Rng::stream(seed, "repack"));
-        let (repack, mut now) = (cluster(&items).repack(), 0);
+        let repack = cluster(&items).repack();
+        let mut now = 0;
         for step in repack.freed.iter().flat_map(|freed| &freed.moves) {
-            let (place, to) = (number(&step.pod), number(&step.to));
+            let place = number(&step.pod);
+            let to = number(&step.to);
             let Placed { app, asks, is_ready, .. } = pods[place];
             assert!(step.down >= now, "seed {seed}: two pods are away at once");
             pods[place].is_ready = false;
@@ -130,11 +141,13 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
             (0..2).for_each(|at| free[to][at] -= asks[at]);
             assert!(free[to].iter().all(|left| *left >= 0), "seed {seed}: {step:?}");
             // A pod that was not ready need not become so elsewhere.
-            (pods[place], now) = (Placed { app, node: to, asks, is_ready }, step.ready);
+            pods[place] = Placed { app, node: to, asks, is_ready };
+            now = step.ready;
             moves += 1;
         }
         assert!(repack.freed.iter().all(|freed| pods.iter().all(|pod| pod.node != number(&freed.node))), "seed {seed}");
         blocked += repack.kept.iter().filter(|kept| kept.cause.phrase == Phrase::BudgetBlocks).count();
     }
-    assert!(moves > 300 && blocked > 300, "{moves} moves, {blocked} nodes kept by budgets");
+    assert!(moves > 300, "{moves} moves, {blocked} nodes kept by budgets");
+    assert!(blocked > 300, "{moves} moves, {blocked} nodes kept by budgets");
 }

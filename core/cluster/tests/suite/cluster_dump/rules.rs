@@ -40,7 +40,8 @@ fn selector(requirements: &Value) -> Value {
 #[track_caller]
 fn scores(case: &Value, plugin: Plugin, items: &[Value]) {
     let snapshot = cluster(items);
-    let (scheduler, (_, template)) = (snapshot.scheduler(), snapshot.pending().next().unwrap());
+    let scheduler = snapshot.scheduler();
+    let (_, template) = snapshot.pending().next().unwrap();
     let ids: Vec<_> = entries(&case["expect"]).map(|(name, _)| scheduler.cluster().node_named(name).unwrap()).collect();
     let found = scheduler.scores(template, plugin, &ids);
     for (place, (name, expected)) in entries(&case["expect"]).enumerate() {
@@ -161,7 +162,8 @@ fn a_drain_among_a_thousand_nodes_places_by_the_formulas() {
     let sizes: Vec<[u64; 2]> =
         (0..1_000).map(|_| [(8 << rng.below(3)) * 1_000, (16 << rng.below(3)) * 1_024]).collect();
     let asks: Vec<[u64; 2]> = (0..10_000).map(|_| [50 + 50 * rng.below(15), 64 + 64 * rng.below(24)]).collect();
-    let (mut items, mut used) = (Vec::new(), vec![[0; 2]; sizes.len()]);
+    let mut items = Vec::new();
+    let mut used = vec![[0; 2]; sizes.len()];
     for (n, size) in sizes.iter().enumerate() {
         items.push(node(&format!("n{n}"), size[0] / 1_000, size[1] / 1_024).label("rack", &(n / 20).to_string()));
     }

@@ -48,7 +48,8 @@ pub fn anonymous(original: &File) -> File {
 /// The answers about every pod, node and workload, with nodes by their places and sentences by their phrases.
 pub fn answers(dump: &File) -> Vec<String> {
     let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
-    let (overview, mut all) = (snapshot.overview(), Vec::new());
+    let overview = snapshot.overview();
+    let mut all = Vec::new();
     let place = |name: &String| overview.nodes.iter().position(|node| node.name == *name);
     for pending in &overview.pending {
         let why = snapshot.why(&pending.pod).unwrap();
@@ -80,10 +81,8 @@ fn an_anonymous_dump_has_none_of_the_owners_words() {
 #[test]
 fn kept_names_come_without_secrets_environments_and_annotations() {
     let text = shared(&[private()], Names::Kept).unwrap();
-    assert!(
-        text.contains("acmeshop-1") && ["hunter2", "TOKEN", "acme.com/owner"].iter().all(|it| !text.contains(it)),
-        "{text}"
-    );
+    assert!(text.contains("acmeshop-1"), "{text}");
+    assert!(["hunter2", "TOKEN", "acme.com/owner"].iter().all(|it| !text.contains(it)), "{text}");
 }
 
 #[test]
@@ -111,5 +110,6 @@ fn a_link_of_format_k1_opens() {
         3X70i8cyfS_vpUqRqwIwwYZVzI997B3oBVrU5dxWTjYyvNCjkGaLd29K5d3h3MyFI7qcIJ937vv6JHjf5MXLJPXdFTB4JrOLEcfoXDEc66Ysv1\
         13PfpRBHzFVJuJdBRu9BrI6360_nBi91-3SYzqvtHyjHlCXz-AS5kcnY";
     let overview = Snapshot::read(&[from_link(link).unwrap()]).unwrap().overview();
-    assert_eq!((overview.nodes[0].name.as_str(), overview.pending[0].pod.as_str()), ("n1", "shop/large"));
+    assert_eq!(overview.nodes[0].name.as_str(), "n1");
+    assert_eq!(overview.pending[0].pod.as_str(), "shop/large");
 }

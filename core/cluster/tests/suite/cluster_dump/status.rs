@@ -20,9 +20,11 @@ fn the_cluster_is_right_where_the_files_show_no_obstacle() {
     let rejected = reporting(pod("web-2", "", 100, 64).deployed(), "PodScheduled", "False");
     for objection in [rejected, reporting(workload("Deployment", &running, 2), "ReplicaFailure", "True")] {
         let items = [node("n1", 4, 8), running.clone(), objection];
-        let (snapshot, words) = (cluster(&items), "The cluster says \"no way\". These files do not show why.");
+        let snapshot = cluster(&items);
+        let words = "The cluster says \"no way\". These files do not show why.";
         let why = snapshot.why(&snapshot.overview().pending[0].pod).unwrap();
-        assert_eq!((why.schedulable, why.cause.text.as_str()), (false, words));
+        assert!(!why.schedulable);
+        assert_eq!(why.cause.text.as_str(), words);
         assert_eq!(why.cause.details().collect::<Vec<_>>(), [(Detail::ClusterSays, &["no way".to_owned()][..])]);
         assert_eq!(snapshot.fits_like("web").unwrap().count, 0);
         assert_eq!(drained(&items[1..]).setbacks[0].cause.text, words);
@@ -44,7 +46,8 @@ fn a_budget_that_expects_no_pods_or_reports_no_slack_blocks() {
         ),
     ] {
         let result = drained(&[own, rule]);
-        assert!(result.moves.is_empty() && result.setbacks[0].cause.text.contains(words), "{result:?}");
+        assert!(result.moves.is_empty(), "{result:?}");
+        assert!(result.setbacks[0].cause.text.contains(words), "{result:?}");
     }
     assert_eq!(drained(&[web().owned_by("Job", "web"), budget("web", "minAvailable", json!(0))]).setbacks, []);
 }
@@ -72,10 +75,8 @@ fn a_nominated_pod_holds_its_room_and_waits_for_its_victim() {
     assert_eq!(cause(&items, "pay-1"), "It is nominated for n1, and waits there for old-1 to stop.");
     let remedies = |items: &[Value]| cluster(items).why("pay-1").unwrap().remedies;
     let [wait] = &remedies(&items)[..] else { panic!("the preemption under way is the only remedy") };
-    assert_eq!(
-        (&*wait.change.text, wait.node.as_deref()),
-        ("Wait: the scheduler preempts old-1 by itself", Some("n1"))
-    );
+    assert_eq!(&*wait.change.text, "Wait: the scheduler preempts old-1 by itself");
+    assert_eq!(wait.node.as_deref(), Some("n1"));
     assert_eq!(remedies(&[&items[..], &[pod("db-1", "n1", 1_000, 64)]].concat()), [], "waiting does not suffice");
     assert_eq!(cluster(&items).fits_like("web").unwrap().count, 0);
 }

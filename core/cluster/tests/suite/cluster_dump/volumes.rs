@@ -38,7 +38,8 @@ fn in_zone_b() -> Value {
 
 #[test]
 fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
-    let (waiting, local) = (|| of_class(claim("data", "")), || class("kubernetes.io/no-provisioner"));
+    let waiting = || of_class(claim("data", ""));
+    let local = || class("kubernetes.io/no-provisioner");
     let large = waiting().spec("resources", json!({"requests": {"storage": "2Gi"}}));
     let small = of_class(volume("pv", HOSTNAME, "a1")).spec("capacity", json!({"storage": "1Gi"}));
     let selected = waiting().at(&["metadata", "annotations", "volume.kubernetes.io/selected-node"], json!("b1"));
@@ -60,7 +61,8 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
     ] {
         let items = [&zones()[..], &more, &[mounting(pod("db-0", "", 100, 64), "data")]].concat();
         let why = cluster(&items).why("db-0").unwrap();
-        assert!(why.schedulable == runs && why.cause.text.contains(words), "{words}: {}", why.cause);
+        assert!(why.schedulable == runs, "{words}: {}", why.cause);
+        assert!(why.cause.text.contains(words), "{words}: {}", why.cause);
     }
 }
 

@@ -33,7 +33,8 @@ fn a_drain_without_a_budget_evicts_all_at_once() {
 fn a_budget_lets_one_go_when_the_last_is_ready() {
     let result = three(&[budget("web", "maxUnavailable", json!(1))], &drain("n1"));
     assert_eq!(moves(&result), [("n2", 0, 10), ("n3", 10, 20), ("n2", 20, 30)]);
-    assert_eq!((result.seconds, result.outages.len()), (50, 0));
+    assert_eq!(result.seconds, 50);
+    assert_eq!(result.outages.len(), 0);
     assert_eq!(result.ready.iter().map(|(_, ready)| *ready).min(), Some(2));
 }
 
@@ -43,7 +44,9 @@ fn a_pod_that_tolerates_the_cordon_gets_the_room_that_a_drain_makes() {
     let tolerant = pod("big-1", "", 3_500, 64).spec("tolerations", json!([{"operator": "Exists"}]));
     let result = three(&[&full[..], &[tolerant]].concat(), &drain("n1"));
     let last = result.moves.last().unwrap();
-    assert_eq!((last.pod.as_str(), last.to.as_str(), last.bound), ("default/big-1", "n1", 30));
+    assert_eq!(last.pod.as_str(), "default/big-1");
+    assert_eq!(last.to.as_str(), "n1");
+    assert_eq!(last.bound, 30);
 }
 
 #[test]
@@ -51,13 +54,15 @@ fn percentages_of_budgets_are_rounded_up() {
     let at_once =
         |rule| moves(&three(&[budget("web", rule, json!("34%"))], &drain("n1"))).iter().filter(|it| it.1 == 0).count();
     // 34 % of 3 are 2.
-    assert_eq!((at_once("maxUnavailable"), at_once("minAvailable")), (2, 1));
+    assert_eq!(at_once("maxUnavailable"), 2);
+    assert_eq!(at_once("minAvailable"), 1);
 }
 
 #[test]
 fn a_budget_without_slack_blocks_the_drain() {
     let result = three(&[budget("web", "minAvailable", json!(3))], &drain("n1"));
-    assert_eq!((said(&result.summary).as_str(), result.moves.len()), ("3 evictions are blocked.", 0));
+    assert_eq!(said(&result.summary).as_str(), "3 evictions are blocked.");
+    assert_eq!(result.moves.len(), 0);
     assert_eq!(result.setbacks[0].cause.text, "The disruption budget web needs 3 ready pods, and has 3.");
 }
 
@@ -82,7 +87,8 @@ fn daemons_stay_bare_pods_are_lost_and_stateful_ones_wait_for_their_end() {
     ];
     let result = three(&more, &drain("n2"));
     assert_eq!(moves(&result), [("n3", 0, 70)]);
-    assert_eq!((result.setbacks[0].kind, &result.setbacks[0].pods), (SetbackKind::Lost, &vec!["default/shell".into()]));
+    assert_eq!(result.setbacks[0].kind, SetbackKind::Lost);
+    assert_eq!(result.setbacks[0].pods, ["default/shell"]);
 }
 
 #[test]
@@ -111,7 +117,8 @@ fn an_upgrade_takes_one_node_after_the_other() {
     let upgrade = Change::Upgrade("pool=main".into());
     let result = cluster(&items).what_if(&upgrade).unwrap();
     // Each node drains in 30 s and restarts in 120 s.
-    assert_eq!((moves(&result), result.seconds), (vec![("n2", 0, 10), ("n1", 150, 160), ("n1", 150, 160)], 300));
+    assert_eq!(moves(&result), vec![("n2", 0, 10), ("n1", 150, 160), ("n1", 150, 160)]);
+    assert_eq!(result.seconds, 300);
     items.extend([pod("db-0", "n2", 100, 64), budget("db", "minAvailable", json!(1))]);
     assert_eq!(
         cluster(&items).what_if(&upgrade).unwrap().summary[0].text,

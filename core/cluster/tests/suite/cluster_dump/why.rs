@@ -12,7 +12,8 @@ fn remedies(why: &Explanation) -> Vec<String> {
 #[track_caller]
 fn explains(items: &[Value], name: &str, cause: &str, changes: &[&str]) {
     let why = cluster(items).why(name).unwrap();
-    assert_eq!((why.cause.text.as_str(), why.schedulable), (cause, false));
+    assert_eq!(why.cause.text.as_str(), cause);
+    assert!(!why.schedulable);
     assert_eq!(remedies(&why), changes);
 }
 
@@ -114,7 +115,9 @@ fn a_host_port_is_taken_once_on_each_address() {
     let runs = |old, new| {
         cluster(&[node("n1", 4, 8), on("a-1", "n1", old), on("b-1", "", new)]).why("b-1").unwrap().schedulable
     };
-    let (one, other, all) = ("10.0.0.1", "10.0.0.2", "0.0.0.0");
+    let one = "10.0.0.1";
+    let other = "10.0.0.2";
+    let all = "0.0.0.0";
     assert_eq!([runs(one, other), runs(one, one), runs(one, all), runs(all, one)], [true, false, false, false]);
 }
 
@@ -183,7 +186,8 @@ fn a_sidecar_counts_beside_later_init_containers() {
 fn a_pod_that_has_succeeded_holds_no_room() {
     let done = pod("job-1", "n1", 3_000, 64).at(&["status", "phase"], json!("Succeeded"));
     let why = cluster(&[node("n1", 4, 8), done, pod("web-1", "", 3_000, 64)]).why("web-1").unwrap();
-    assert_eq!((why.schedulable, why.node.as_deref()), (true, Some("n1")));
+    assert!(why.schedulable);
+    assert_eq!(why.node.as_deref(), Some("n1"));
 }
 
 #[test]

@@ -119,7 +119,8 @@ impl Chaos {
         let mut params = params(&mut rng, rules);
         let mut faults: Vec<Fault> = FAULTS.into_iter().filter(|_| rng.below(3) > 0).collect();
         let profile = rng.below(4);
-        let (storm, moult) = (profile == 0, profile == 1);
+        let storm = profile == 0;
+        let moult = profile == 1;
         if moult {
             // Members change, and the cluster falls apart meanwhile.
             faults = vec![Fault::Change, Fault::Change, Fault::Split, Fault::CrashLeader, Fault::Isolate];
@@ -283,10 +284,7 @@ impl Chaos {
     }
 
     fn latency(&mut self) -> u64 {
-        match self.chance(self.late_of_1000) {
-            true => self.rng.below(400 * MS),
-            false => MS + self.rng.below(8 * MS),
-        }
+        if self.chance(self.late_of_1000) { self.rng.below(400 * MS) } else { MS + self.rng.below(8 * MS) }
     }
 
     fn any_replica(&mut self) -> ReplicaId {
@@ -387,7 +385,8 @@ impl Chaos {
     }
 
     fn doom(&mut self, leader: ReplicaId) {
-        let (unreached, wait) = (self.some(), self.rng.below(80 * MS));
+        let unreached = self.some();
+        let wait = self.rng.below(80 * MS);
         self.cut_between(ReplicaSet::EMPTY.with(leader), unreached);
         self.later(wait, Event::Crash(leader));
         self.later(wait, Event::Heal);
@@ -400,7 +399,8 @@ impl Chaos {
             1 => Change::AddVoter(replica),
             2 if self.cluster.view(leader).membership.voters.len() > 2 => Change::Remove(replica),
             _ => {
-                let (voters, learners) = (self.some().with(replica), self.some());
+                let voters = self.some().with(replica);
+                let learners = self.some();
                 Change::Joint { voters, learners }
             }
         };
@@ -435,7 +435,9 @@ impl Chaos {
 
     /// Faults stop: every replica runs, every message arrives.
     fn make_peace(&mut self) {
-        (self.lost_of_1000, self.doubled_of_1000, self.late_of_1000) = (0, 0, 0);
+        self.lost_of_1000 = 0;
+        self.doubled_of_1000 = 0;
+        self.late_of_1000 = 0;
         self.cut.clear();
         for replica in self.cluster.ids() {
             self.cluster.sync(replica);

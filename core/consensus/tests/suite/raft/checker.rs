@@ -89,7 +89,8 @@ impl Checker {
         let digest = digest(before, entry);
         match self.committed.get(place) {
             Some(committed) if committed.digest != digest => {
-                let (applied, first) = (entry.term, committed.term);
+                let applied = entry.term;
+                let first = committed.term;
                 self.violated(format!(
                     "state machine safety: {id} applies entry {index} of term {applied}, others that of term {first}"
                 ));

@@ -187,7 +187,8 @@ impl Cluster {
         let before = (replica.role(), replica.storage().current_term, replica.storage().log.last_index());
         let before_term = replica.storage().log.last_term();
         handler(replica, &mut self.out);
-        let (log, term) = (&replica.storage().log, replica.storage().current_term);
+        let log = &replica.storage().log;
+        let term = replica.storage().current_term;
         let effects: Vec<_> = self.out.drain().collect();
         if before.0 == Role::Leader && replica.role() == Role::Leader && before.1 == term {
             // Leader append-only.
@@ -203,10 +204,7 @@ impl Cluster {
             }
         }
         // What is held back is first: effects are released in the order of their handlers.
-        match node.slow_disk || !node.held.is_empty() {
-            true => node.held.push_back(effects),
-            false => self.release(id, effects),
-        }
+        if node.slow_disk || !node.held.is_empty() { node.held.push_back(effects) } else { self.release(id, effects) }
     }
 
     /// Makes writes durable, then lets the rest be seen.
@@ -294,9 +292,10 @@ impl Cluster {
         });
         let mut lost = 0;
         for (place, write) in writes.enumerate() {
-            match place < kept {
-                true => node.disk.write(write),
-                false => lost += 1,
+            if place < kept {
+                node.disk.write(write)
+            } else {
+                lost += 1;
             }
         }
         node.replica = None;
@@ -306,7 +305,8 @@ impl Cluster {
 
     pub fn restart(&mut self, id: ReplicaId) {
         let node = &mut self.nodes[id.index()];
-        let (membership, storage) = (node.initial, node.disk.clone());
+        let membership = node.initial;
+        let storage = node.disk.clone();
         node.machine = Machine::default();
         node.slow_disk = false;
         let boot = Boot { id, params: self.params, membership, storage };

@@ -82,9 +82,10 @@ impl Seen {
             Why::SnapshotIgnored { .. } => "snapshot ignored",
             Why::MembershipTaken { membership, .. } => {
                 self.joint = membership.is_joint();
-                match self.joint {
-                    true => "joint configuration",
-                    false => return,
+                if self.joint {
+                    "joint configuration"
+                } else {
+                    return;
                 }
             }
             Why::MembershipReverted { .. } => "membership reverted",
@@ -153,7 +154,8 @@ fn one_seed() {
 
 /// Without the rule the same runs find a violation of safety.
 fn assert_needed(rules: Rules, seeds: std::ops::Range<u64>) {
-    let (first, last) = (seeds.start, seeds.end);
+    let first = seeds.start;
+    let last = seeds.end;
     match run(seeds, rules) {
         Err((seed, violation)) => {
             assert!(!violation.starts_with("liveness"), "seed {seed}: {violation}");

@@ -22,8 +22,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         for (checker, own) in CHECKERS.iter().zip(&runs) {
             let [seconds, processor, resident] = [1, 2, 3].map(|at| spread(own.iter().map(|run| run[at]))[1]);
             let [least, ratio, most] = spread(own.iter().zip(&runs[0]).map(|(own, theirs)| theirs[1] / own[1]));
-            let (speed, resident, heap) =
-                (states / seconds / 1e3, resident / 1e6, run("counted", checker, &case)?[0] / 1e6);
+            let speed = states / seconds / 1e3;
+            let resident = resident / 1e6;
+            let heap = run("counted", checker, &case)?[0] / 1e6;
             print!("| {case}, {states} states | {checker} | {speed:.0} | {ratio:.1} ({least:.1} to {most:.1}) ");
             println!("| {processor:.3} | {resident:.1} | {heap:.2} |");
         }

@@ -30,7 +30,8 @@ pub(super) fn rows(text: &str) -> Result<Vec<Vec<Cell>>, Error> {
 }
 
 fn row(text: &str, line: usize, separator: char) -> Result<Vec<Cell>, Error> {
-    let (mut cells, mut letters) = (Vec::new(), text.chars().zip(1..).peekable());
+    let mut cells = Vec::new();
+    let mut letters = text.chars().zip(1..).peekable();
     let mut cell = Cell { text: String::new(), place: Place { line, column: 1 } };
     let mut is_quoted = false;
     while let Some((letter, column)) = letters.next() {

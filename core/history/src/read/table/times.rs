@@ -28,7 +28,8 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     }
     ungroup(cells);
     check_thousands(cells)?;
-    let (mut first, mut instants) = (None, Vec::new());
+    let mut first = None;
+    let mut instants = Vec::new();
     for (place, cell) in cells.iter_mut().enumerate() {
         let (form, text) = match (parse_instant(&cell.text), parse_number(&cell.text)) {
             (Some((form, seconds, fraction)), _) => {

@@ -17,7 +17,8 @@ pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
             Step::Send { key, offset: Some(offset), .. } => {
                 if let Some((before, earlier)) = sent.insert(key, (offset, call)).filter(|(it, _)| *it > offset) {
                     errors.add("nonmonotonic-send", &[earlier, call], || {
-                        let (key, source) = (format_key(key), format_call(call));
+                        let key = format_key(key);
+                        let source = format_call(call);
                         format!("a client's send to key {key} got offset {offset} from {source}, after one at {before}")
                     });
                 }
@@ -38,9 +39,10 @@ pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
 }
 
 fn check_move(logs: &Logs, key: &str, [(from, earlier), (to, call)]: [(i64, &Call); 2], errors: &mut Errors) {
-    let ([back, skip], scope) = match earlier.invoke_index == call.invoke_index {
-        true => (["int-nonmonotonic-poll", "int-poll-skip"], "within a poll"),
-        false => (["nonmonotonic-poll", "poll-skip"], "between 2 polls of a client"),
+    let ([back, skip], scope) = if earlier.invoke_index == call.invoke_index {
+        (["int-nonmonotonic-poll", "int-poll-skip"], "within a poll")
+    } else {
+        (["nonmonotonic-poll", "poll-skip"], "between 2 polls of a client")
     };
     let moved = || format!("{scope}, {} went from offset {from} of key {} to {to}", format_call(call), format_key(key));
     if to <= from {

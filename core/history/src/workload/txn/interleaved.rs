@@ -14,7 +14,8 @@ const READS_MAX: usize = 16;
 /// `calls` are those of the history's operations.
 pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
     let committed = || history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some());
-    let (mut writers, mut written) = (BTreeMap::new(), BTreeSet::new());
+    let mut writers = BTreeMap::new();
+    let mut written = BTreeSet::new();
     for (writer, operation) in committed() {
         for access in operation.accesses() {
             if let Access::Write(key, value) = access {
@@ -27,7 +28,8 @@ pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
         let reads = operation.accesses().iter().filter_map(|access| {
             let Access::Read(key, value) = access else { return None };
             let writer = *writers.get(&(key, value))?;
-            let (write, read) = (calls[writer], calls[reader]);
+            let write = calls[writer];
+            let read = calls[reader];
             (write.end_index < read.invoke_index && write.invoke.node == read.invoke.node).then_some((key, writer))
         });
         let reads: Vec<_> = reads.take(READS_MAX).collect();

@@ -57,8 +57,8 @@ fn any_value_in_any_place_gives_a_report_that_can_be_printed_and_read() {
     let deep = (0..127).fold(json!(1), |inner, _| json!([inner]));
     let atoms = [json!(null), json!(i64::MIN), json!(u64::MAX), json!(-1e308), json!("\u{1b}[2J\n\u{9b}\""), deep];
     let shapes = |it: &serde_json::Value| {
-        let (send, poll) =
-            (json!([["send", "\u{9b}", [i64::MAX, it]]]), json!([["poll", {"\n": [[i64::MAX, it], [0, it]]}]]));
+        let send = json!([["send", "\u{9b}", [i64::MAX, it]]]);
+        let poll = json!([["poll", {"\n": [[i64::MAX, it], [0, it]]}]]);
         [it.clone(), json!([it, [it, it]]), json!([["w", it, it], ["r", it, it]]), json!({"\n": it}), send, poll]
     };
     let values: Vec<_> = atoms.iter().flat_map(shapes).collect();
@@ -76,7 +76,8 @@ fn any_value_in_any_place_gives_a_report_that_can_be_printed_and_read() {
             assert_eq!(report.strict == Holds::Yes, name == "echo" && shift == 0, "{name}");
             assert!(report.findings.iter().all(|finding| !finding.sentence.contains(char::is_control)), "{name}");
             let text = results_edn(&report.results([]));
-            assert!(Value::read(&text).is_ok() && !text.contains(['\u{1b}', '\u{9b}']), "{name}");
+            assert!(Value::read(&text).is_ok(), "{name}");
+            assert!(!text.contains(['\u{1b}', '\u{9b}']), "{name}");
         }
     }
 }

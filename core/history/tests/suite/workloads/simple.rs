@@ -71,11 +71,15 @@ fn a_set_keeps_what_is_known_and_nothing_else() {
 #[test]
 fn a_value_that_a_node_lacks_is_valid_only_for_maelstrom() {
     let report = report(Broadcast, "0 broadcast 17 => ok; final; 3 read null => ok []; 0 read null => ok [17]");
-    assert_eq!((report.verdict, report.strict, report.reason(Rules::Maelstrom)), (Holds::Yes, Holds::No, None));
+    assert_eq!(report.verdict, Holds::Yes);
+    assert_eq!(report.strict, Holds::No);
+    assert_eq!(report.reason(Rules::Maelstrom), None);
     let finding = report.reason(Rules::Strict).unwrap();
     assert_eq!(finding.sentence, "n3 lacks 17 in its final read, though n0 acknowledged it at 0.1 s");
     let missing = finding.missing.as_ref().unwrap();
-    assert_eq!((missing.node.as_str(), &missing.value, missing.invoked), ("n3", &json!(17), 0));
+    assert_eq!(missing.node.as_str(), "n3");
+    assert_eq!(&missing.value, &json!(17));
+    assert_eq!(missing.invoked, 0);
 }
 
 #[test]
@@ -83,7 +87,9 @@ fn stable_latency_runs_to_the_last_read_without_the_value() {
     let script = "0 broadcast 1 => ok; 0 broadcast 2 => ok; 1 read null => ok []; 0 broadcast 3 => ok;
                   1 read null => ok [1,2,3]";
     let latencies = report(Broadcast, script).stable_latencies.unwrap();
-    assert_eq!((latencies.min, latencies.median, latencies.max), (0, 100, 300));
+    assert_eq!(latencies.min, 0);
+    assert_eq!(latencies.median, 100);
+    assert_eq!(latencies.max, 300);
 }
 
 #[test]

@@ -113,7 +113,9 @@ volumes:
     assert_eq!(opened.0.scenario.title, "bookshop");
     opened.tells_nothing_of("variables");
     opened.tells_nothing_of("DB_PASSWORD");
-    let (proxy, web, adminer) = (("proxy", 1), ("web", 2), ("adminer", 0));
+    let proxy = ("proxy", 1);
+    let web = ("web", 2);
+    let adminer = ("adminer", 0);
     opened.ends(&[proxy, web, ("worker", 4), ("migrate", 1), ("db", 1), ("cache", 1), adminer]);
     let view = opened.end(&[]);
     let times: Vec<_> = ["db", "migrate", "web"]
@@ -168,7 +170,8 @@ volumes:
   db:
 ",
     );
-    assert_eq!((opened.needs("wordpress"), opened.needs("backup")), (vec!["db"], vec!["db"]));
+    assert_eq!(opened.needs("wordpress"), vec!["db"]);
+    assert_eq!(opened.needs("backup"), vec!["db"]);
     opened.tells("variables that are not set, and so empty: DB_MEMORY, WORDPRESS_DB_PASSWORD");
     opened.ends(&[("wordpress", 1), ("db", 1), ("backup", 1)]);
 }

@@ -69,7 +69,8 @@ fn jobs_of_a_swarm_end() {
   each: {image: x, deploy: {mode: global-job}}
 ",
     );
-    assert_eq!((opened.service("once").kind, opened.service("once").parallelism), (ServiceKind::Job, Some(2)));
+    assert_eq!(opened.service("once").kind, ServiceKind::Job);
+    assert_eq!(opened.service("once").parallelism, Some(2));
     opened.ends(&[("once", 4), ("each", 3)]);
 }
 

@@ -60,7 +60,8 @@ fn what_a_file_says_of_an_included_service_goes_above() {
         ("db.yaml", "services: {db: {image: 'postgres:16', restart: always}}"),
     ]);
     let db = opened.service("db");
-    assert_eq!((db.image.name.as_str(), db.restart.policy), ("postgres:17", Some(RestartPolicy::Always)));
+    assert_eq!(db.image.name.as_str(), "postgres:17");
+    assert_eq!(db.restart.policy, Some(RestartPolicy::Always));
 }
 
 #[test]
@@ -107,7 +108,8 @@ fn an_error_in_another_file_names_it() {
         "db.yaml, line 4, column 12, services.db.scale: the text \"many\" where a whole number from 0 to 5000 was expected",
     );
     let broken = open(&[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services: {")]).unwrap_err().to_string();
-    assert!(broken.starts_with("db.yaml, line ") && broken.contains("this is not YAML"), "{broken}");
+    assert!(broken.starts_with("db.yaml, line "), "{broken}");
+    assert!(broken.contains("this is not YAML"), "{broken}");
 }
 
 #[test]
@@ -133,7 +135,8 @@ fn a_service_may_extend_one_of_another_file() {
         ("shared/deeper/base.yml", "services: {base: {image: 'base:1', restart: always, labels: {b: 2}}}"),
     ]);
     let web = opened.service("web");
-    assert_eq!((web.image.name.as_str(), web.restart.policy), ("web:2", Some(RestartPolicy::Always)));
+    assert_eq!(web.image.name.as_str(), "web:2");
+    assert_eq!(web.restart.policy, Some(RestartPolicy::Always));
     assert_eq!(web.labels.len(), 2);
     assert_eq!(web.depends_on, [("db".to_owned(), Condition::Healthy)].into());
     assert_eq!(opened.service("worker").image.name, "base:1");
@@ -178,12 +181,14 @@ fn tags_say_how_parts_are_merged() {
     assert_eq!(opened.names(), ["web", "db"]);
     assert_eq!(opened.needs("web"), ["db"]);
     let web = opened.service("web");
-    assert_eq!((web.labels.get("c").map(String::as_str), web.labels.len()), (Some("3"), 1));
+    assert_eq!(web.labels.get("c").map(String::as_str), Some("3"));
+    assert_eq!(web.labels.len(), 1);
     assert_eq!(web.restart.policy, Some(RestartPolicy::Never));
     opened.tells_nothing_of("ports");
     // In a file by itself they change nothing.
     let alone = read("services: {web: {image: !override nginx, ports: !reset [], depends_on: !reset [db]}}");
-    assert_eq!((alone.service("web").image.name.as_str(), alone.needs("web").len()), ("nginx", 0));
+    assert_eq!(alone.service("web").image.name.as_str(), "nginx");
+    assert_eq!(alone.needs("web").len(), 0);
 }
 
 #[test]
@@ -199,7 +204,8 @@ fn an_override_beside_goes_above() {
 #[test]
 fn documents_of_one_file_go_above_each_other() {
     let opened = read("services: {web: {image: a, scale: 2}}\n---\nservices: {web: {image: b}, db: {image: db}}\n");
-    assert_eq!((opened.service("web").image.name.as_str(), opened.service("web").replicas), ("b", 2));
+    assert_eq!(opened.service("web").image.name.as_str(), "b");
+    assert_eq!(opened.service("web").replicas, 2);
     assert_eq!(opened.names(), ["web", "db"]);
 }
 
@@ -215,7 +221,8 @@ services:
 ",
     );
     assert_eq!(opened.service("two").restart.policy, Some(RestartPolicy::Always));
-    assert_eq!((opened.service("two").requests.memory, opened.service("three").replicas), (Some(1_024.0), 2));
+    assert_eq!(opened.service("two").requests.memory, Some(1_024.0));
+    assert_eq!(opened.service("three").replicas, 2);
     refused(
         &[("compose.yaml", "services:\n  web: {image: x}\n  db: {image: y}\n  web: {image: z}\n")],
         "line 4, column 3, services: \"web\" is a duplicate key, first in line 2",

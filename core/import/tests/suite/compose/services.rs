@@ -18,11 +18,14 @@ fn during_the_start_period_checks_are_made_every_5_s() {
     );
     let check = |name: &str| opened.service(name).health.clone().unwrap();
     assert_eq!(check("db").start_interval, Some(Duration::from_secs(5)));
-    assert_eq!((check("slow").start_interval, check("quick").start_interval), (None, Some(Duration::from_secs(2))));
+    assert_eq!(check("slow").start_interval, None);
+    assert_eq!(check("quick").start_interval, Some(Duration::from_secs(2)));
     assert_eq!(check("db").unhealthy, Unhealthy::Mark);
     let ready: Vec<_> = opened.end(&[]).services.iter().map(|it| it.time_to_ready.unwrap()).collect();
     assert!(ready[0] < 8.0, "two fetched and started, five to the first check: {ready:?}");
-    assert!((41.0..44.0).contains(&ready[1]) && ready[2] < 5.0 && ready[3] < 10.0, "{ready:?}");
+    assert!((41.0..44.0).contains(&ready[1]), "{ready:?}");
+    assert!(ready[2] < 5.0, "{ready:?}");
+    assert!(ready[3] < 10.0, "{ready:?}");
 }
 
 #[test]
@@ -34,14 +37,18 @@ fn a_container_that_fails_its_checks_is_marked_and_goes_on() {
     );
     let sets = [("services.0.fails", "{after: {fixed: 20s}, how: hang, times: 1}"), ("until", "120s")];
     let view = opened.end(&sets);
-    assert_eq!((view.services[0].ready, view.services[0].restarts, view.services[0].started), (0, 0, 1));
+    assert_eq!(view.services[0].ready, 0);
+    assert_eq!(view.services[0].restarts, 0);
+    assert_eq!(view.services[0].started, 1);
 }
 
 #[test]
 fn zeros_of_a_check_mean_the_usual() {
     let opened = read("services: {web: {image: x, healthcheck: {test: x, interval: 0s, timeout: 0, retries: 0}}}");
     let check = opened.service("web").health.clone().unwrap();
-    assert_eq!((check.interval, check.timeout, check.retries), (Duration::from_secs(30), Duration::from_secs(30), 3));
+    assert_eq!(check.interval, Duration::from_secs(30));
+    assert_eq!(check.timeout, Duration::from_secs(30));
+    assert_eq!(check.retries, 3);
 }
 
 #[test]
@@ -86,7 +93,8 @@ fn restarts_are_those_of_docker() {
 fn a_container_that_fails_at_once_is_soon_there_again() {
     let opened = read("services: {web: {image: x, restart: always}}");
     let view = opened.end(&[("services.0.fails", "{after: {fixed: 50ms}, times: 3}"), ("until", "6s")]);
-    assert_eq!((view.services[0].ready, view.services[0].restarts), (1, 3), "after 0.1, 0.2 and 0.4 s");
+    assert_eq!(view.services[0].ready, 1, "after 0.1, 0.2 and 0.4 s");
+    assert_eq!(view.services[0].restarts, 3, "after 0.1, 0.2 and 0.4 s");
 }
 
 #[test]
@@ -174,7 +182,8 @@ services:
 ",
     );
     assert_eq!(opened.needs("web"), ["cache", "db", "files"]);
-    assert_eq!((opened.needs("proxy"), opened.needs("helper")), (vec!["web"], vec!["db", "web"]));
+    assert_eq!(opened.needs("proxy"), vec!["web"]);
+    assert_eq!(opened.needs("helper"), vec!["db", "web"]);
     assert_eq!(opened.service("late").depends_on["db"], Condition::Healthy);
     refused(
         &[("compose.yaml", "services:\n  web: {image: x, links: [databse]}\n  database: {image: y}")],

@@ -19,8 +19,10 @@ fn a_variable_without_a_value_is_empty_and_named() {
 ",
     );
     let web = opened.service("web");
-    assert_eq!((web.restart.policy, web.replicas), (Some(RestartPolicy::Never), 1));
-    assert_eq!((web.limits.cpu, web.limits.memory), (None, None));
+    assert_eq!(web.restart.policy, Some(RestartPolicy::Never));
+    assert_eq!(web.replicas, 1);
+    assert_eq!(web.limits.cpu, None);
+    assert_eq!(web.limits.memory, None);
     opened.tells("variables that are not set, and so empty: COUNT, INTERVAL, MEMORY, OFF, PROCESSORS, RETRIES, WHEN");
     opened.ends(&[("web", 1)]);
 }
@@ -42,8 +44,11 @@ fn numbers_and_truth_values_may_come_out_of_variables() {
     );
     let web = opened.service("web");
     let health = web.health.as_ref().unwrap();
-    assert_eq!((health.retries, health.interval.0), (5, 10_000_000));
-    assert_eq!((web.replicas, web.limits.cpu, web.limits.memory), (3, Some(1.5), Some(512.0)));
+    assert_eq!(health.retries, 5);
+    assert_eq!(health.interval.0, 10_000_000);
+    assert_eq!(web.replicas, 3);
+    assert_eq!(web.limits.cpu, Some(1.5));
+    assert_eq!(web.limits.memory, Some(512.0));
     assert_eq!(web.restart.retries, Some(4));
     opened.tells_nothing_of("variables");
     opened.ends(&[("web", 3), ("db", 2)]);
@@ -115,7 +120,8 @@ fn items_that_are_variables_without_a_value_are_none() {
   db: {image: db}
 ",
     );
-    assert_eq!((opened.needs("web"), opened.service("web").image.name.as_str()), (vec!["db"], "web"));
+    assert_eq!(opened.needs("web"), vec!["db"]);
+    assert_eq!(opened.service("web").image.name.as_str(), "web");
     opened.ends(&[("web", 1), ("db", 1)]);
 }
 
@@ -130,5 +136,6 @@ fn labels_have_nothing_of_an_env_file() {
 #[test]
 fn a_template_is_called_one() {
     let error = open(&[("compose.yaml", "services:\n  web:\n    image: {{ image }}\n")]).unwrap_err().to_string();
-    assert!(error.contains("line 3") && error.contains("this is a template for a Compose file"), "{error}");
+    assert!(error.contains("line 3"), "{error}");
+    assert!(error.contains("this is a template for a Compose file"), "{error}");
 }

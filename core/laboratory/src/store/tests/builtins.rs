@@ -17,17 +17,20 @@ fn each_model_keeps_its_promise_and_breaks_a_stronger_one() {
         ("bounded-staleness", "linearizable"),
     ] {
         let run = shown(name);
-        assert_eq!((verdict(&run), judged(&run, stronger)), (Yes, No), "{name}");
+        assert_eq!(verdict(&run), Yes, "{name}");
+        assert_eq!(judged(&run, stronger), No, "{name}");
         assert!(tells(&run, "A stronger model would not hold"), "{name}");
     }
     let eventual = shown("eventual");
-    assert_eq!((judged(&eventual, "monotonic-reads"), &eventual.broken), (No, &None));
+    assert_eq!(judged(&eventual, "monotonic-reads"), No);
+    assert_eq!(&eventual.broken, &None);
     assert!(tells(&eventual, "all replicas are equal"));
 }
 
 #[test]
 fn a_log_keeps_compare_and_set_and_transactions_linearizable() {
-    let (plain, transactions) = (shown("linearizable"), shown("transactions"));
+    let plain = shown("linearizable");
+    let transactions = shown("transactions");
     assert_eq!([verdict(&plain), verdict(&transactions)], [Yes, Yes]);
     assert!(["true", "false"].iter().all(|answer| answers(&plain, "cas").iter().any(|given| given == answer)));
     assert_eq!(marks(&transactions, "leads").len(), 2);
@@ -37,33 +40,41 @@ fn a_log_keeps_compare_and_set_and_transactions_linearizable() {
 fn quorums_are_linearizable_in_most_runs_but_not_in_the_busy_one() {
     assert_eq!(["dynamo", "dynamo-write-back", "busy-register"].map(|name| verdict(&shown(name))), [Yes, Yes, No]);
     let history = shown("busy-register").history.unwrap();
-    assert_eq!((history.clients.len(), history.operations.len()), (5, 100));
+    assert_eq!(history.clients.len(), 5);
+    assert_eq!(history.operations.len(), 100);
 }
 
 #[test]
 fn a_fast_clock_loses_a_write_that_version_vectors_keep() {
-    let (clocks, vectors) = (shown("last-writer-wins"), shown("version-vectors"));
+    let clocks = shown("last-writer-wins");
+    let vectors = shown("version-vectors");
     assert_eq!(answers(&clocks, "read"), ["1", "1", "3"]);
-    assert!(tells(&clocks, "were lost: 1.") && marks(&clocks, "x = 2").is_empty());
+    assert!(tells(&clocks, "were lost: 1."));
+    assert!(marks(&clocks, "x = 2").is_empty());
     assert_eq!(answers(&vectors, "read"), ["[2 1]", "[2 1]", "3"]);
-    assert!(tells(&vectors, "were lost: 0.") && tells(&vectors, "replaced: 0."));
+    assert!(tells(&vectors, "were lost: 0."));
+    assert!(tells(&vectors, "replaced: 0."));
 }
 
 #[test]
 fn a_sloppy_quorum_reads_stale_until_the_hints_are_handed_over() {
     let run = shown("sloppy-quorum");
-    assert_eq!((answers(&run, "read"), verdict(&run)), (["2", "1", "2"].map(String::from).into(), No));
+    assert_eq!(answers(&run, "read"), ["2", "1", "2"]);
+    assert_eq!(verdict(&run), No);
     assert_eq!(marks(&run, "keeps x = 2").len(), 2);
     assert!(tells(&run, "all replicas are equal"));
 }
 
 #[test]
 fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
-    let (trusting, fenced) = (shown("lock-without-fencing"), shown("lock-with-fencing"));
+    let trusting = shown("lock-without-fencing");
+    let fenced = shown("lock-with-fencing");
     assert_eq!(marks(&trusting, "takes"), ["resource takes token 3 of B", "resource takes the old token 2 of A"]);
-    assert_eq!((verdict(&trusting), &trusting.broken), (No, &None));
+    assert_eq!(verdict(&trusting), No);
+    assert_eq!(&trusting.broken, &None);
     assert_eq!(marks(&fenced, " of ")[1..], ["resource takes token 3 of B", "resource refuses token 2 of A"]);
-    assert_eq!((verdict(&fenced), answers(&fenced, "write")), (Yes, vec!["nil".to_owned(), "?".to_owned()]));
+    assert_eq!(verdict(&fenced), Yes);
+    assert_eq!(answers(&fenced, "write"), vec!["nil".to_owned(), "?".to_owned()]);
 }
 
 #[test]
@@ -75,9 +86,11 @@ fn a_late_release_frees_the_lock_of_the_next_holder() {
 
 #[test]
 fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
-    let (careful, careless) = (shown("election"), shown("election-two-leaders"));
+    let careful = shown("election");
+    let careless = shown("election-two-leaders");
     assert_eq!(marks(&careful, "lease"), ["A considers its lease lost", "n1 ends the lease of A"]);
-    assert_eq!((marks(&careful, "elected").len(), &careful.broken), (3, &None));
+    assert_eq!(marks(&careful, "elected").len(), 3);
+    assert_eq!(&careful.broken, &None);
     assert_eq!(careless.broken.unwrap().text.en, "A and B lead at the same time.");
 }
 
@@ -85,7 +98,8 @@ fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
 fn the_permit_of_a_crashed_client_passes_on() {
     let run = shown("semaphore");
     assert_eq!(marks(&run, "lease"), ["n1 ends the lease of A"]);
-    assert!(tells(&run, "Permits granted: 4. Most holders at one moment: 2.") && run.broken.is_none());
+    assert!(tells(&run, "Permits granted: 4. Most holders at one moment: 2."));
+    assert!(run.broken.is_none());
 }
 
 #[test]
@@ -99,7 +113,8 @@ fn a_queue_gives_each_item_once() {
     let run = shown("queue");
     let mut taken = answers(&run, "dequeue");
     taken.sort();
-    assert_eq!((verdict(&run), taken.join(" ")), (Yes, "1 2 3 4 5 6".to_owned()));
+    assert_eq!(verdict(&run), Yes);
+    assert_eq!(taken.join(" "), "1 2 3 4 5 6".to_owned());
 }
 
 #[test]
@@ -107,7 +122,8 @@ fn a_paused_watcher_skips_versions_and_ends_with_the_last() {
     let run = shown("configuration");
     let versions =
         |client| marks(&run, "version").iter().filter(|it| it.starts_with(client)).map(|it| &it[15..]).collect();
-    assert_eq!((verdict(&run), ['B', 'C'].map::<_, String>(versions)), (Yes, ["1234", "14"].map(String::from)));
+    assert_eq!(verdict(&run), Yes);
+    assert_eq!(['B', 'C'].map::<_, String>(versions), ["1234", "14"].map(String::from));
 }
 
 #[test]
@@ -115,7 +131,8 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
     for (name, ..) in BUILTINS {
         let run = shown(name);
         assert_eq!(run, shown(name), "{name}");
-        assert!(run.marks.is_sorted_by_key(|mark| mark.at) && run.messages.is_sorted_by_key(|it| it.sent), "{name}");
+        assert!(run.marks.is_sorted_by_key(|mark| mark.at), "{name}");
+        assert!(run.messages.is_sorted_by_key(|it| it.sent), "{name}");
         assert!(run.messages.iter().all(|it| it.arrived.is_none_or(|at| at > it.sent) && it.to < run.lanes.len()));
         assert!(run.messages.iter().all(|message| message.label != "KeepAlive"), "{name}");
     }

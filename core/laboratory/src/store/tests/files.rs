@@ -48,7 +48,8 @@ fn a_bad_value_is_told_with_its_path() {
         let store: Store = from_text(text).unwrap();
         let error = store.check().unwrap_err();
         assert!(error.starts_with(expected), "{text}: {error}");
-        assert!(tells(&store.run(1), expected) && store.futures(1, "", 1).is_err(), "{text}");
+        assert!(tells(&store.run(1), expected), "{text}");
+        assert!(store.futures(1, "", 1).is_err(), "{text}");
     }
     assert!(from_text::<Store>("clients: {cuont: 2}").is_err());
 }
@@ -58,5 +59,6 @@ fn a_run_that_would_not_end_is_cut_off() {
     let ticking = "{until: 600s, consistency: bounded_staleness, staleness: 1ms, script: [{at: 600s, heal: all}]}";
     assert!(tells(&store(ticking).run(1), "cut off"));
     let waiting = store("{until: 2s, recipe: {kind: barrier}, script: [{at: 0s, crash: C}]}").run(1);
-    assert!(tells(&waiting, "The time was over") && tells(&waiting, "barrier: 0"));
+    assert!(tells(&waiting, "The time was over"));
+    assert!(tells(&waiting, "barrier: 0"));
 }

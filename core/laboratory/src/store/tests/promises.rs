@@ -39,7 +39,8 @@ fn compare_and_set_and_transactions_survive_slow_disks_and_snapshots() {
             let store = on(&control, &format!("clients: {{operations: 20, keys: {{count: 2}}, mix: {mix}}}"));
             assert_kept(&store, 0..4);
             let run = store.run(1);
-            assert!(verdict(&run) == Holds::Yes && !tells(&run, "timed out"), "{control}");
+            assert!(verdict(&run) == Holds::Yes, "{control}");
+            assert!(!tells(&run, "timed out"), "{control}");
         }
     }
 }
@@ -86,7 +87,8 @@ fn read_repair_mends_a_replica_that_missed_a_write() {
             .run(1)
     };
     assert_eq!(run(false).broken.map(|broken| broken.promise), Some("eventual"));
-    assert!(run(true).broken.is_none() && marks(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
+    assert!(run(true).broken.is_none());
+    assert!(marks(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
 }
 
 #[test]
@@ -95,7 +97,8 @@ fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
         "[{at: 0s, client: A, write: {x: 1}}, {at: 20ms, client: B, read: x}, {at: 40ms, client: B, write: {x: 2}}]";
     let quorum = "{n: 1, r: 1, w: 1, ahead: {A: 1s}}";
     let run = store(&format!("{{quorum: {quorum}, promise: writes_follow_reads, script: {script}}}")).run(1);
-    assert_eq!((answers(&run, "read"), verdict(&run)), (vec!["1".to_owned()], Holds::Yes));
+    assert_eq!(answers(&run, "read"), vec!["1".to_owned()]);
+    assert_eq!(verdict(&run), Holds::Yes);
     assert_eq!(run.broken.unwrap().text.en, "In the store's own order of writes, writes follow reads is broken.");
 }
 
@@ -130,7 +133,8 @@ fn watches_wake_clients_long_before_they_would_look_again() {
             ))
             .run(1);
             let has_events = run.messages.iter().any(|message| message.label == "Event");
-            assert!(has_events && !tells(&run, "The time was over"), "{kind}, {style}");
+            assert!(has_events, "{kind}, {style}");
+            assert!(!tells(&run, "The time was over"), "{kind}, {style}");
         }
     }
 }

@@ -12,8 +12,11 @@ fn the_hunter_shrinks_dynamo_to_a_write_and_two_reads() {
     let run = small.run(caught.seed);
     let mut names: Vec<_> = run.history.as_ref().unwrap().operations.iter().map(|operation| operation.name).collect();
     names.sort_unstable();
-    assert_eq!((caught.steps, names, verdict(&run)), (3, vec!["read", "read", "write"], Holds::No));
-    assert!(caught.steps_before >= 18 && caught.storyboard.last().unwrap().en == "Result: not linearizable.");
+    assert_eq!(caught.steps, 3);
+    assert_eq!(names, vec!["read", "read", "write"]);
+    assert_eq!(verdict(&run), Holds::No);
+    assert!(caught.steps_before >= 18);
+    assert!(caught.storyboard.last().unwrap().en == "Result: not linearizable.");
     assert_eq!(hunt(&dynamo, "不满足线性一致性", caught.found_at..500).unwrap(), caught);
 }
 
@@ -58,17 +61,20 @@ fn a_protocol_with_a_mistake_loses_a_write() {
         "{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 12, start: 100ms, timeout: 200ms}}",
     );
     let caught = hunt(&store, "a write was lost", 0..200).unwrap();
-    assert!(tells(&caught.store.run(caught.seed), "were lost: 1.") && caught.steps <= 4);
+    assert!(tells(&caught.store.run(caught.seed), "were lost: 1."));
+    assert!(caught.steps <= 4);
 }
 
 #[test]
 fn a_hunt_can_be_cancelled_and_names_the_nearest_condition() {
-    let (store, mut last) = (store("clients: {operations: 3}"), 0);
+    let store = store("clients: {operations: 3}");
+    let mut last = 0;
     let mut progress = |tried| {
         last = tried;
         tried < 5
     };
-    assert_eq!((store.hunt("", 7..u64::MAX, &mut progress), last), (Ok(None), 5));
+    assert_eq!(store.hunt("", 7..u64::MAX, &mut progress), Ok(None));
+    assert_eq!(last, 5);
     let error = store.hunt("not linearisable", 0..1, &mut |_| true).unwrap_err();
     assert!(error.ends_with("(did you mean \"not linearizable\"?)"), "{error}");
     assert!(store.conditions().iter().all(|condition| store.hunt(&condition.en, 0..0, &mut |_| true).is_ok()));
@@ -79,6 +85,10 @@ fn the_chance_rises_from_rare_to_certain() {
     let dynamo = builtin("dynamo").store;
     let seed = (0..500).find(|seed| verdict(&dynamo.run(*seed)) == Holds::No).unwrap();
     let curve = dynamo.futures(seed, "", 10).unwrap();
-    assert_eq!((curve.len(), curve[0].at, curve[20].hits, curve[20].samples), (21, 0, 10, 10));
-    assert!(curve[0].hits <= 2 && curve[20].causes.iter().any(|cause| cause.en.contains("returns")));
+    assert_eq!(curve.len(), 21);
+    assert_eq!(curve[0].at, 0);
+    assert_eq!(curve[20].hits, 10);
+    assert_eq!(curve[20].samples, 10);
+    assert!(curve[0].hits <= 2);
+    assert!(curve[20].causes.iter().any(|cause| cause.en.contains("returns")));
 }

@@ -19,7 +19,8 @@ fn fates(threat: &Threat) -> Vec<AttackOutcome> {
 
 /// The built-in violates the property, keeps it with the defence on, and then the attacker's last step has this fate.
 fn duel(name: &str, promise: Guarantee, defence: Defence, outcome: Option<AttackOutcome>) {
-    let (open, guarded) = (builtin(name), builtin(name).with_toggled(defence));
+    let open = builtin(name);
+    let guarded = builtin(name).with_toggled(defence);
     assert!(!open.has_defence(defence));
     for seed in 0..10 {
         assert!(breaks(&open, seed, promise), "{name}, seed {seed}");
@@ -142,7 +143,8 @@ fn a_vote_for_a_stale_log_loses_a_committed_entry() {
 #[test]
 fn a_captured_worker_gives_away_only_its_own_tasks() {
     let known = &builtin("captured-worker").run(1).facts[0].en;
-    assert!(known.contains("a secret input of B") && !known.contains("of A"), "{known}");
+    assert!(known.contains("a secret input of B"), "{known}");
+    assert!(!known.contains("of A"), "{known}");
 }
 
 #[test]
@@ -171,7 +173,8 @@ fn a_handshake_delays_a_message_by_one_round_trip() {
         Sim::run(threat, 1).recording.messages.into_iter().find(|message| message.label == label).expect("it is sent")
     };
     let encrypted = plain.with_toggled(Defence::Encryption);
-    let (before, after) = (sent(&plain, "Drain w1").sent, sent(&encrypted, "Drain w1").sent);
+    let before = sent(&plain, "Drain w1").sent;
+    let after = sent(&encrypted, "Drain w1").sent;
     assert_eq!(Some(after), sent(&encrypted, "Welcome").arrived);
     assert!((40_000..=48_000).contains(&(after - before)));
 }

@@ -16,7 +16,8 @@ struct Fixpoint(HashMap<Term, bool>);
 
 impl Fixpoint {
     fn new(seen: &[Term], asked: &[Term]) -> Self {
-        let (mut known, mut open) = (HashMap::new(), [seen, asked].concat());
+        let mut known = HashMap::new();
+        let mut open = [seen, asked].concat();
         while let Some(term) = open.pop() {
             match &term {
                 Term::Pair(first, second) | Term::Encrypted(first, second) => {
@@ -87,7 +88,9 @@ fn random_threat(seed: u64) -> Threat {
     let commands = ["{submit: {work: 50ms}}", "{cancel: 1}", "{drain: w1}", "{policy: lifo}"];
     let mut attempts = Vec::new();
     for _ in 0..5 {
-        let (client, command, any) = (pick(rng, &["A", "B"]), pick(rng, &commands), pick(rng, &["A", "n1", "w1"]));
+        let client = pick(rng, &["A", "B"]);
+        let command = pick(rng, &commands);
+        let any = pick(rng, &["A", "n1", "w1"]);
         let attacks = [
             format!("replay: {any}"),
             format!("forge: {{of: {client}, command: {command}}}"),
@@ -141,12 +144,14 @@ fn the_closure_equals_a_naive_fixpoint() {
 
 #[test]
 fn in_no_run_is_anything_learned_or_sent_that_cannot_be_derived_from_what_was_seen() {
-    let (mut leaks, mut sent) = (0, 0);
+    let mut leaks = 0;
+    let mut sent = 0;
     for seed in 0..30 {
         let threat = random_threat(seed);
         threat.check().expect("it is valid");
         let sim = Sim::run(&threat, seed);
-        let (intruder, fixpoint) = (&sim.attacker_state, Fixpoint::new(&sim.attacker_state.seen_terms, &[]));
+        let intruder = &sim.attacker_state;
+        let fixpoint = Fixpoint::new(&sim.attacker_state.seen_terms, &[]);
         assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
         assert!(!fixpoint.has(&Term::PrivateKey(Key::Authority)));
         let leaked = fixpoint.has(&Term::Nonce(Nonce::Input { client: 0, serial: 1 }));
@@ -157,7 +162,8 @@ fn in_no_run_is_anything_learned_or_sent_that_cannot_be_derived_from_what_was_se
         }
         leaks += u32::from(leaked);
     }
-    assert!((1..30).contains(&leaks) && sent > 15, "{leaks} {sent}");
+    assert!((1..30).contains(&leaks), "{leaks} {sent}");
+    assert!(sent > 15, "{leaks} {sent}");
 }
 
 #[test]

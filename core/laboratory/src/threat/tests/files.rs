@@ -12,7 +12,8 @@ fn every_builtin_is_short_repeatable_and_survives_writing() {
         assert_eq!(threat.check(), Ok(()));
         assert_eq!(parsed(&serde_json::to_string(&threat).expect("it is written")), threat);
         let recording = threat.run(1);
-        assert!(recording.broken.is_some() && recording.messages.len() <= 30, "{name}");
+        assert!(recording.broken.is_some(), "{name}");
+        assert!(recording.messages.len() <= 30, "{name}");
         assert_eq!(recording, threat.run(1));
     }
 }
@@ -65,5 +66,6 @@ fn the_largest_scenario_runs_to_its_end_within_the_bound_on_events() {
     let threat = Threat { defences: Defence::ALL.into(), ..parsed(&text) };
     assert_eq!(threat.check(), Ok(()));
     let sim = Sim::run(&threat, 1);
-    assert!(!sim.is_cut_short && sim.recording.spans.len() > 32);
+    assert!(!sim.is_cut_short);
+    assert!(sim.recording.spans.len() > 32);
 }

@@ -57,7 +57,9 @@ policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
     ];
     for (cause, text) in cases {
         let unfinished = run(&text).progress().unfinished.unwrap();
-        assert_eq!((unfinished.cause, unfinished.stuck, unfinished.broken), (cause, 0, false), "{text}");
+        assert_eq!(unfinished.cause, cause, "{text}");
+        assert_eq!(unfinished.stuck, 0, "{text}");
+        assert!(!unfinished.broken, "{text}");
     }
 }
 

@@ -20,7 +20,8 @@ script: [{{at: 1s, crash: n1}}, {{at: 1s, crash: n2}}, {{at: {outage}s, restart:
 fn a_backlog_beyond_the_window_is_recorded_after_an_outage() {
     for control in ["raft", "primary_backup"] {
         let tally = run(&backlog(control, [2, 5], 9_000)).tally();
-        assert_eq!((tally.completed, tally.fenced), (9_000, 0), "{control}");
+        assert_eq!(tally.completed, 9_000, "{control}");
+        assert_eq!(tally.fenced, 0, "{control}");
     }
 }
 
@@ -36,7 +37,8 @@ fn a_disk_that_falls_behind_commits_in_groups_and_its_leader_stays() {
     let view = run("until: 3s\ncontrol: {raft: {sync: 2ms}}\nnodes: [{count: 4}]
 workload: [{arrivals: {poisson: {rate: 1000}}, service: {fixed: 1ms}, start: 1s, limit: 1000}]")
     .view();
-    assert_eq!((view.tally.completed, view.control_tally.offices), (1_000, 1));
+    assert_eq!(view.tally.completed, 1_000);
+    assert_eq!(view.control_tally.offices, 1);
 }
 
 #[test]
@@ -121,9 +123,11 @@ workload: [{{arrivals: {{deterministic: {{every: 1s}}}}, service: {{fixed: 300ms
 policies: {{detect: {detect}}}
 script: [{{at: 10s, crash: w1}}]"
         ));
-        let (view, progress) = (world.view(), world.progress());
+        let view = world.view();
+        let progress = world.progress();
         assert_eq!(view.tally.completed, 30, "{detect}");
-        assert!(view.control_tally.offices <= view.control_tally.term && progress.renewals > 100, "{detect}");
+        assert!(view.control_tally.offices <= view.control_tally.term, "{detect}");
+        assert!(progress.renewals > 100, "{detect}");
         let [second, third] = [1, 2].map(|place| view.workers[place].finished);
         assert!(second.abs_diff(third) <= 3, "{detect}: round robin goes on, {second} and {third}");
     }
@@ -148,7 +152,8 @@ fn a_new_leader_rejects_what_waits_for_a_rejected_task() {
 workload: [{{tasks: [{{name: a, work: 3s}}, {{name: b, arrival: 1s, work: 1s}}, {{name: c, work: 1s, after: [b]}}]}}]
 script: [{{at: {millis}ms, crash: leader}}]"
         ));
-        assert_eq!((world.tally().completed, world.tally().rejected), (1, 2), "{millis} ms");
+        assert_eq!(world.tally().completed, 1, "{millis} ms");
+        assert_eq!(world.tally().rejected, 2, "{millis} ms");
     }
 }
 
@@ -182,10 +187,8 @@ fn without_a_waiting_room_tasks_are_lost_as_erlang_says() {
 workload: [{{arrivals: {{poisson: {{rate: 2}}}}, service: {{exponential: {{mean: 1s}}}}, limit: 10000}}]"
         ))
         .tally();
-        assert!(
-            tally.rejected.abs_diff(4_000) < 200 && tally.completed + tally.rejected == 10_000,
-            "{binding}: {tally:?}"
-        );
+        assert!(tally.rejected.abs_diff(4_000) < 200, "{binding}: {tally:?}");
+        assert!(tally.completed + tally.rejected == 10_000, "{binding}: {tally:?}");
     }
 }
 

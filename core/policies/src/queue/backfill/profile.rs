@@ -125,7 +125,8 @@ impl AvailabilityProfile {
             block.steps.drain(..over.step);
             block.range.take();
         }
-        (block.steps[0].at, self.begins[0]) = (now, now);
+        block.steps[0].at = now;
+        self.begins[0] = now;
     }
 
     fn remove_blocks(&mut self, blocks: std::ops::Range<usize>) {
@@ -185,7 +186,8 @@ impl AvailabilityProfile {
 
     /// Ends at `to` a change that was made to all of the step at `last`. Nothing begins at [`Time::NEVER`].
     fn end_change(&mut self, last: StepIndex, to: Time, change: &Amounts) {
-        let (steps, after) = (&mut self.blocks[last.block].steps, StepIndex { step: last.step + 1, ..last });
+        let steps = &mut self.blocks[last.block].steps;
+        let after = StepIndex { step: last.step + 1, ..last };
         let end = steps.get(after.step).map(|step| step.at).or(self.begins.get(last.block + 1).copied());
         if end.unwrap_or(Time::NEVER) == to {
             return self.join(after);

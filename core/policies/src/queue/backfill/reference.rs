@@ -122,9 +122,10 @@ impl AvailabilityProfile {
             if start.is_some_and(|start: Time| *at >= start + length) {
                 break;
             }
-            match free.fits(demand) {
-                true => start = start.or(Some(*at)),
-                false => start = None,
+            if free.fits(demand) {
+                start = start.or(Some(*at));
+            } else {
+                start = None;
             }
         }
         start
@@ -286,7 +287,8 @@ impl DifferentialHarness {
         let next = self.running.iter().map(|(_, end)| *end).min().unwrap_or(u64::MAX);
         let step = self.now.0 + self.rng.below(60);
         self.now = Time(if self.rng.below(3) == 0 { next.min(step + 500) } else { next.min(step) });
-        let (now, machines) = (self.now.0, &mut self.machines);
+        let now = self.now.0;
+        let machines = &mut self.machines;
         while let Some(place) = self.running.iter().position(|(_, end)| *end <= now) {
             // Workers and dispatchers keep them in other orders.
             let ended = if now % 3 == 0 { self.running.swap_remove(place) } else { self.running.remove(place) }.0;
@@ -306,7 +308,8 @@ impl DifferentialHarness {
                 if !waiting.is_empty() {
                     let task = waiting[self.rng.below(waiting.len() as u64) as usize];
                     let [a, b] = self.queues.each_mut().map(|queue| queue.remove(task).map(|item| item.task));
-                    assert_eq!((a, b), (Some(task), Some(task)));
+                    assert_eq!(a, Some(task));
+                    assert_eq!(b, Some(task));
                 }
             }
             _ => {}

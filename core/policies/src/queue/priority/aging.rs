@@ -126,8 +126,10 @@ mod tests {
     #[test]
     fn it_chooses_and_lists_as_a_heap_that_is_searched() {
         for (interval, step) in [(1, 1), (7, 1), (90, 3), (2_000, 5)] {
-            let (mut queue, mut plain) = (AgingQueue::new(Duration(interval), step), TaskHeap::default());
-            let (mut rng, mut now) = (Rng::stream(interval, "aging"), Time(0));
+            let mut queue = AgingQueue::new(Duration(interval), step);
+            let mut plain = TaskHeap::default();
+            let mut rng = Rng::stream(interval, "aging");
+            let mut now = Time(0);
             for id in 0..3_000 {
                 now.0 += rng.below(20) * rng.below(2);
                 match rng.below(if id < 1_500 { 5 } else { 8 }) {

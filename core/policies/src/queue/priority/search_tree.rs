@@ -28,7 +28,8 @@ impl<R: Copy + Ord> SearchTree<R> {
     }
 
     pub fn insert(&mut self, mut point: Point<R>) {
-        let (mut link, mut bit) = (&mut self.root, self.top);
+        let mut link = &mut self.root;
+        let mut bit = self.top;
         while let Some(node) = link {
             if point < node.point {
                 std::mem::swap(&mut point, &mut node.point);
@@ -48,7 +49,9 @@ impl<R: Copy + Ord> SearchTree<R> {
     }
 
     pub fn min_up_to(&self, bound: u128) -> Option<Point<R>> {
-        let (mut link, mut bit, mut least) = (&self.root, self.top, None);
+        let mut link = &self.root;
+        let mut bit = self.top;
+        let mut least = None;
         while let Some(node) = link {
             // A subtree left of the bound's path is within the bound as a whole, and its root is its least.
             let within = [point(link), point(&node.children[0])].into_iter().flatten().filter(|(_, key)| *key <= bound);
@@ -76,7 +79,8 @@ fn remove<R: Copy + Ord>(link: &mut Link<R>, mut key: u128, bit: u128) {
             *link = None;
             return;
         };
-        (node.point, key) = (child, child.1);
+        node.point = child;
+        key = child.1;
     }
     remove(&mut node.children[side(key, bit)], key, bit >> 1);
 }

@@ -24,9 +24,12 @@ impl TenantQueues {
             let Some(taken) = self.victims_on_machine(machine, candidates, (head, claim), cluster.held) else {
                 continue;
             };
-            let is_better = |best: &Vec<usize>| match taken.len() == best.len() {
-                true => share(&cluster.held[best[0]]).is_less_than(&share(&cluster.held[taken[0]])),
-                false => taken.len() < best.len(),
+            let is_better = |best: &Vec<usize>| {
+                if taken.len() == best.len() {
+                    share(&cluster.held[best[0]]).is_less_than(&share(&cluster.held[taken[0]]))
+                } else {
+                    taken.len() < best.len()
+                }
             };
             if !taken.is_empty() && best.as_ref().is_none_or(is_better) {
                 best = Some(taken);
@@ -43,7 +46,8 @@ impl TenantQueues {
         (head, claim): (&Item, Share),
         held: &[Held],
     ) -> Option<Vec<usize>> {
-        let (mut free, mut taken) = (machine.free, Vec::new());
+        let mut free = machine.free;
+        let mut taken = Vec::new();
         while !free.fits(&head.demand) {
             let mut next: Option<(usize, Share)> = None;
             // Tasks stand in the order in which they were given out.

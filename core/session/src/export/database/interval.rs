@@ -52,7 +52,8 @@ impl Axis {
 
     /// Where a value is, from 0 at the first tick to 1 at the last.
     pub fn share(&self, value: f64) -> f64 {
-        let (first, last) = (self.ticks[0].0, self.ticks[self.ticks.len() - 1].0);
+        let first = self.ticks[0].0;
+        let last = self.ticks[self.ticks.len() - 1].0;
         (value - first) / (last - first)
     }
 }

@@ -72,7 +72,9 @@ impl Origin<'_> {
         let Self { source, overrides, scenario, all_events } = *self;
         let [overrides, policies] = [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]
             .map(|json| json.expect("both are plain data"));
-        let (seed, version, mut batch) = (scenario.seed.to_string(), env!("CARGO_PKG_VERSION"), Batch::default());
+        let seed = scenario.seed.to_string();
+        let version = env!("CARGO_PKG_VERSION");
+        let mut batch = Batch::default();
         batch.add(Table::Runs, &row![&scenario.title, source, &overrides, &policies, &seed, version, all_events]);
         batch.add(Table::Runs, &reached.cells());
         batch.add(Table::Documents, &row!["scenario", &to_yaml(&additions.merged_with(scenario))]);

@@ -10,16 +10,21 @@ use switchyard_world::world::World;
 
 /// Two gangs that each fit alone, on one to four nodes of random size. `base` has at least two jobs.
 fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
-    let (mut rng, mut scenario) = (Rng::stream(seed, "gangs"), Scenario { seed, ..base.clone() });
-    let (nodes, cpu) = (1 + rng.below(4), 2 + rng.below(3));
-    (scenario.nodes[0].count, scenario.nodes[0].cpu) = (nodes as u16, cpu as f64);
+    let mut rng = Rng::stream(seed, "gangs");
+    let mut scenario = Scenario { seed, ..base.clone() };
+    let nodes = 1 + rng.below(4);
+    let cpu = 2 + rng.below(3);
+    scenario.nodes[0].count = nodes as u16;
+    scenario.nodes[0].cpu = cpu as f64;
     scenario.network.latency = (rng.below(2) == 0).then_some(Distribution::Exponential { mean: Duration(50_000) });
     let mut batch = Batch { gangs, ..(**base.batch.as_ref().unwrap()).clone() };
     batch.jobs.truncate(2);
     for job in &mut batch.jobs {
-        let (size, stage) = (1 + rng.below(2), &mut job.stages[0]);
+        let size = 1 + rng.below(2);
+        let stage = &mut job.stages[0];
         stage.gang = 1 + rng.below(nodes * (cpu / size)) as u32;
-        (stage.tasks, stage.cpu) = (stage.gang + rng.below(2) as u32, size as f64);
+        stage.tasks = stage.gang + rng.below(2) as u32;
+        stage.cpu = size as f64;
         job.arrival = Time(rng.below(2) * SECOND);
     }
     Scenario { batch: Some(batch.into()), ..scenario }

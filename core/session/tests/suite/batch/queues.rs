@@ -39,9 +39,12 @@ workload:
   - {{class: a, tenant: a, arrivals: {{deterministic: {{every: 10ms}}}}, {hour}, limit: 40}}
   - {{class: b, tenant: b, start: 60s, arrivals: {{deterministic: {{every: 1ms}}}}, service: {{fixed: 2m}}, limit: 20}}"
         )));
-        let (waited, preempted) = (run.figure("classes.b.response.max"), run.figure("tally.preempted"));
+        let waited = run.figure("classes.b.response.max");
+        let preempted = run.figure("tally.preempted");
         println!("{policy}: its half after {waited:.3} s, {preempted} preempted");
-        assert!(waited < 1.0 && preempted == 20.0 && run.figure("classes.b.tasks") == 20.0, "{policy}");
+        assert!(waited < 1.0, "{policy}");
+        assert!(preempted == 20.0, "{policy}");
+        assert!(run.figure("classes.b.tasks") == 20.0, "{policy}");
     }
     let run = Run::of(&parse(&format!(
         "{plane}
@@ -52,10 +55,14 @@ batch:
     - {{name: a, queue: a, stages: [{{tasks: 40, {hour}}}]}}
     - {{name: b, queue: b, arrival: 60s, stages: [{{tasks: 40, {hour}}}]}}"
     )));
-    let (waited, wasted) = (run.figure("queues.b.starved"), run.figure("batch.wasted"));
+    let waited = run.figure("queues.b.starved");
+    let wasted = run.figure("batch.wasted");
     println!("queues: its half after {waited:.3} s, {} preempted, {wasted:.0} s wasted", run.batch().preempted);
-    assert!(waited < 1.0 && (1_100.0..1_220.0).contains(&wasted));
-    assert_eq!((shares(&run), run.batch().preempted, run.view.tally.preempted), (vec![0.5, 0.5], 20, 20));
+    assert!(waited < 1.0);
+    assert!((1_100.0..1_220.0).contains(&wasted));
+    assert_eq!(shares(&run), vec![0.5, 0.5]);
+    assert_eq!(run.batch().preempted, 20);
+    assert_eq!(run.view.tally.preempted, 20);
 }
 
 /// Queue `b` asks for so many processors of ten at 10 s, while `a` runs these jobs.
@@ -78,18 +85,21 @@ fn job(name: &str, arrival: u32, stage: &str) -> String {
 fn the_tasks_that_lose_the_least_go_and_no_more_than_needed() {
     let running = |run: &Run| run.batch().jobs.iter().map(|job| job.stages[0].running).collect::<Vec<_>>();
     let run = contest(&format!("{}, {}", job("old", 0, "tasks: 6"), job("new", 8, "tasks: 4")), "tasks: 3");
-    assert_eq!((running(&run), run.figure("batch.wasted")), (vec![6, 1, 3], 3.0 * 2.0));
+    assert_eq!(running(&run), vec![6, 1, 3]);
+    assert_eq!(run.figure("batch.wasted"), 3.0 * 2.0);
     // The small task is not enough, and need not go once the gang has.
     let run = contest(
         &format!("{}, {}", job("gang", 0, "tasks: 9, gang: 9"), job("small", 8, "tasks: 1")),
         "tasks: 3, gang: 3",
     );
-    assert_eq!((running(&run), run.batch().preempted), (vec![0, 1, 3], 9));
+    assert_eq!(running(&run), vec![0, 1, 3]);
+    assert_eq!(run.batch().preempted, 9);
 }
 
 #[test]
 fn nothing_is_preempted_in_order_to_borrow_and_no_queue_exceeds_its_max() {
     let run = contest(&job("a", 0, "tasks: 10"), "tasks: 6, gang: 6");
-    assert_eq!((shares(&run), run.batch().preempted), (vec![1.0, 0.0], 0));
+    assert_eq!(shares(&run), vec![1.0, 0.0]);
+    assert_eq!(run.batch().preempted, 0);
     assert_eq!(shares(&contest(&job("a", 0, "tasks: 1"), "tasks: 9")), [0.1, 0.7]);
 }

@@ -39,7 +39,8 @@ fn waiting_a_little_puts_tasks_beside_their_input() {
         assert_eq!(fetches.count() as f64, (160.0 * (1.0 - run.figure("batch.locality"))).round());
         run.figure("batch.locality")
     };
-    assert!(local("0s") < 0.6 && local("10s") > 0.9, "{} and {}", local("0s"), local("10s"));
+    assert!(local("0s") < 0.6, "{} and {}", local("0s"), local("10s"));
+    assert!(local("10s") > 0.9, "{} and {}", local("0s"), local("10s"));
 }
 
 #[test]
@@ -52,19 +53,19 @@ fn speculative_copies_cut_the_makespan() {
         let run = |speculate| {
             Run::of(&built_in("mapreduce", &[("seed", &seed), ("until", "1h"), ("batch.speculate", speculate)]))
         };
-        let (with, without) = (run("true"), run("false"));
+        let with = run("true");
+        let without = run("false");
         // Each of the 76 tasks counts once, whichever copy did it.
-        assert_eq!(
-            (with.view.tally.completed, with.view.tally.rejected),
-            (76, with.batch().copies.into()),
-            "seed {seed}"
-        );
-        assert_eq!((without.batch().copies, without.batch().wasted), (0, 0.0));
+        assert_eq!(with.view.tally.completed, 76, "seed {seed}");
+        assert_eq!(with.view.tally.rejected, u64::from(with.batch().copies), "seed {seed}");
+        assert_eq!(without.batch().copies, 0);
+        assert_eq!(without.batch().wasted, 0.0);
         ratios.push(with.figure("makespan") / without.figure("makespan"));
     }
     ratios.sort_by(f64::total_cmp);
     println!("makespan with copies over that without: {:.2} ({:.2} to {:.2})", ratios[10], ratios[0], ratios[19]);
-    assert!(ratios[10] < 0.65 && ratios[19] < 1.05);
+    assert!(ratios[10] < 0.65);
+    assert!(ratios[19] < 1.05);
 }
 
 /// Eight tasks of a minute on ten nodes.
@@ -82,10 +83,13 @@ fn a_copy_saves_a_task_from_its_node_but_not_from_its_data() {
     assert_eq!(speculating("", "").batch().copies, 0);
     for fault in ["slow: {node: w1, factor: 0.1}", "pause: w1", "crash: w1"] {
         let run = speculating("", &format!("{{at: 1s, {fault}}}"));
-        assert_eq!((run.figure("jobs.j.turnaround"), run.batch().copies_won), (90.0, 1), "{fault}");
+        assert_eq!(run.figure("jobs.j.turnaround"), 90.0, "{fault}");
+        assert_eq!(run.batch().copies_won, 1, "{fault}");
     }
     let skewed = speculating(", skew: 1.5", "");
-    assert!(skewed.batch().copies > 0 && skewed.batch().copies_won == 0 && skewed.batch().wasted > 60.0);
+    assert!(skewed.batch().copies > 0);
+    assert!(skewed.batch().copies_won == 0);
+    assert!(skewed.batch().wasted > 60.0);
 }
 
 #[test]

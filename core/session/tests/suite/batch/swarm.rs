@@ -23,13 +23,12 @@ fn text(seed: u64) -> String {
             format!("{{{size}, {more} service: {{uniform: {{low: 1s, high: 4s}}}}}}")
         };
         let stages = [stage(), stage()].join(", ");
-        let (queue, arrival) = (pick(&["a", "b1", "b2"]), pick(&["0s", "1s", "2500ms", "6s"]));
+        let queue = pick(&["a", "b1", "b2"]);
+        let arrival = pick(&["0s", "1s", "2500ms", "6s"]);
         jobs += &format!("    - {{name: j{job}, queue: {queue}, arrival: {arrival}, stages: [{stages}]}}\n");
     }
-    let (queue, gangs) = (
-        pick(&["fcfs", "srtf", "round_robin", "easy", "{drf: {reclaim: true}}", "processor_sharing"]),
-        pick(&["backfill", "strict", "skip"]),
-    );
+    let queue = pick(&["fcfs", "srtf", "round_robin", "easy", "{drf: {reclaim: true}}", "processor_sharing"]);
+    let gangs = pick(&["backfill", "strict", "skip"]);
     let plane = match seed % 4 {
         0 => "",
         1 => "script: [{at: 3s, pause: w1}, {at: 4s, crash: w2}, {at: 9s, resume: w1}, {at: 12s, restart: w2}]",
@@ -64,12 +63,15 @@ batch:
 #[test]
 fn every_job_ends_and_every_task_ends_once() {
     let seeds = std::env::var("BATCH_SEEDS").map_or(32, |seeds| seeds.parse().unwrap());
-    let (mut preempted, mut copies) = (0, 0);
+    let mut preempted = 0;
+    let mut copies = 0;
     for seed in 0..seeds {
         let run = Run::of(&parse(&text(seed)));
         let tally = run.view.tally;
-        assert_eq!((run.batch().done, tally.completed + tally.rejected), (5, tally.arrived), "{}", text(seed));
-        assert_eq!((run.view.central.length, tally.running), (0, 0), "seed {seed}");
+        assert_eq!(run.batch().done, 5, "{}", text(seed));
+        assert_eq!(tally.completed + tally.rejected, tally.arrived, "{}", text(seed));
+        assert_eq!(run.view.central.length, 0, "seed {seed}");
+        assert_eq!(tally.running, 0, "seed {seed}");
         assert!(tally.rejected <= run.batch().copies.into(), "seed {seed}");
         let mut ends = BTreeMap::new();
         for event in run.trace.iter() {
@@ -77,9 +79,11 @@ fn every_job_ends_and_every_task_ends_once() {
                 assert_eq!(ends.insert(task, event.at), None, "seed {seed}");
             }
         }
-        (preempted, copies) = (preempted + run.batch().preempted, copies + run.batch().copies);
+        preempted += run.batch().preempted;
+        copies += run.batch().copies;
     }
-    assert!(preempted > 0 && copies > 0);
+    assert!(preempted > 0);
+    assert!(copies > 0);
 }
 
 #[test]

@@ -27,7 +27,8 @@ script: [{{at: 1s, add_node: {{}}}}]"
         world.run(world.until(), &mut ());
         let data = world.metrics().elastic.unwrap().data.unwrap();
         println!("{partitioner}: {:.4} moved, imbalance {:.3}", data.moved_share, data.imbalance);
-        assert!((data.moved_share / expected - 1.0).abs() <= within && data.pending == 0, "{partitioner}: {data:?}");
+        assert!((data.moved_share / expected - 1.0).abs() <= within, "{partitioner}: {data:?}");
+        assert!(data.pending == 0, "{partitioner}: {data:?}");
     }
 }
 
@@ -37,7 +38,8 @@ fn a_consistent_layout_moves_only_what_the_node_takes_or_had() {
         let (mut layout, mut rng) = (Layout::new(partitioner, [200, 16], 1, vec![NodeId(0)]), Rng::stream(1, "layout"));
         let firsts = |layout: &Layout| (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>();
         for new in (1..40).map(NodeId) {
-            let (before, members) = (firsts(&layout), layout.members().to_vec());
+            let before = firsts(&layout);
+            let members = layout.members().to_vec();
             let leaves = members.len() > 1 && rng.below(3) == 0;
             let place = if partitioner == Partitioner::Jump {
                 members.len() - 1
@@ -115,10 +117,12 @@ fn a_join_and_a_drain_fail_no_read_even_with_one_copy() {
 
 #[test]
 fn a_crash_during_a_move_loses_nothing_that_has_a_second_copy() {
-    let (mut aborted, mut lost) = (0.0, 0.0);
+    let mut aborted = 0.0;
+    let mut lost = 0.0;
     for seed in 0..50 {
         let mut rng = Rng::stream(seed, "crash");
-        let (at, node) = (1_050 + rng.below(1_500), 1 + rng.below(5));
+        let at = 1_050 + rng.below(1_500);
+        let node = 1 + rng.below(5);
         let back = format!("{{at: {}ms, restart: w{node}}}", at + 1 + rng.below(4_000));
         let script = format!("{{at: {at}ms, crash: w{node}}}, {}", if seed % 2 == 0 { &back } else { "" });
         let run = joining(seed, "none", 2, &script);
@@ -126,7 +130,8 @@ fn a_crash_during_a_move_loses_nothing_that_has_a_second_copy() {
         aborted += run.figure("data.aborted");
         lost += if seed < 5 { joining(seed, "none", 1, &script).figure("data.lost") } else { 0.0 };
     }
-    assert!(aborted >= 10.0 && lost >= 10.0, "{aborted} aborted, {lost} lost with one copy");
+    assert!(aborted >= 10.0, "{aborted} aborted, {lost} lost with one copy");
+    assert!(lost >= 10.0, "{aborted} aborted, {lost} lost with one copy");
 }
 
 #[test]
@@ -135,14 +140,16 @@ fn the_shard_map_outlives_its_leader() {
         let run = joining(seed, control, 2, "{at: 2400ms, crash: leader}, {at: 2500ms, crash: w3}");
         assert_whole(&run, seed);
         let recorded = run.adjustments().filter(|(_, what)| matches!(what, Adjustment::ShardMoved { .. })).count();
-        assert!(recorded >= 16 && run.figure("control.offices") >= 2.0, "{control}: {recorded}");
+        assert!(recorded >= 16, "{control}: {recorded}");
+        assert!(run.figure("control.offices") >= 2.0, "{control}: {recorded}");
     }
 }
 
 #[test]
 fn every_read_of_a_lost_shard_fails_and_is_counted() {
     let run = Run::of(&built_in("shard-crash", &[("data.replicas", "1")]));
-    assert!(run.figure("data.lost") >= 10.0 && run.figure("data.failed_reads") >= 50.0);
+    assert!(run.figure("data.lost") >= 10.0);
+    assert!(run.figure("data.failed_reads") >= 50.0);
     assert_eq!(run.figure("data.failed_reads"), run.figure("tally.rejected"));
 }
 
@@ -179,6 +186,7 @@ script:
             )));
             run.figure("data.lost")
         };
-        assert!(lost(", spread_by: zone") == 0.0 && lost("") > 0.0, "{partitioner}");
+        assert!(lost(", spread_by: zone") == 0.0, "{partitioner}");
+        assert!(lost("") > 0.0, "{partitioner}");
     }
 }

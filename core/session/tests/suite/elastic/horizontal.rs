@@ -18,8 +18,8 @@ fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
 /// none, and one without metrics gets its node a moment before the look. Requests of a tenth of a processor that outlast the
 /// run make the load; a value is made by a hundred of them, against a target in proportion.
 fn staged(case: &Value) -> String {
-    let (replicas, pods) =
-        (case["current_replicas"].as_u64().unwrap(), case["pods"].as_array().cloned().unwrap_or_default());
+    let replicas = case["current_replicas"].as_u64().unwrap();
+    let pods = case["pods"].as_array().cloned().unwrap_or_default();
     let unready = pods.iter().filter(|pod| pod["state"] == "unready").count() as u64;
     let missing = pods.iter().filter(|pod| pod["usage"].is_null()).count() as u64;
     let ready = replicas - unready - missing;
@@ -95,7 +95,8 @@ fn only_a_policy_for_the_way_up_may_exceed_all_replicas() {
             "version: 1\nuntil: 1s\nnodes: [{}]\nworkload: [{class: c, tasks: [{work: 1s}]}]\nservices: [{name: web}]";
         Scenario::parse(&format!("{rest}\nautoscale: {{services: [{scaler}]}}")).err().map(|error| error.message)
     };
-    assert_eq!((error("up", "255%"), error("down", "100%")), (None, None));
+    assert_eq!(error("up", "255%"), None);
+    assert_eq!(error("down", "100%"), None);
     assert_eq!(error("down", "101%").unwrap(), "101 is out of range: expected 0 to 100");
     assert!(error("up", "1000001%").unwrap().contains("at most 1000000% up"));
     assert!(error("down", "900%").unwrap().contains("100% down"));
@@ -151,12 +152,14 @@ policies: {{queue: {queue}}}
 script: [{crash}]
 autoscale: {{services: [{{service: web, class: requests, max: 3, target: 50, every: 1s}}]}}"
         )));
-        let (mut running, mut most) = (0, 0);
+        let mut running = 0;
+        let mut most = 0;
         for event in run.trace.iter() {
             running += i32::from(matches!(event.kind, EventKind::TaskStarted { .. }));
             running -= i32::from(matches!(event.kind, EventKind::TaskFinished { .. }));
             most = most.max(running);
         }
-        assert_eq!((most, run.view.tally.completed), (3, 40), "{control}, {queue}");
+        assert_eq!(most, 3, "{control}, {queue}");
+        assert_eq!(run.view.tally.completed, 40, "{control}, {queue}");
     }
 }

@@ -150,8 +150,8 @@ script: [{at: 0, add_node: {}}, {at: 0, remove_node: w2}]",
 #[test]
 fn the_bill_is_node_hours_times_price_to_the_cent() {
     for seed in 0..6 {
-        let (seed, paths) =
-            (seed.to_string(), ["nodes.0.price", "autoscale.pools.0.node.price", "autoscale.pools.1.node.price"]);
+        let seed = seed.to_string();
+        let paths = ["nodes.0.price", "autoscale.pools.0.node.price", "autoscale.pools.1.node.price"];
         let sets = [("seed", &*seed), (paths[0], "1000.01"), (paths[1], "2345.67"), (paths[2], "612.34")];
         let run = Run::of(&built_in("spot-and-consolidation", &sets));
         let mut lives = vec![[0, run.view.now.0]; run.view.workers.len()];

@@ -60,9 +60,12 @@ pub fn submit(script: &Path, folder: &Path) -> Result<String> {
     for variable in OVERRIDES {
         sbatch.env_remove(variable);
     }
-    let said = call(&mut sbatch).map_err(|error| match error.to_string().contains("Invalid job array") {
-        true => anyhow!("{error}: expected --parts below MaxArraySize of `scontrol show config`, by default 1001"),
-        false => error,
+    let said = call(&mut sbatch).map_err(|error| {
+        if error.to_string().contains("Invalid job array") {
+            anyhow!("{error}: expected --parts below MaxArraySize of `scontrol show config`, by default 1001")
+        } else {
+            error
+        }
     })?;
     // A site's wrapper may print before it.
     Ok(said.lines().next_back().unwrap_or_default().to_owned())

@@ -112,9 +112,10 @@ impl World {
         }
         let ledgers = self.batch_mut().batch_ledger_mut(control);
         let waiting = &mut ledgers.jobs[member.job].waiting;
-        match member.is_copy {
-            true => ledgers.copies.push(task),
-            false => waiting.insert(waiting.partition_point(|(other, _)| *other < task), (task, member.index)),
+        if member.is_copy {
+            ledgers.copies.push(task)
+        } else {
+            waiting.insert(waiting.partition_point(|(other, _)| *other < task), (task, member.index))
         }
         let length = waiting.len() as u32 + u32::from(member.is_copy);
         self.control_nodes[control.index()].dispatcher.needs_decision = true;
@@ -132,7 +133,8 @@ impl World {
     ) {
         let Some(member) = self.batch().batch_task(task) else { return };
         let speed = self.control_nodes[control.index()].dispatcher.nodes[node.index()].speed;
-        let (since, batch) = (self.now, self.batch_mut());
+        let since = self.now;
+        let batch = self.batch_mut();
         let expected_end = batch.expected_end(member, speed, since);
         let ledgers = &mut batch.batch_ledger_mut(control).jobs[member.job];
         ledgers.assignments.push(Assignment {
@@ -187,8 +189,10 @@ impl World {
     pub(super) fn stop_broken_gangs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for job in 0..self.batch().jobs.len() {
             let batch = self.batch();
-            let (progress, ledgers) = (&batch.jobs[job], &batch.ledgers[control.index()].jobs[job]);
-            let (stage, gang) = (progress.stage, batch.plan.stages[job][progress.stage].gang_size);
+            let progress = &batch.jobs[job];
+            let ledgers = &batch.ledgers[control.index()].jobs[job];
+            let stage = progress.stage;
+            let gang = batch.plan.stages[job][progress.stage].gang_size;
             if gang == 1 || ledgers.placed_originals(stage).count() + progress.done >= gang {
                 continue;
             }
@@ -206,7 +210,9 @@ impl World {
 
     /// Sends the recalls that are due, and says when the next is.
     pub(super) fn send_recalls(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) -> Time {
-        let (now, mut next, mut due) = (self.now, Time::NEVER, Vec::new());
+        let now = self.now;
+        let mut next = Time::NEVER;
+        let mut due = Vec::new();
         let Some(batch) = &mut self.batch else { return next };
         let node = &mut self.control_nodes[control.index()];
         for given in std::sync::Arc::make_mut(batch)
@@ -218,7 +224,8 @@ impl World {
             let Some(recall) = given.recall.as_mut().filter(|recall| recall.sent < RECALLS) else { continue };
             if recall.due <= now {
                 let Some(attempt) = node.recallable(given.task, given.node) else { continue };
-                (recall.sent, recall.due) = (recall.sent + 1, now + RECALL_AGAIN);
+                recall.sent += 1;
+                recall.due = now + RECALL_AGAIN;
                 due.push((given.node, given.task, attempt, recall.cause));
             }
             next = next.min(recall.due);

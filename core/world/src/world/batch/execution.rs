@@ -28,9 +28,12 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Duration {
         let Some(member) = self.batch().batch_task(task) else { return Duration::ZERO };
-        let (now, batch) = (self.now, self.batch_mut());
-        let (specs, stage) = (&batch.plan.spec.jobs[member.job].stages, &batch.plan.stages[member.job][member.stage]);
-        let (weight, progress) = (stage.tasks[member.index].weight, &mut batch.jobs[member.job]);
+        let now = self.now;
+        let batch = self.batch_mut();
+        let specs = &batch.plan.spec.jobs[member.job].stages;
+        let stage = &batch.plan.stages[member.job][member.stage];
+        let weight = stage.tasks[member.index].weight;
+        let progress = &mut batch.jobs[member.job];
         progress.started.get_or_insert(now);
         let is_local = stage.block_holders(member.index).contains(&node);
         let block = specs[member.stage].input.map_or(0.0, |input| {

@@ -33,7 +33,9 @@ impl World {
         if starves.is_empty() {
             return;
         }
-        let (scheduler, plan, now) = (self.batch_scheduler(control), &self.batch().plan, self.now);
+        let scheduler = self.batch_scheduler(control);
+        let plan = &self.batch().plan;
+        let now = self.now;
         for ask in scheduler.requests() {
             for queue in plan.queues.path(plan.queue_of[ask.job]) {
                 starves[queue] |= scheduler.usage.is_owed(queue, ask.total());
@@ -47,7 +49,8 @@ impl World {
 
     #[inline(never)]
     pub(in crate::world) fn batch_view(&self) -> Shared<BatchView> {
-        let (plan, counts) = (&self.batch().plan, &self.batch().counts);
+        let plan = &self.batch().plan;
+        let counts = &self.batch().counts;
         let mut jobs: Vec<_> = (0..plan.stages.len()).map(|job| self.job_view(job)).collect();
         let usage = self.count_running(&mut jobs);
         let queue = |(place, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
@@ -76,7 +79,8 @@ impl World {
     /// A job as if none of its tasks ran.
     fn job_view(&self, job: usize) -> BatchJobView {
         let batch = self.batch();
-        let (spec, progress) = (&batch.plan.spec.jobs[job], &batch.jobs[job]);
+        let spec = &batch.plan.spec.jobs[job];
+        let progress = &batch.jobs[job];
         let stage = |(place, stage): (usize, &super::plan::StagePlan)| {
             let tasks = stage.tasks.len() as u32;
             let done =
@@ -130,10 +134,12 @@ impl World {
             let job = &mut jobs[member.job];
             job.status = BatchStatus::Running;
             let stage = &mut job.stages[member.stage];
-            match member.is_copy {
-                true => stage.copies += 1,
-                false if running.since > self.now => stage.fetching += 1,
-                false => stage.running += 1,
+            if member.is_copy {
+                stage.copies += 1;
+            } else if running.since > self.now {
+                stage.fetching += 1;
+            } else {
+                stage.running += 1;
             }
         }
         usage

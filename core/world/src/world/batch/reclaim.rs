@@ -17,8 +17,11 @@ type Victims = (u128, Vec<Assignment>);
 impl BatchScheduler<'_> {
     /// The room that a job may take from other queues; `None` when that is not enough.
     pub fn claim(&mut self, ask: TaskRequest) -> Option<Claim> {
-        let (own, count) = (self.batch.plan.queue_of[ask.job], ask.count as u64);
-        let (mut room, mut usage, mut taken) = (self.free_capacity.clone(), self.usage.clone(), Vec::new());
+        let own = self.batch.plan.queue_of[ask.job];
+        let count = ask.count as u64;
+        let mut room = self.free_capacity.clone();
+        let mut usage = self.usage.clone();
+        let mut taken = Vec::new();
         let mut candidates: Vec<Option<Vec<Victims>>> = vec![None; self.batch.plan.jobs_by_queue.len()];
         let mut fit = room.count(&ask.need);
         while fit < count {
@@ -52,7 +55,8 @@ impl BatchScheduler<'_> {
     fn candidates(&mut self, queue: usize) -> Vec<Victims> {
         let mut all = Vec::new();
         for &job in &self.batch.plan.jobs_by_queue[queue] {
-            let (stage, progress) = (self.stage(job), &self.batch.jobs[job]);
+            let stage = self.stage(job);
+            let progress = &self.batch.jobs[job];
             let mut running: Vec<_> =
                 self.ledger.jobs[job].assignments.iter().filter(|it| it.recall.is_none()).copied().collect();
             // Two queues could take the same room from each other for ever without the clock moving.

@@ -111,7 +111,8 @@ impl<'a> BatchScheduler<'a> {
 
     /// `None` for a job that has nothing to start.
     pub fn request(&self, job: usize) -> Option<TaskRequest> {
-        let (ledgers, progress) = (&self.ledger.jobs[job], &self.batch.jobs[job]);
+        let ledgers = &self.ledger.jobs[job];
+        let progress = &self.batch.jobs[job];
         ledgers.waiting.front()?;
         let missing = self.stage(job).gang_size.saturating_sub(progress.done);
         let count = match if missing > 1 { ledgers.placed_originals(progress.stage).count() } else { missing } {
@@ -125,7 +126,8 @@ impl<'a> BatchScheduler<'a> {
     /// What jobs ask for and their queues may hold, in the order in which they are served. A job that waits for its queue to
     /// fall below its `max` is not passed within that queue, unless every job may pass.
     pub fn requests(&self) -> Vec<TaskRequest> {
-        let (plan, mut asks) = (&self.batch.plan, Vec::new());
+        let plan = &self.batch.plan;
+        let mut asks = Vec::new();
         for queue in self.usage.order() {
             for ask in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
                 if self.usage.admits(queue, ask.total()) {
@@ -142,7 +144,8 @@ impl<'a> BatchScheduler<'a> {
     }
 
     fn next(&mut self) -> Option<Step> {
-        let (spec, asks) = (&self.batch.plan.spec, self.requests());
+        let spec = &self.batch.plan.spec;
+        let asks = self.requests();
         if let Some(claim) = &self.ledger.claim {
             let own = asks.iter().find(|ask| ask.job == claim.job);
             if let Some(places) = own.and_then(|ask| self.choose(*ask, None, false)) {
@@ -153,7 +156,9 @@ impl<'a> BatchScheduler<'a> {
             }
         }
         let may_claim = spec.reclaim && self.ledger.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
-        let (mut blocked, mut reservation, mut claimed) = (Vec::new(), None, Vec::new());
+        let mut blocked = Vec::new();
+        let mut reservation = None;
+        let mut claimed = Vec::new();
         // Jobs that are alike are many, and each count goes over all nodes.
         let mut counted: Option<(Resources, u64)> = None;
         for ask in asks {
@@ -231,7 +236,9 @@ impl<'a> BatchScheduler<'a> {
         mut reservation: Option<Reservation>,
         may_pass: bool,
     ) -> Option<Vec<(TaskId, NodeId)>> {
-        let (stage, ledgers, need) = (self.stage(ask.job), &self.ledger.jobs[ask.job], &ask.need);
+        let stage = self.stage(ask.job);
+        let ledgers = &self.ledger.jobs[ask.job];
+        let need = &ask.need;
         let local = |(task, index): (TaskId, usize), room: &FreeCapacity, reservation: Option<&Reservation>| {
             self.node_for((task, need), &mut stage.block_holders(index).iter().copied(), room, reservation)
         };
@@ -249,7 +256,8 @@ impl<'a> BatchScheduler<'a> {
                 return None;
             }
         }
-        let (mut room, mut places) = (self.free_capacity.clone(), Vec::new());
+        let mut room = self.free_capacity.clone();
+        let mut places = Vec::new();
         for &(task, index) in ledgers.waiting.iter().take(ask.count) {
             let anywhere = || self.node_for((task, need), &mut room.nodes(), &room, reservation.as_ref());
             let node = local((task, index), &room, reservation.as_ref()).or_else(anywhere)?;
@@ -342,7 +350,8 @@ impl World {
             let mut scheduler = self.batch_scheduler(control);
             let step = scheduler.next();
             let BatchScheduler { skipping, wake_at: again, .. } = scheduler;
-            let (now, ledgers) = (self.now, self.batch_mut().batch_ledger_mut(control));
+            let now = self.now;
+            let ledgers = self.batch_mut().batch_ledger_mut(control);
             for job in skipping {
                 ledgers.jobs[job].skipping_since.get_or_insert(now);
             }
@@ -352,7 +361,9 @@ impl World {
                 Some(Step::Hold(ask, node)) => {
                     let holds = &mut ledgers.jobs[ask.job].held_nodes;
                     holds.push(node);
-                    let (job, held, needed) = (ask.job as u16, holds.len() as u32, ask.count as u32);
+                    let job = ask.job as u16;
+                    let held = holds.len() as u32;
+                    let needed = ask.count as u32;
                     self.emit_job_event(
                         sink,
                         Site::Control(control),

@@ -58,8 +58,11 @@ impl World {
 
     /// At most so many tasks of a job that are to be copied, with their progress. Takes room for them.
     fn slow_tasks(&self, scheduler: &mut BatchScheduler, job: usize, most: usize) -> Vec<(BatchTask, f64)> {
-        let (batch, need) = (scheduler.batch, scheduler.need(job));
-        let (ledgers, progress, late) = (&scheduler.ledger.jobs[job], &batch.jobs[job], batch.plan.spec.late);
+        let batch = scheduler.batch;
+        let need = scheduler.need(job);
+        let ledgers = &scheduler.ledger.jobs[job];
+        let progress = &batch.jobs[job];
+        let late = batch.plan.spec.late;
         let is_due = most > 0
             && ledgers.waiting.is_empty()
             && !ledgers.assignments.is_empty()
@@ -67,7 +70,8 @@ impl World {
         if !is_due || progress.slots.is_empty() || scheduler.free_capacity.count(&need) == 0 {
             return Vec::new();
         }
-        let (mut members, mut running) = (Vec::new(), Vec::new());
+        let mut members = Vec::new();
+        let mut running = Vec::new();
         for given in
             ledgers.placed_originals(progress.stage).filter(|given| given.recall.is_none() && given.since < self.now)
         {

@@ -40,8 +40,10 @@ impl World {
     pub(super) fn begin_stage(&mut self, job: usize, sink: &mut AnySink<'_>) {
         let plan = Arc::clone(&self.batch().plan);
         let progress = &mut self.batch_mut().jobs[job];
-        let (stage, cause) = (progress.stage, progress.cause);
-        let (class, tasks) = (plan.stages[job][stage].class, plan.stages[job][stage].tasks.len());
+        let stage = progress.stage;
+        let cause = progress.cause;
+        let class = plan.stages[job][stage].class;
+        let tasks = plan.stages[job][stage].tasks.len();
         progress.slots = vec![Slot::default(); tasks];
         let began = JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
         let cause = self.emit_job_event(sink, Site::Client(class), cause, began);
@@ -63,7 +65,8 @@ impl World {
         let batch = self.batch_mut();
         let progress = &mut batch.jobs[job];
         let Some(slot) = progress.slots.get_mut(index) else { return };
-        (slot.live[usize::from(is_copy)], slot.is_copied) = (Some(task), is_copy);
+        slot.live[usize::from(is_copy)] = Some(task);
+        slot.is_copied = is_copy;
         batch.tasks.push(BatchTask {
             task,
             job,
@@ -73,7 +76,9 @@ impl World {
             checkpointed_work: Default::default(),
         });
         let stage = &batch.plan.stages[job][progress.stage];
-        let (class, work, traits) = (stage.class, stage.tasks[index].work[usize::from(is_copy)], stage.attributes);
+        let class = stage.class;
+        let work = stage.tasks[index].work[usize::from(is_copy)];
+        let traits = stage.attributes;
         self.submit(class, work, traits, None, cause, sink);
     }
 
@@ -93,7 +98,8 @@ impl World {
         };
         let Some(member) = self.batch().batch_task(task) else { return };
         let Some(known) = self.tasks.get(task) else { return };
-        let (work, took) = (known.work, self.now.since(known.dispatched_at));
+        let work = known.work;
+        let took = self.now.since(known.dispatched_at);
         let batch = self.batch_mut();
         if batch.cancellation(task).is_some() {
             batch.cancelled.retain(|(cancelled, _)| *cancelled != task);
@@ -146,7 +152,8 @@ impl World {
         if progress.stage + 1 == batch.plan.stages[job].len() {
             return self.end_job(site, job, false, cause, sink);
         }
-        let (stage, previous_outputs) = (progress.stage + 1, std::mem::take(&mut progress.outputs));
+        let stage = progress.stage + 1;
+        let previous_outputs = std::mem::take(&mut progress.outputs);
         *progress = JobProgress { stage, previous_outputs, cause, started: progress.started, ..JobProgress::default() };
         // Not from within the record of a command.
         self.set_timer_at(self.now, Timer::BeginStage(job as u16));
@@ -169,9 +176,11 @@ impl World {
     /// The name of a task of a job: its class and number, the job before them where classes are shared, a prime for a copy.
     #[inline(never)]
     pub(in crate::world) fn batch_task_name(&self, task: TaskId) -> Option<String> {
-        let (batch, member) = (self.batch(), self.batch().batch_task(task)?);
+        let batch = self.batch();
+        let member = self.batch().batch_task(task)?;
         let jobs = &batch.plan.spec.jobs;
-        let (job, prime) = (&jobs[member.job], if member.is_copy { "'" } else { "" });
+        let job = &jobs[member.job];
+        let prime = if member.is_copy { "'" } else { "" };
         let stage = &job.stages[member.stage];
         let own = format!("{}-{}{prime}", job.class_of(stage), member.index + 1);
         Some(if jobs.len() > 1 && stage.name.is_some() { format!("{}/{own}", job.name) } else { own })

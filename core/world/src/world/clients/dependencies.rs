@@ -178,10 +178,12 @@ impl World {
             let record = task.and_then(|task| self.ledger().get(task));
             VertexProgress {
                 task,
-                status: match () {
-                    () if rejected => Some(TaskStatus::Rejected),
-                    () if done_on.is_some() => Some(TaskStatus::Completed),
-                    () => record.and_then(|record| record.status),
+                status: if rejected {
+                    Some(TaskStatus::Rejected)
+                } else if done_on.is_some() {
+                    Some(TaskStatus::Completed)
+                } else {
+                    record.and_then(|record| record.status)
                 },
                 running: task.and_then(|task| self.tasks.get(task)).is_some_and(|task| task.running_count > 0),
                 free: graph.before(place).iter().all(|other| self.dependencies[*other as usize].done_on.is_some()),

@@ -358,7 +358,8 @@ impl World {
                 }
             }
             MessageBody::Announce { term, .. } if term >= gateway.term => {
-                (gateway.term, gateway.leader) = (term, from);
+                gateway.term = term;
+                gateway.leader = from;
                 gateway.search = LeaderSearch::default();
                 let all: Vec<_> = gateway.requests.iter().map(|(number, _)| number).collect();
                 for number in all {

@@ -37,7 +37,8 @@ impl KeyNames {
         if let Some(known) = self.find(name) {
             return known;
         }
-        let (name, place): (Arc<str>, _) = (name.into(), self.names.len() as u32);
+        let name: Arc<str> = name.into();
+        let place = self.names.len() as u32;
         self.names.push(name.clone());
         self.positions.insert(name, place);
         TaskKey::Named(place)

@@ -160,7 +160,9 @@ impl World {
 
     /// A fault has struck, while `leader` led.
     pub(in crate::world) fn note_leader_fault(&mut self, leader: ReplicaId) {
-        let (fault, site, led) = (self.now, Site::Control(leader), Term(self.current_term(leader)));
+        let fault = self.now;
+        let site = Site::Control(leader);
+        let led = Term(self.current_term(leader));
         let is_cut = self.network.cuts().iter().any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
         let is_down = !self.control_nodes[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_healthy());
         if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
@@ -210,8 +212,10 @@ mod tests {
         for (sent, answered) in [(200, 220), (210, 230), (500, 520), (510, 530), (520, 640), (530, 700)] {
             probe.on_answer(at(sent + 1_000), Duration::ZERO, at(answered + 1_000));
         }
-        assert_eq!((probe.outages.longest.0, probe.outages.total.0), (480_000, 480_000));
+        assert_eq!(probe.outages.longest.0, 480_000);
+        assert_eq!(probe.outages.total.0, 480_000);
         let activity = probe.figures(at(2_220), Time::NEVER, false);
-        assert!(activity.unavailable && activity.longest_outage == 1.0);
+        assert!(activity.unavailable);
+        assert!(activity.longest_outage == 1.0);
     }
 }

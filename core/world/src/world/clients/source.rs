@@ -114,7 +114,8 @@ impl Tasks {
     /// Another discipline is in force: what the one before remembered of tasks means nothing to it.
     pub fn forget_marks(&mut self) {
         for task in &mut self.known {
-            (task.queue_mark, task.unspent_slice) = (0, Duration::ZERO);
+            task.queue_mark = 0;
+            task.unspent_slice = Duration::ZERO;
         }
     }
 
@@ -145,7 +146,8 @@ impl Tasks {
         }
         while self.known.len() > RETAINED && self.settled > 0 {
             self.known.pop_front();
-            (self.forgotten, self.settled) = (self.forgotten + 1, self.settled - 1);
+            self.forgotten += 1;
+            self.settled -= 1;
         }
         self.known.push_back(task);
         TaskId(self.forgotten + (self.known.len() - 1) as u32)
@@ -228,7 +230,9 @@ impl World {
         } else {
             let cursor = state.cursor;
             let listed = &setup.listed_tasks[cursor as usize];
-            let (class, work, traits) = (listed.class, listed.work, listed.attributes);
+            let class = listed.class;
+            let work = listed.work;
+            let traits = listed.attributes;
             state.cursor += 1;
             let next = setup.listed_tasks.get(cursor as usize + 1).map(|task| task.arrival);
             self.schedule_arrival(source, next);
@@ -245,9 +249,10 @@ impl World {
         listed: Option<(u16, u32)>,
         sink: &mut AnySink<'_>,
     ) {
-        match self.has_clients() {
-            true => self.start_open_request(source, task, listed, sink),
-            false => self.submit(class, work, traits, listed, None, sink),
+        if self.has_clients() {
+            self.start_open_request(source, task, listed, sink)
+        } else {
+            self.submit(class, work, traits, listed, None, sink)
         }
     }
 

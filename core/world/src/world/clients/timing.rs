@@ -29,7 +29,9 @@ impl Task {
 
     pub fn begin_io(&mut self, flow: &mut Flow, now: Time, until: Time) {
         if self.running_count == 0 && self.ended_at.is_none() && !self.in_io {
-            (self.in_io, self.busy_since, self.io_ends) = (true, now, until);
+            self.in_io = true;
+            self.busy_since = now;
+            self.io_ends = until;
             flow.block(now);
         }
     }
@@ -37,7 +39,8 @@ impl Task {
     #[inline]
     pub fn end_io(&mut self, flow: &mut Flow, now: Time) {
         if self.in_io {
-            (self.in_io, self.busy_time) = (false, self.busy_time + now.since(self.busy_since));
+            self.in_io = false;
+            self.busy_time += now.since(self.busy_since);
             flow.unblock(now);
         }
     }

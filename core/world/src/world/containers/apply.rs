@@ -106,7 +106,8 @@ impl World {
         let Some(known) = self.services.container_info.get_mut(container.index()) else { return };
         let service = known.service;
         if let Some(record) = record.filter(|record| record.status != known.status) {
-            (known.status, known.since) = (record.status, now);
+            known.status = record.status;
+            known.since = now;
         }
         if self.services.metrics[service.index()].ready_at.is_none() && self.is_ready(service) {
             self.services.metrics[service.index()].ready_at = Some(now);
@@ -117,11 +118,10 @@ impl World {
     pub(in crate::world) fn is_ready(&self, service: ServiceId) -> bool {
         let containers = self.ledger().containers();
         let is_job = self.setup.services[service.index()].is_job();
-        let done =
-            containers.iter().filter(|(_, record)| record.service == service).filter(|(_, record)| match is_job {
-                true => record.status == ContainerStatus::Completed,
-                false => record.is_ready(),
-            });
+        let done = containers
+            .iter()
+            .filter(|(_, record)| record.service == service)
+            .filter(|(_, record)| if is_job { record.status == ContainerStatus::Completed } else { record.is_ready() });
         let desired = containers.services()[service.index()].replicas;
         desired > 0 && done.count() >= usize::from(desired)
     }

@@ -54,7 +54,8 @@ impl ServiceSetup {
         let place = |name: &String| scenario.services.iter().position(|service| service.name == *name);
         let setup = |(spec, wave): (&ServiceSpec, u16)| {
             let amount = |request: Option<f64>, limit: Option<f64>| milli(request.or(limit).unwrap_or(0.0));
-            let (requests, limits) = (&spec.requests, &spec.limits);
+            let requests = &spec.requests;
+            let limits = &spec.limits;
             let depends_on = spec.depends_on.iter();
             let demand = Resources {
                 cpu: amount(requests.cpu, limits.cpu),
@@ -219,35 +220,38 @@ impl World {
                 let others = ledger.containers().services().iter().enumerate();
                 let others = others.filter(|(place, _)| *place != service.index());
                 let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
-                match () {
-                    () if self.setup.services[service.index()].is_daemon() => {
-                        Err("it has one container on each node that takes it".to_owned())
-                    }
-                    () if ledger.containers().services()[service.index()].replicas == *replicas => {
-                        Err(format!("it has {replicas} containers already"))
-                    }
-                    () if others + usize::from(*replicas) > CONTAINERS => {
-                        Err(format!("more than {CONTAINERS} containers in all"))
-                    }
-                    () => Ok(()),
+                if self.setup.services[service.index()].is_daemon() {
+                    Err("it has one container on each node that takes it".to_owned())
+                } else if ledger.containers().services()[service.index()].replicas == *replicas {
+                    Err(format!("it has {replicas} containers already"))
+                } else if others + usize::from(*replicas) > CONTAINERS {
+                    Err(format!("more than {CONTAINERS} containers in all"))
+                } else {
+                    Ok(())
                 }
             }),
             Input::Drain(name) | Input::Uncordon(name) => self.node_by_name(name).and_then(|node| {
                 let drain = matches!(input, Input::Drain(_));
-                match () {
-                    () if self.workers[node.index()].removed => Err(format!("{name} was taken out of service")),
-                    () if ledger.node(node).cordoned != drain => Ok(()),
-                    () if drain => Err(format!("{name} is being drained already")),
-                    () => Err(format!("{name} is not drained")),
+                if self.workers[node.index()].removed {
+                    Err(format!("{name} was taken out of service"))
+                } else if ledger.node(node).cordoned != drain {
+                    Ok(())
+                } else if drain {
+                    Err(format!("{name} is being drained already"))
+                } else {
+                    Err(format!("{name} is not drained"))
                 }
             }),
             Input::Down(_) | Input::Up(_) => {
                 let up = matches!(input, Input::Up(_));
-                match () {
-                    () if self.services.is_empty() => Err("there are no services".to_owned()),
-                    () if ledger.containers().is_down() == up => Ok(()),
-                    () if up => Err("services run already".to_owned()),
-                    () => Err("services are stopped already".to_owned()),
+                if self.services.is_empty() {
+                    Err("there are no services".to_owned())
+                } else if ledger.containers().is_down() == up {
+                    Ok(())
+                } else if up {
+                    Err("services run already".to_owned())
+                } else {
+                    Err("services are stopped already".to_owned())
                 }
             }
             _ => return None,
@@ -348,12 +352,12 @@ impl World {
 
     fn check_update(&self, service: ServiceId) -> Result<(), String> {
         let setup = &self.setup.services[service.index()];
-        match () {
-            () if setup.is_job() => Err(format!("{} is a job: its containers run once", setup.spec.name)),
-            () if self.services.versions.iter().map(Vec::len).sum::<usize>() >= VERSIONS => {
-                Err(format!("more than {VERSIONS} versions"))
-            }
-            () => Ok(()),
+        if setup.is_job() {
+            Err(format!("{} is a job: its containers run once", setup.spec.name))
+        } else if self.services.versions.iter().map(Vec::len).sum::<usize>() >= VERSIONS {
+            Err(format!("more than {VERSIONS} versions"))
+        } else {
+            Ok(())
         }
     }
 

@@ -57,9 +57,10 @@ impl World {
                 }
                 Payload::Command { ref command, stamp } => {
                     let is_report = matches!(command, Command::Finish { .. } | Command::Return { .. });
-                    let outcome = match is_report && node.ledger.knows(command) {
-                        true => Outcome::Ignored,
-                        false => node.ledger.record(stamp, index, command),
+                    let outcome = if is_report && node.ledger.knows(command) {
+                        Outcome::Ignored
+                    } else {
+                        node.ledger.record(stamp, index, command)
                     };
                     if node.serving || self.is_first_apply(index) {
                         self.on_applied(control, (index, entry.term, stamp), command, outcome, cause, sink);

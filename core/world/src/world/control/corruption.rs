@@ -114,7 +114,8 @@ impl World {
     /// Restarts a node whose disk has corrupted entries, as far as its reaction lets it.
     #[inline(never)]
     pub(in crate::world) fn restart_corrupted(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let (site, reaction) = (Site::Control(control), self.disks().checksums);
+        let site = Site::Control(control);
+        let reaction = self.disks().checksums;
         self.stop_repair(control);
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let Some(&(first, _)) = replica.disk.corrupted_entries.first() else { return };

@@ -167,8 +167,10 @@ mod tests {
         for write in [append(2), append(3), vote(2)] {
             disk.write(write);
         }
-        assert_eq!((term_and_last(&disk), disk.unsynced_count()), ((2, 3), 2));
-        assert_eq!((disk.crash(), term_and_last(&disk)), (2, (1, 2)));
+        assert_eq!(term_and_last(&disk), (2, 3));
+        assert_eq!(disk.unsynced_count(), 2);
+        assert_eq!(disk.crash(), 2);
+        assert_eq!(term_and_last(&disk), (1, 2));
         assert_eq!(disk.crash(), 0, "it owes nothing any more");
     }
 
@@ -177,7 +179,8 @@ mod tests {
         let mut disk = Disk::new(Duration::ZERO);
         disk.write(append(1));
         disk.set_unsynced_max(8);
-        assert_eq!((disk.crash(), term_and_last(&disk)), (0, (0, 1)));
+        assert_eq!(disk.crash(), 0);
+        assert_eq!(term_and_last(&disk), (0, 1));
     }
 
     #[test]
@@ -186,6 +189,8 @@ mod tests {
         disk.set_unsynced_max(8);
         disk.write(append(1));
         disk.set_unsynced_max(0);
-        assert_eq!((disk.unsynced_max(), disk.crash(), term_and_last(&disk)), (0, 0, (0, 1)));
+        assert_eq!(disk.unsynced_max(), 0);
+        assert_eq!(disk.crash(), 0);
+        assert_eq!(term_and_last(&disk), (0, 1));
     }
 }

@@ -130,7 +130,9 @@ impl World {
         mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let (mut writes, mut responds, mut has_rest) = (false, false, false);
+        let mut writes = false;
+        let mut responds = false;
+        let mut has_rest = false;
         for effect in out.effects() {
             match *effect {
                 Effect::Note(note) if !note.is_news() => {}
@@ -142,8 +144,14 @@ impl World {
                 }
                 Effect::SetTimer { timer, min, max } => self.set_timer::<P>(control, timer, min, max),
                 Effect::CancelTimer(timer) => self.cancel_timer(control, P::any_timer(timer)),
-                Effect::Persist(_) => (writes, has_rest) = (true, true),
-                Effect::Respond(_) => (responds, has_rest) = (true, true),
+                Effect::Persist(_) => {
+                    writes = true;
+                    has_rest = true;
+                }
+                Effect::Respond(_) => {
+                    responds = true;
+                    has_rest = true;
+                }
                 _ => has_rest = true,
             }
         }
@@ -245,7 +253,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let (mut snapshot, mut effects) = (None, out.drain());
+        let mut snapshot = None;
+        let mut effects = out.drain();
         for effect in &mut effects {
             match effect {
                 Effect::Persist(write) => {
@@ -305,7 +314,9 @@ impl World {
             });
         let item = Timer::Replica { control, index: place as u16 };
         if let Some(set) = &mut timers[place] {
-            (set.set_at, set.due, set.overdue) = (self.now, due, false);
+            set.set_at = self.now;
+            set.due = due;
+            set.overdue = false;
             set.id = self.event_queue.reset(set.id, due, Rank::Timer, item);
             return;
         }

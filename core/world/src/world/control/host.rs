@@ -74,7 +74,8 @@ impl World {
     /// Makes the control nodes of a replicated control plane. The workers are there already.
     pub(in crate::world) fn init_control_nodes(&mut self, control: &ControlPolicy, scenario: &Scenario) {
         let Plan::Replicas { nodes, sync: sync_time, sessions, params } = *control.build() else { return };
-        let (seed, regions) = (scenario.seed, &scenario.network.control);
+        let seed = scenario.seed;
+        let regions = &scenario.network.control;
         let voters = ReplicaSet::first(nodes as usize);
         let gateway = crate::world::clients::gateway::Gateway::new(self.setup.classes.len(), sessions as usize);
         let mut initial_ledger = self.control_nodes[0].ledger.clone();
@@ -162,12 +163,14 @@ impl World {
     /// Makes the replica of a node from what is on its disk.
     fn load_replica(&mut self, control: ReplicaId, out: &mut Outbox<Process>) {
         let Some(plane) = &self.replicated_plane else { return };
-        let (params, initial) = (plane.params, plane.initial_ledger.clone());
+        let params = plane.params;
+        let initial = plane.initial_ledger.clone();
         let node = &mut self.control_nodes[control.index()];
         let Some(replica) = &mut node.replica else { return };
-        let membership = match plane.initial_membership.voters.contains(control) {
-            true => plane.initial_membership,
-            false => Membership::default(),
+        let membership = if plane.initial_membership.voters.contains(control) {
+            plane.initial_membership
+        } else {
+            Membership::default()
         };
         node.ledger = (*initial).clone();
         replica.applied = Index::ZERO;
@@ -189,7 +192,8 @@ impl World {
         let told = self.emit(sink, Site::Control(violation.replica), cause, EventKind::Broken { violation });
         self.counts.violations += 1;
         if self.violation.is_none() {
-            (self.violation, self.violation_seq) = (Some(violation), told);
+            self.violation = Some(violation);
+            self.violation_seq = told;
         }
     }
 

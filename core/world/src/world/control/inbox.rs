@@ -108,9 +108,10 @@ impl World {
         envelope: &Envelope,
         sink: &mut AnySink<'_>,
     ) {
-        match self.reads_at_once(control) {
-            true => self.on_control_input(control, envelope.from, &envelope.body, envelope.cause, sink),
-            false => self.receive(control, DeferredInput::Envelope(*envelope), sink),
+        if self.reads_at_once(control) {
+            self.on_control_input(control, envelope.from, &envelope.body, envelope.cause, sink)
+        } else {
+            self.receive(control, DeferredInput::Envelope(*envelope), sink)
         }
     }
 
@@ -124,9 +125,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        match self.reads_at_once(control) {
-            true => self.step_on_message([from, control], message, cause, sink),
-            false => self.receive(control, DeferredInput::Packet { from, message, cause }, sink),
+        if self.reads_at_once(control) {
+            self.step_on_message([from, control], message, cause, sink)
+        } else {
+            self.receive(control, DeferredInput::Packet { from, message, cause }, sink)
         }
     }
 

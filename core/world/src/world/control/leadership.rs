@@ -99,7 +99,8 @@ impl World {
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
         let is_lapse = has_leases && replica.is_primary(control);
-        let (choices, term) = (NotServing::choices(&node.ledger), replica.serving_term);
+        let choices = NotServing::choices(&node.ledger);
+        let term = replica.serving_term;
         let last_index = replica.last_index();
         replica.not_serving =
             is_lapse.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now, last_index }));
@@ -127,9 +128,10 @@ impl World {
         replica.serving_term = term;
         node.serving = true;
         let is_renewal = self.counts.last_leadership.replace((control, term)) == Some((control, term));
-        match is_renewal {
-            true => self.counts.leadership_renewals += 1,
-            false => self.counts.leaderships += 1,
+        if is_renewal {
+            self.counts.leadership_renewals += 1;
+        } else {
+            self.counts.leaderships += 1;
         }
         self.update_availability();
         self.count_lost_writes();

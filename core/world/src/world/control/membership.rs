@@ -19,10 +19,7 @@ impl World {
         let asked = |name: &str, wanted: fn(&Membership, ReplicaId) -> bool, otherwise: &str| {
             let id = self.member(name)?;
             let members = self.members().ok_or("there is no leader")?;
-            match wanted(&members, id) {
-                true => Ok(()),
-                false => Err(format!("{name} {otherwise}")),
-            }
+            if wanted(&members, id) { Ok(()) } else { Err(format!("{name} {otherwise}")) }
         };
         let there = |name: &str| match self.control_by_name(name) {
             Some(_) => Ok(()),

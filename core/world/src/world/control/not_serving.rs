@@ -79,7 +79,9 @@ impl ControlNode {
         }
         if term == replica.serving_term && choices == NotServing::choices(&self.ledger) {
             let Dispatcher { balancer, predictor, rng, .. } = before;
-            (dispatcher.balancer, dispatcher.predictor, dispatcher.rng) = (balancer, predictor, rng);
+            dispatcher.balancer = balancer;
+            dispatcher.predictor = predictor;
+            dispatcher.rng = rng;
         }
     }
 }

@@ -226,9 +226,10 @@ impl World {
 
     /// Proposes a command on behalf of an input.
     pub(in crate::world) fn propose_for_input(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        match self.replicated_plane.is_some() {
-            true => self.send_request(command, cause, sink),
-            false => self.propose(ReplicaId(0), command, ProposalContext::of(cause), sink),
+        if self.replicated_plane.is_some() {
+            self.send_request(command, cause, sink)
+        } else {
+            self.propose(ReplicaId(0), command, ProposalContext::of(cause), sink)
         }
     }
 
@@ -273,10 +274,12 @@ impl World {
     ) -> Option<Seq> {
         let now = self.now;
         let task = self.tasks.get_mut(id)?;
-        let promise = match () {
-            () if task.ended_at.is_some() => Some(Invariant::ExactlyOnce),
-            () if task.attempt != attempt => Some(Invariant::Fencing),
-            () => None,
+        let promise = if task.ended_at.is_some() {
+            Some(Invariant::ExactlyOnce)
+        } else if task.attempt != attempt {
+            Some(Invariant::Fencing)
+        } else {
+            None
         };
         if let Some(invariant) = promise {
             let violation = Violation { invariant, replica: control, term: Term(0), index: Index::ZERO };

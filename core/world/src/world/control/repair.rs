@@ -140,7 +140,9 @@ impl World {
         if replica.repairing.is_none() || disk.full || !disk.corrupted_entries.contains(&about) {
             return;
         }
-        let (site, index, damaged) = (Site::Control(control), about.0, disk.corrupted_entries.len());
+        let site = Site::Control(control);
+        let index = about.0;
+        let damaged = disk.corrupted_entries.len();
         let event = match answer {
             Answer::Copy(entry) => {
                 disk.rewrite(&|storage| overwrite(storage, index, &entry));

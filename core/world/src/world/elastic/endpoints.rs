@@ -56,10 +56,12 @@ impl Endpoints {
         let demands = drawn.chain(listed).filter(|(of, _)| *of == class).map(|(_, traits)| traits.demand);
         let request_max =
             demands.fold(Resources::default(), |request_max, demand| combine(&request_max, &demand, u32::max));
-        let (limits, requests) = (&setup.services[service.index()].spec.limits, setup.services[service.index()].demand);
+        let limits = &setup.services[service.index()].spec.limits;
+        let requests = setup.services[service.index()].demand;
         // Memory and disk that a container does not state are those of its node.
         let stated = |limit: Option<f64>, request| limit.map_or(if request > 0 { request } else { u32::MAX }, milli);
-        let (memory, disk) = (stated(limits.memory, requests.memory), stated(limits.disk, requests.disk));
+        let memory = stated(limits.memory, requests.memory);
+        let disk = stated(limits.disk, requests.disk);
         let size = Resources { cpu: limits.cpu.map_or(requests.cpu, milli), memory, disk };
         Self { service, class, size, request_max, entries: Vec::new(), nodes: 0, backlog: Gauge::default() }
     }
@@ -86,7 +88,8 @@ impl Endpoints {
         for (id, record) in containers.iter().filter(|(id, record)| record.is_ready() && !known.contains(id)) {
             if let Some(node) = record.node.filter(|_| record.service == self.service) {
                 let entry = self.vacant_on(world, node);
-                (entry.container, entry.is_ready) = (Some(id), false);
+                entry.container = Some(id);
+                entry.is_ready = false;
             }
         }
         for entry in &mut self.entries {
@@ -139,7 +142,8 @@ impl World {
         let mut fixed = std::mem::take(&mut state!(self).fixed_endpoints);
         scalers.iter_mut().map(|scaler| &mut scaler.endpoints).chain(&mut fixed).for_each(|it| it.sync(self));
         let elastic = state!(self);
-        (elastic.scalers, elastic.fixed_endpoints) = (scalers, fixed);
+        elastic.scalers = scalers;
+        elastic.fixed_endpoints = fixed;
     }
 
     pub(in crate::world) fn endpoints_of(&self, class: ClassId) -> Option<&Endpoints> {
@@ -199,14 +203,16 @@ impl World {
     ) -> (Vec<NodeState>, Vec<Host>) {
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let candidate = |(id, entry): (NodeId, &Endpoint)| {
-            let (host, name) = ((entry.node, entry.container), entry.name.clone());
+            let host = (entry.node, entry.container);
+            let name = entry.name.clone();
             let Some(node) = dispatcher.nodes.get(entry.node.index()) else {
                 return (NodeState { removed: true, up: false, ..NodeState::idle(id, name, 1) }, host);
             };
-            let (removed, is_down) =
-                (node.removed || entry.container.is_none(), dispatcher.liveness[node.id.index()].suspected);
+            let removed = node.removed || entry.container.is_none();
+            let is_down = dispatcher.liveness[node.id.index()].suspected;
             let up = entry.is_ready && !removed && !is_down && !self.is_barred(node.id);
-            let ((active, backlog), capacity) = (dispatcher.routed.load(host), endpoints.capacity_on(&node.capacity));
+            let (active, backlog) = dispatcher.routed.load(host);
+            let capacity = endpoints.capacity_on(&node.capacity);
             (NodeState { id, name, removed, up, active, backlog, capacity, free: capacity, ..*node }, host)
         };
         (0..).map(NodeId).zip(&endpoints.entries).map(candidate).unzip()

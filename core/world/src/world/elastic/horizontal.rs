@@ -56,7 +56,8 @@ impl World {
     pub(super) fn scaler(&self, spec: &Horizontal, up_percents: impl Iterator<Item = Option<u32>>) -> Option<Scaler> {
         let endpoints = self.new_endpoints(&spec.service, &spec.class)?;
         let setup = &self.setup.services[endpoints.service.index()];
-        let (task, request) = (self.setup.class_attributes(endpoints.class).demand.cpu, setup.demand.cpu);
+        let task = self.setup.class_attributes(endpoints.class).demand.cpu;
+        let request = setup.demand.cpu;
         let most = setup.spec.limits.cpu.map_or(request, milli);
         let mut up = behavior(&spec.up, Behavior::up());
         for (policy, percent) in up.policies.iter_mut().zip(up_percents) {
@@ -90,9 +91,10 @@ impl World {
     }
 
     pub(super) fn scale_service(&mut self, place: u16, sink: &mut AnySink<'_>) {
-        let (all, now) = (self.elastic().spec.clone(), self.now);
-        let (spec, service) =
-            (&all.services[usize::from(place)], self.elastic().scalers[usize::from(place)].endpoints.service);
+        let all = self.elastic().spec.clone();
+        let now = self.now;
+        let spec = &all.services[usize::from(place)];
+        let service = self.elastic().scalers[usize::from(place)].endpoints.service;
         self.set_timer_after(spec.every, Timer::ScaleService(place));
         let containers = self.ledger().containers();
         let record = containers.services()[service.index()];
@@ -105,14 +107,16 @@ impl World {
         scaler.desired_totals = (scaler.desired_totals.0 + u64::from(from), scaler.desired_totals.1 + 1);
         let (by_metric, demand, measured) = scaler.measure(&mut self.workers, spec, now, from.into(), unready);
         let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
-        let (asked, replicas) = ((recommended, basis), (from, from));
+        let asked = (recommended, basis);
+        let replicas = (from, from);
         let turn = ScalingTurn { at: now, measured, by_metric, recommended: asked, replicas, limit: None };
         scaler.last_turn = Some(turn);
         if !may_act || scaler.last.is_some_and(|(order, _)| order > record.scale_order) {
             return; // a second order would count from a number that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
-        let (to, limit) = (step.desired as u16, limit_of(step, spec));
+        let to = step.desired as u16;
+        let limit = limit_of(step, spec);
         scaler.last_turn = Some(ScalingTurn { replicas: (from, to), limit, ..turn });
         let is_news = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
         if to == from && !is_news {
@@ -148,10 +152,12 @@ impl Scaler {
         let [request, most] = self.cpu;
         let period = spec.every.0 as f64;
         let mut pods = vec![Measured { request: request.into(), usage: Usage::Unready }; unready];
-        let (mut sum, mut cpu_sum) = (0.0, 0.0);
+        let mut sum = 0.0;
+        let mut cpu_sum = 0.0;
         for replica in self.endpoints.ready() {
             let is_younger = |length| replica.ready_since.is_some_and(|since| now.since(since) < length);
-            let (is_new, is_warming) = (is_younger(spec.every), is_younger(spec.warm_up));
+            let is_new = is_younger(spec.every);
+            let is_warming = is_younger(spec.warm_up);
             let is_believed = !is_younger(spec.initialization);
             let mut hosted = workers[replica.node.index()].replicas.iter_mut();
             let meters = hosted.find(|it| it.is_open() && Some(it.container) == replica.container);
@@ -162,15 +168,18 @@ impl Scaler {
                 self.history.add(now, used as u32);
             }
             let value = if spec.metric == ScaleMetric::Cpu { used } else { (busy * 1e3).round() };
-            let usage = match () {
-                () if spec.metric == ScaleMetric::Cpu && !is_believed => Usage::Unready,
-                () => Usage::Ready((!is_new).then_some(value as i64)),
+            let usage = if spec.metric == ScaleMetric::Cpu && !is_believed {
+                Usage::Unready
+            } else {
+                Usage::Ready((!is_new).then_some(value as i64))
             };
             // A forecast goes by the requests served, which neither a warm-up nor a young container distorts.
-            (sum, cpu_sum) = (sum + busy, cpu_sum + cpu);
+            sum += busy;
+            cpu_sum += cpu;
             pods.push(Measured { request: request.into(), usage });
         }
-        let (backlog, ready) = (self.endpoints.backlog.take_area(now) / period, self.endpoints.ready().count() as u32);
+        let backlog = self.endpoints.backlog.take_area(now) / period;
+        let ready = self.endpoints.ready().count() as u32;
         let [value, target] = [backlog, spec.target].map(|amount| (amount * 1e3).round() as u64);
         let tolerance = Tolerance { up: spec.tolerance, down: spec.tolerance };
         let (recommended, amount) = match spec.metric {
@@ -195,7 +204,10 @@ impl Scaler {
             ScaleMetric::TotalBacklog => (ready, backlog),
         };
         let recommended = self.script.as_mut().map_or(recommended, |script| {
-            let (value, target, slots, service) = (measured.1, spec.target, self.slots, spec.service.clone());
+            let value = measured.1;
+            let target = spec.target;
+            let slots = self.slots;
+            let service = spec.service.clone();
             script.recommend(AutoscalerMetrics {
                 replicas: current,
                 ready,
@@ -252,11 +264,14 @@ fn mean_usage(pods: &[Measured], unit: impl Fn(f64) -> f64) -> (u32, f64) {
 
 fn limit_of(Step { recommended, stabilized, desired }: Step, spec: &Horizontal) -> Option<ScaleLimit> {
     let bounded = |replicas: u32| replicas.clamp(spec.min.into(), spec.max.into());
-    match () {
-        () if desired == recommended => None,
-        () if desired == bounded(recommended) => Some(ScaleLimit::Bounds),
-        () if desired == bounded(stabilized) => Some(ScaleLimit::Window),
-        () => Some(ScaleLimit::Policy),
+    if desired == recommended {
+        None
+    } else if desired == bounded(recommended) {
+        Some(ScaleLimit::Bounds)
+    } else if desired == bounded(stabilized) {
+        Some(ScaleLimit::Window)
+    } else {
+        Some(ScaleLimit::Policy)
     }
 }
 

@@ -41,18 +41,20 @@ impl World {
     }
 
     fn bill(&self) -> Bill {
-        let (state, mut bill) = (self.elastic(), Bill::default());
+        let state = self.elastic();
+        let mut bill = Bill::default();
         // Members are in the order of their nodes.
         let mut members = state.pools.members.iter().peekable();
         for (node, worker) in (0..).map(NodeId).zip(&self.workers) {
             let pool = members.next_if(|member| member.node == node).map_or("", |it| &state.spec.pools[it.pool].name);
-            let (hours, price) =
-                (worker.left_at.unwrap_or(self.now).since(worker.joined_at).as_secs_f64() / 3_600.0, worker.price);
+            let hours = worker.left_at.unwrap_or(self.now).since(worker.joined_at).as_secs_f64() / 3_600.0;
+            let price = worker.price;
             match bill.lines.iter_mut().find(|line| line.pool == pool && line.price == price) {
                 Some(line) => line.hours += hours,
                 None => bill.lines.push(BillLine { pool: pool.to_owned(), hours, price }),
             }
-            (bill.total, bill.node_hours) = (bill.total + worker.cost(self.now), bill.node_hours + hours);
+            bill.total += worker.cost(self.now);
+            bill.node_hours += hours;
         }
         bill
     }

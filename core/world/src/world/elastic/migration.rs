@@ -82,7 +82,8 @@ impl World {
     fn update_members(&mut self) -> bool {
         let mut previous = None;
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            let (record, layout) = (self.ledger().node(node), &mut store!(self).layout);
+            let record = self.ledger().node(node);
+            let layout = &mut store!(self).layout;
             // The scenario's own nodes are members before a replicated ledger has heard of them.
             if layout.members().contains(&node) {
                 if record.down || record.removed || record.cordoned {
@@ -131,7 +132,8 @@ impl World {
         let open = self.ledger().open().filter_map(|(task, record)| Some((self.shard_read_by(task)?, record.node?)));
         let reads: Vec<_> = open.collect();
         for (shard, node) in unmapped {
-            let (store, holders) = (self.store(), self.ledger().shards().holders(shard));
+            let store = self.store();
+            let holders = self.ledger().shards().holders(shard);
             if !store.has(node, shard) || holders.contains(&node) {
                 continue;
             }
@@ -156,8 +158,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let (target_replicas, ledger) =
-            (self.store().target_replicas(shard), &self.control_nodes[control.index()].ledger);
+        let target_replicas = self.store().target_replicas(shard);
+        let ledger = &self.control_nodes[control.index()].ledger;
         let unwanted =
             ledger.shards().holders(shard).iter().copied().filter(|holder| !target_replicas.contains(holder));
         let from = unwanted.min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
@@ -254,7 +256,8 @@ impl World {
             let Some(Transfer { shard, from, timer, cause: begun }) = broken else { continue };
             self.event_queue.cancel(timer);
             let store = store!(self);
-            (store.transfers[to.index()].receives, store.transfers[from.index()].sends) = (None, false);
+            store.transfers[to.index()].receives = None;
+            store.transfers[from.index()].sends = false;
             store.transfers[to.index()].todo.push_back(shard);
             store.figures.aborted += 1;
             self.emit_adjustment(sink, to, cause.or(begun), Adjustment::ShardCopyAborted { shard, from, to });
@@ -263,7 +266,8 @@ impl World {
 
     /// Gives a node the speed that its transfers leave it. A speed that an input or a restart has set since is its new own.
     fn apply_transfer_load(&mut self, node: NodeId) {
-        let (worker, store) = (&self.workers[node.index()], store!(self));
+        let worker = &self.workers[node.index()];
+        let store = store!(self);
         if !worker.is_healthy() {
             return;
         }

@@ -61,7 +61,8 @@ pub(super) struct PendingDemand {
 
 impl Pools {
     pub fn new(seed: u64) -> Self {
-        let (figures, rng) = (PoolFigures::default(), Rng::stream(seed, "pools"));
+        let figures = PoolFigures::default();
+        let rng = Rng::stream(seed, "pools");
         Self { members: Vec::new(), orders: Vec::new(), last_add: None, figures, rng }
     }
 }
@@ -102,7 +103,8 @@ impl World {
     }
 
     fn grow(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let (spec, mut pending) = (self.elastic().spec.clone(), self.pending_at(control));
+        let spec = self.elastic().spec.clone();
+        let mut pending = self.pending_at(control);
         if pending.is_empty() {
             return;
         }
@@ -192,7 +194,8 @@ impl World {
     }
 
     pub(super) fn on_provisioned(&mut self, sink: &mut AnySink<'_>) {
-        let (spec, node) = (self.elastic().spec.clone(), NodeId(self.workers.len() as u16));
+        let spec = self.elastic().spec.clone();
+        let node = NodeId(self.workers.len() as u16);
         let pools = &mut state!(self).pools;
         let Some(place) = pools.orders.iter().position(|order| order.due <= self.now) else { return };
         let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(place);
@@ -203,10 +206,12 @@ impl World {
         if self.workers.len() == node.index() {
             return;
         }
-        let (in_service, pools) = (self.pool_members().count() as u32 + 1, &mut state!(self).pools);
+        let in_service = self.pool_members().count() as u32 + 1;
+        let pools = &mut state!(self).pools;
         pools.members.push(PoolNode { node, pool, unneeded: Unneeded::default(), retiring: None });
         pools.last_add = Some(self.now);
-        (pools.figures.added, pools.figures.peak) = (pools.figures.added + 1, pools.figures.peak.max(in_service));
+        pools.figures.added += 1;
+        pools.figures.peak = pools.figures.peak.max(in_service);
         if let Some(spot) = spec.pools[pool].spot {
             let life = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.unit());
             self.set_timer_after(Duration(life as u64), Timer::SpotNotice(node));

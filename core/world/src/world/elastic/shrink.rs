@@ -24,11 +24,13 @@ const TRIALS: usize = 30;
 impl World {
     pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let NodeScaling { threshold, unneeded, delay_after_add, consolidate, at_once, .. } = self.elastic().spec.nodes;
-        let (rule, last_add) = (Rule { threshold, unneeded, delay_after_add }, self.elastic().pools.last_add);
+        let rule = Rule { threshold, unneeded, delay_after_add };
+        let last_add = self.elastic().pools.last_add;
         let mut leaving: Vec<_> = self.pool_members().filter(|it| it.retiring.is_some()).map(|it| it.node).collect();
         let most = (self.pool_members().count() as f64 * at_once).ceil() as usize;
         let is_settled = self.elastic().pools.orders.is_empty();
-        let (mut trials, mut needed) = (0, Vec::new());
+        let mut trials = 0;
+        let mut needed = Vec::new();
         for place in 0..self.elastic().pools.members.len() {
             let mut member = self.elastic().pools.members[place];
             if member.retiring.is_some() || self.workers[member.node.index()].removed {
@@ -65,7 +67,8 @@ impl World {
 
     /// The cheapest pool of which one node holds what the other nodes cannot take of these, if that costs less than they do.
     fn replacement(&self, control: ReplicaId, set: &[PoolNode]) -> Option<(usize, Vec<NodeId>)> {
-        let (pools, nodes) = (&self.elastic().spec.pools, set.iter().map(|member| member.node).collect::<Vec<_>>());
+        let pools = &self.elastic().spec.pools;
+        let nodes = set.iter().map(|member| member.node).collect::<Vec<_>>();
         let mut best = (None, set.iter().map(|member| price(&pools[member.pool])).sum::<f64>());
         if !self.may_leave(set, 0) || pools.iter().all(|pool| price(pool) >= best.1) {
             return None;
@@ -126,7 +129,8 @@ impl World {
 
     fn requested_share(&self, node: NodeId) -> f64 {
         let worker = &self.workers[node.index()];
-        let (all, free) = (worker.own_server.capacity, worker.own_server.free);
+        let all = worker.own_server.capacity;
+        let free = worker.own_server.free;
         unneeded::utilisation(
             [[worker.own_server.cpu_in_use(), all.cpu], [all.memory - free.memory, all.memory]]
                 .map(|it| it.map(f64::from)),

@@ -154,7 +154,8 @@ impl World {
     }
 
     pub(super) fn shard_read_by(&self, id: TaskId) -> Option<u32> {
-        let (store, task) = (self.elastic().store.as_ref()?, self.tasks.get(id)?);
+        let store = self.elastic().store.as_ref()?;
+        let task = self.tasks.get(id)?;
         let shard = || shard_of(&self.keys.key(id, task.attributes.key).to_string(), store.spec.shards);
         store.readers.contains(&task.class).then(shard)
     }

@@ -53,10 +53,9 @@ impl World {
             Input::Cut(DirectedLink { from, to }) => {
                 Some(self.site_by_name(from).and_then(|_| self.site_by_name(to)).map(drop))
             }
-            Input::Heal(_) => Some(match self.network.is_fault_free() {
-                true => Err("nothing is cut".to_owned()),
-                false => Ok(()),
-            }),
+            Input::Heal(_) => {
+                Some(if self.network.is_fault_free() { Err("nothing is cut".to_owned()) } else { Ok(()) })
+            }
             _ => None,
         }
     }
@@ -140,7 +139,8 @@ impl World {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let lost = replica.unsynced();
         let timers = std::mem::take(&mut replica.timers);
-        (replica.process, replica.not_serving) = (None, None);
+        replica.process = None;
+        replica.not_serving = None;
         let forgotten = replica.disk.crash();
         if let Some(plane) = &mut self.replicated_plane {
             plane.checker.crashed(control);
@@ -165,13 +165,14 @@ impl World {
     }
 
     fn restart_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        match self.control_nodes[control.index()]
+        if self.control_nodes[control.index()]
             .replica
             .as_ref()
             .is_some_and(|replica| replica.disk.corrupted_entries.is_empty())
         {
-            true => self.start_replica(control, None, sink),
-            false => self.restart_corrupted(control, sink),
+            self.start_replica(control, None, sink)
+        } else {
+            self.restart_corrupted(control, sink)
         }
     }
 
@@ -200,7 +201,8 @@ impl World {
             return self.leader();
         }
         if self.is_role(name, FOLLOWER) {
-            let (leader, count) = (self.leader()?.0, self.control_nodes.len() as u8);
+            let leader = self.leader()?.0;
+            let count = self.control_nodes.len() as u8;
             let mut next = (1..count).map(|step| ReplicaId((leader + step) % count));
             return next.find(|id| self.is_reachable(Site::Control(*id)));
         }

@@ -38,10 +38,8 @@ impl World {
                 None => known(name),
             }
         };
-        let replicated = || match self.replicated_plane.is_some() {
-            true => Ok(()),
-            false => Err("there are no control nodes".to_owned()),
-        };
+        let replicated =
+            || if self.replicated_plane.is_some() { Ok(()) } else { Err("there are no control nodes".to_owned()) };
         match input {
             Input::Isolate(name) => Some(self.site_by_name(name).map(drop)),
             Input::Impair(Impair { from, to, .. }) => Some(self.links_between(from, to).map(drop)),
@@ -63,9 +61,10 @@ impl World {
                 Some(replicated())
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
-                Some(match self.is_in_flight(Seq(*message)) {
-                    true => Ok(()),
-                    false => Err(format!("no message that was sent as #{message} is on its way")),
+                Some(if self.is_in_flight(Seq(*message)) {
+                    Ok(())
+                } else {
+                    Err(format!("no message that was sent as #{message} is on its way"))
                 })
             }
             _ => None,
@@ -117,7 +116,8 @@ impl World {
             Input::Snapshot(name) => self.with_control(name, |world, node| {
                 let control = &world.control_nodes[node.index()];
                 let Some(index) = control.replica.as_ref().map(|replica| replica.applied) else { return };
-                let (state, bytes) = (Arc::new(control.ledger.clone()), control.ledger.bytes());
+                let state = Arc::new(control.ledger.clone());
+                let bytes = control.ledger.bytes();
                 let request = Request::Snapshot { index, state, bytes };
                 world.step_on_request(node, request, None, sink);
             }),

@@ -109,10 +109,12 @@ impl World {
         let health = |name: &str, wanted: fn(&Worker) -> bool, otherwise: &str| {
             let node = self.node_by_name(name)?;
             let worker = &self.workers[node.index()];
-            match () {
-                () if worker.removed => Err(format!("{name} was taken out of service")),
-                () if wanted(worker) => Ok(()),
-                () => Err(format!("{name} {otherwise}")),
+            if worker.removed {
+                Err(format!("{name} was taken out of service"))
+            } else if wanted(worker) {
+                Ok(())
+            } else {
+                Err(format!("{name} {otherwise}"))
             }
         };
         match input {

@@ -121,12 +121,14 @@ impl World {
         let in_flight = self.network.link(link_index).in_flight_count;
         let is_ordered = || self.replicated_plane.as_ref().is_some_and(|plane| plane.packets.is_ordered);
         if in_flight >= LINK_MESSAGES_MAX && (in_flight >= CONNECTION_MESSAGES_MAX || !is_ordered()) {
-            let (message, reason) = (sent_seq.unwrap_or_default(), DropReason::Full);
+            let message = sent_seq.unwrap_or_default();
+            let reason = DropReason::Full;
             self.emit(sink, Site::Control(from), sent_seq, EventKind::MessageDropped { message, what, reason });
             return;
         }
         // A duplicate is put on its way first.
-        let (sent, first) = (self.now, duplicate_due.unwrap_or(due));
+        let sent = self.now;
+        let first = duplicate_due.unwrap_or(due);
         let Some(vacancy) = self.schedule_packet(link_index, first) else { return };
         let slot =
             vacancy.fill(Packet { from, to, link_index, content, kind: what, sent_seq, sent, due: first, drop_reason });
@@ -158,7 +160,8 @@ impl World {
     #[inline]
     fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
         self.control_nodes.get(to.index())?;
-        let (from, to) = (Site::Control(from), Site::Control(to));
+        let from = Site::Control(from);
+        let to = Site::Control(to);
         let ends = LinkKey::of(from, to);
         let distance = self.region_latency(from, to, || None);
         let plane = self.replicated_plane.as_mut()?;
@@ -186,7 +189,8 @@ impl World {
             if !link.is_dead && lost.take().is_some() {
                 due = due + RESEND;
             }
-            (due, duplicate_due) = (due.max(link.due), None);
+            due = due.max(link.due);
+            duplicate_due = None;
             link.due = due;
         }
         Some(Route { link_index, due, drop_reason: link.is_cut.then_some(DropReason::Cut).or(lost), duplicate_due })
@@ -235,15 +239,20 @@ impl World {
         else {
             return;
         };
-        let (site, message) = (Site::Control(to), sent_seq.unwrap_or_default());
+        let site = Site::Control(to);
+        let message = sent_seq.unwrap_or_default();
         let link = self.network.link(link_index);
         link.in_flight_count -= 1;
-        let reason = match () {
-            () if drop_reason.is_some() => drop_reason,
-            () if link.is_cut => Some(DropReason::Cut),
-            () if !self.accepts(to, &content) => Some(DropReason::ReceiverDown),
-            () if self.is_inbox_full(site) => Some(DropReason::Full),
-            () => None,
+        let reason = if drop_reason.is_some() {
+            drop_reason
+        } else if link.is_cut {
+            Some(DropReason::Cut)
+        } else if !self.accepts(to, &content) {
+            Some(DropReason::ReceiverDown)
+        } else if self.is_inbox_full(site) {
+            Some(DropReason::Full)
+        } else {
+            None
         };
         if let Some(reason) = reason {
             self.emit(sink, site, sent_seq, EventKind::MessageDropped { message, what, reason });

@@ -188,7 +188,8 @@ impl Network {
 
     #[cold]
     fn add_link(&mut self, ends: LinkKey) -> u32 {
-        let (link_index, [from, to]) = (self.links.len() as u32, ends.sites());
+        let link_index = self.links.len() as u32;
+        let [from, to] = ends.sites();
         self.indices.insert(ends, link_index);
         self.links.push(Link { due: Time::ZERO, in_flight_count: 0, is_cut: false, is_dead: false, impaired: None });
         self.refresh(from, to);
@@ -286,7 +287,11 @@ impl Network {
     pub fn heal(&mut self) -> usize {
         self.cuts.clear();
         self.impaired.clear();
-        self.links.iter_mut().for_each(|link| (link.is_cut, link.is_dead, link.impaired) = (false, false, None));
+        self.links.iter_mut().for_each(|link| {
+            link.is_cut = false;
+            link.is_dead = false;
+            link.impaired = None;
+        });
         let idle = self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());
         idle.map(|(_, flight)| usize::from(std::mem::take(&mut flight.is_housekeeping))).sum()
     }

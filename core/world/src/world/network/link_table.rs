@@ -25,7 +25,8 @@ impl LinkKey {
     pub fn of(from: Site, to: Site) -> Self {
         let is_outbound = matches!(from, Site::Gateway | Site::Control(_));
         let (hub, other, direction) = if is_outbound { (from, to, 0) } else { (to, from, INBOUND) };
-        let ((hub_kind, hub_id), (kind, column)) = (kind_and_id(hub), kind_and_id(other));
+        let (hub_kind, hub_id) = kind_and_id(hub);
+        let (kind, column) = kind_and_id(other);
         Self { row: hub_id << 5 | direction | hub_kind << 2 | kind, column }
     }
 
@@ -46,7 +47,8 @@ impl LinkKey {
 
     /// The [`kind_and_id`] of sender and receiver.
     fn ends(self) -> [(u32, u32); 2] {
-        let (hub, other) = ((self.row >> 2 & 3, self.row >> 5), (self.row & 3, self.column));
+        let hub = (self.row >> 2 & 3, self.row >> 5);
+        let other = (self.row & 3, self.column);
         if self.row & INBOUND == 0 { [hub, other] } else { [other, hub] }
     }
 }
@@ -73,7 +75,8 @@ impl LinkTable {
     }
 
     pub fn insert(&mut self, key: LinkKey, link_index: u32) {
-        let (row, column) = (key.row as usize, key.column as usize);
+        let row = key.row as usize;
+        let column = key.column as usize;
         self.rows.resize_with(self.rows.len().max(row + 1), Vec::new);
         let row = &mut self.rows[row];
         row.resize(row.len().max(column + 1), VACANT);
@@ -93,7 +96,8 @@ mod tests {
         let mut indices = LinkTable::default();
         for (index, (from, to)) in pairs() {
             let key = LinkKey::of(from, to);
-            assert_eq!((key.sites(), indices.get(key)), ([from, to], None));
+            assert_eq!(key.sites(), [from, to]);
+            assert_eq!(indices.get(key), None);
             indices.insert(key, index);
         }
         assert!(pairs().all(|(index, (from, to))| indices.get(LinkKey::of(from, to)) == Some(index)));
@@ -101,7 +105,8 @@ mod tests {
 
     #[test]
     fn streams_keep_their_released_numbers() {
-        let (worker, control) = (Site::Worker(NodeId(9)), Site::Control(ReplicaId(1)));
+        let worker = Site::Worker(NodeId(9));
+        let control = Site::Control(ReplicaId(1));
         assert_eq!(LinkKey::of(worker, control).stream(), 0x0003_0009_0002_0001);
         assert_eq!(LinkKey::of(control, worker).stream(), 0x0002_0001_0003_0009);
     }

@@ -47,9 +47,10 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let envelope = Envelope { from, to, body, cause };
-        match self.network.is_instant(from, to) {
-            true => self.deliver(&envelope, sink),
-            false => self.send_over_link(&envelope, LinkKey::of(from, to), sink),
+        if self.network.is_instant(from, to) {
+            self.deliver(&envelope, sink)
+        } else {
+            self.send_over_link(&envelope, LinkKey::of(from, to), sink)
         }
     }
 
@@ -59,9 +60,10 @@ impl World {
         let link_index = self.network.link_index(ends);
         let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } = self.network.link(link_index);
         let Impairment { transit, losses: losses_left, retries, duplicate_delay } =
-            match impaired.is_some() || self.network.is_lossy() {
-                true => self.draw_impairment(link_index, transit, !body.is_heartbeat()),
-                false => Impairment { transit, losses: 0, retries: Duration::ZERO, duplicate_delay: None },
+            if impaired.is_some() || self.network.is_lossy() {
+                self.draw_impairment(link_index, transit, !body.is_heartbeat())
+            } else {
+                Impairment { transit, losses: 0, retries: Duration::ZERO, duplicate_delay: None }
             };
         // It also waits for what was sent before it on this connection.
         let soonest = self.now + transit;
@@ -74,7 +76,8 @@ impl World {
         }
         // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retries.is_zero()));
-        let (due, is_housekeeping) = (arrival_of(soonest, arrives, losses_left), body.is_heartbeat() || is_dead);
+        let due = arrival_of(soonest, arrives, losses_left);
+        let is_housekeeping = body.is_heartbeat() || is_dead;
         let cause = self.emit_sent(envelope, due, sink);
         let slot = self.network.vacant_slot(link_index).fill(InFlight {
             envelope: Envelope { cause, ..*envelope },
@@ -99,7 +102,8 @@ impl World {
     fn draw_impairment(&mut self, link_index: u32, mut transit: Duration, is_reliable: bool) -> Impairment {
         let network = &mut self.network;
         let most = if is_reliable { LOSSES_MAX } else { 1 };
-        let (mut losses, mut duplicate_delay) = (0, None);
+        let mut losses = 0;
+        let mut duplicate_delay = None;
         while losses < most && network.draw_loss() {
             losses += 1;
         }
@@ -141,7 +145,8 @@ impl World {
     #[cold]
     fn drop_for_overflow(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) {
         let sent = self.emit_sent(envelope, due, sink);
-        let (message, what) = (sent.unwrap_or_default(), envelope.body.kind());
+        let message = sent.unwrap_or_default();
+        let what = envelope.body.kind();
         self.emit(sink, envelope.from, sent, EventKind::MessageDropped { message, what, reason: DropReason::Full });
     }
 
@@ -163,30 +168,40 @@ impl World {
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         let Envelope { to, ref body, cause, .. } = flight.envelope;
         let mut envelope = Envelope { cause: None, ..flight.envelope };
-        let (what, message, is_reliable) = (body.kind(), cause.unwrap_or_default(), !body.is_heartbeat());
+        let what = body.kind();
+        let message = cause.unwrap_or_default();
+        let is_reliable = !body.is_heartbeat();
         self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
-        let reason = match () {
-            () if flight.drop_reason.is_some() => flight.drop_reason,
-            () if flight.losses_left > 0 => Some(DropReason::Lost),
-            () if link.is_cut => Some(DropReason::Cut),
-            () if link.is_dead => Some(DropReason::Lost),
-            () if !self.is_reachable(to) => Some(DropReason::ReceiverDown),
-            () if self.is_inbox_full(to) => Some(DropReason::Full),
-            () => None,
+        let reason = if flight.drop_reason.is_some() {
+            flight.drop_reason
+        } else if flight.losses_left > 0 {
+            Some(DropReason::Lost)
+        } else if link.is_cut {
+            Some(DropReason::Cut)
+        } else if link.is_dead {
+            Some(DropReason::Lost)
+        } else if !self.is_reachable(to) {
+            Some(DropReason::ReceiverDown)
+        } else if self.is_inbox_full(to) {
+            Some(DropReason::Full)
+        } else {
+            None
         };
         if let Some(reason) = reason {
-            match is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
-                true => self.schedule_resend(slot),
-                false => self.network.remove_message(slot),
+            if is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
+                self.schedule_resend(slot)
+            } else {
+                self.network.remove_message(slot)
             }
             self.emit(sink, to, cause, EventKind::MessageDropped { message, what, reason });
             return;
         }
         self.network.remove_message(slot);
         envelope.cause = self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what });
-        match self.replicated_plane.is_some() {
-            true => self.deliver_replicated(&envelope, sink),
-            false => self.deliver(&envelope, sink),
+        if self.replicated_plane.is_some() {
+            self.deliver_replicated(&envelope, sink)
+        } else {
+            self.deliver(&envelope, sink)
         }
     }
 
@@ -194,8 +209,9 @@ impl World {
     fn schedule_resend(&mut self, slot: u32) {
         let is_final = self.now > self.network.repairs_end;
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
-        (flight.losses_left, flight.awaits_resend, flight.is_housekeeping) =
-            (flight.losses_left.saturating_sub(1), true, link.is_dead);
+        flight.losses_left = flight.losses_left.saturating_sub(1);
+        flight.awaits_resend = true;
+        flight.is_housekeeping = link.is_dead;
         // The message of a control node goes on, since a retransmission is where it ends once its sender is down.
         if link.is_dead && is_final && !matches!(flight.envelope.from, Site::Control(_)) {
             flight.is_housekeeping = false;
@@ -225,9 +241,13 @@ impl World {
         }
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         let due = arrival_of(self.now + flight.transit, flight.arrives, flight.losses_left);
-        let (envelope, idle) = (flight.envelope, flight.envelope.body.is_heartbeat() || link.is_dead);
-        (flight.sent, flight.due, flight.drop_reason, flight.awaits_resend, flight.is_housekeeping) =
-            (self.now, due, None, false, idle);
+        let envelope = flight.envelope;
+        let idle = flight.envelope.body.is_heartbeat() || link.is_dead;
+        flight.sent = self.now;
+        flight.due = due;
+        flight.drop_reason = None;
+        flight.awaits_resend = false;
+        flight.is_housekeeping = idle;
         flight.envelope.cause = sink.on.then_some(self.next_seq);
         self.emit_sent(&envelope, due, sink);
         self.schedule_message(slot, due, idle);

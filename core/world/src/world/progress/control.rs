@@ -50,9 +50,10 @@ impl World {
             });
             let writers = writers.difference(recovering);
             writers.contains(leader)
-                && match plane.params.waits_for_all() {
-                    true => view.peers.iter().all(|peer| writers.contains(peer.id)),
-                    false => quorum::is_quorum(&view.membership, writers),
+                && if plane.params.waits_for_all() {
+                    view.peers.iter().all(|peer| writers.contains(peer.id))
+                } else {
+                    quorum::is_quorum(&view.membership, writers)
                 }
         };
         let working: ReplicaSet = leaders.iter().filter(|leader| commits(*leader)).collect();
@@ -72,9 +73,10 @@ impl World {
         if plane.params.waits_for_all() {
             return up.is_empty().then_some(Cause::NoQuorum);
         }
-        match () {
-            () if !quorum::is_quorum(&members, up) => Some(Cause::NoQuorum),
-            () => (!quorum::is_quorum(&members, up.difference(plane.recovering))).then_some(Cause::LogLost),
+        if !quorum::is_quorum(&members, up) {
+            Some(Cause::NoQuorum)
+        } else {
+            (!quorum::is_quorum(&members, up.difference(plane.recovering))).then_some(Cause::LogLost)
         }
     }
 
@@ -94,13 +96,18 @@ impl World {
             let round = self.round_trip().0.saturating_add(2 * (writes.0 + replica.delay.0));
             round.saturating_mul(3) > plane.params.patience()[0].0 * 2 || replica.clock_rate != 1_000
         };
-        match () {
-            () if plane.params.waits_for_all() && !can_commit && any(&|it| !it.is_healthy()) => Some(Cause::NoPrimary),
-            () if any(&|replica| self.is_blocked_by_disk(replica)) => Some(Cause::DiskFull),
-            () if !can_commit && !plane.params.waits_for_all() && self.has_deaf_leader() => Some(Cause::DeafLeader),
-            () if is_cut => Some(Cause::Partition),
-            () if self.violation.is_some() || plane.protocol.mistake.is_some() => Some(Cause::Unsafe),
-            () => (any(&is_slow) || self.setup.loss >= LOSSY).then_some(Cause::TooSlow),
+        if plane.params.waits_for_all() && !can_commit && any(&|it| !it.is_healthy()) {
+            Some(Cause::NoPrimary)
+        } else if any(&|replica| self.is_blocked_by_disk(replica)) {
+            Some(Cause::DiskFull)
+        } else if !can_commit && !plane.params.waits_for_all() && self.has_deaf_leader() {
+            Some(Cause::DeafLeader)
+        } else if is_cut {
+            Some(Cause::Partition)
+        } else if self.violation.is_some() || plane.protocol.mistake.is_some() {
+            Some(Cause::Unsafe)
+        } else {
+            (any(&is_slow) || self.setup.loss >= LOSSY).then_some(Cause::TooSlow)
         }
     }
 

@@ -127,10 +127,12 @@ impl<'a> LivenessSurvey<'a> {
         let available = self.world.counts.can_commit;
         let is_down =
             self.world.replicated_plane.is_some() && !available.is_on() && available.changed_at() <= since + SLACK;
-        match () {
-            () if is_down => Cause::NoCommit,
-            () if self.has_false_alarm => Cause::FalseAlarm,
-            () => Cause::Idle,
+        if is_down {
+            Cause::NoCommit
+        } else if self.has_false_alarm {
+            Cause::FalseAlarm
+        } else {
+            Cause::Idle
         }
     }
 
@@ -166,7 +168,8 @@ impl<'a> LivenessSurvey<'a> {
     }
 
     fn at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
-        let (world, worker) = (self.world, &self.world.workers[node.index()]);
+        let world = self.world;
+        let worker = &self.world.workers[node.index()];
         let since = task.dispatched_at.max(worker.last_active());
         let policies = &world.active_policies.policies;
         match self.locations[(id.0 - self.first) as usize] {
@@ -189,7 +192,8 @@ impl<'a> LivenessSurvey<'a> {
 
     /// Why no worker could take a task even if it ran no other.
     fn obstacle(&mut self, id: TaskId, task: &Task) -> Option<Cause> {
-        let (world, demand) = (self.world, &task.attributes.demand);
+        let world = self.world;
+        let demand = &task.attributes.demand;
         if let Some(holders) = world.shard_replicas(id) {
             let cause = world.placing_obstacle(id, demand, &mut holders.iter().copied());
             return cause.map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });

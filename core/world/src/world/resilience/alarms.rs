@@ -65,20 +65,24 @@ impl World {
 
     pub(super) fn evaluate_alarm(&mut self, place: u16, sink: &mut AnySink<'_>) {
         let records = (0..self.workers.len() as u16).map(|node| self.ledger().node(NodeId(node)));
-        let (down, waiting, now) =
-            (records.filter(|node| node.down && !node.removed).count(), self.tally().waiting, self.now);
+        let down = records.filter(|node| node.down && !node.removed).count();
+        let waiting = self.tally().waiting;
+        let now = self.now;
         let state = state!(self);
         let alarm = &mut state.alarms[usize::from(place)];
         alarm.past.truncate(EVALUATIONS);
         alarm.past.push_front(state.tally.counters);
-        let (rule, value) = (Arc::clone(&alarm.rule), alarm.value(waiting, down));
+        let rule = Arc::clone(&alarm.rule);
+        let value = alarm.value(waiting, down);
         let holds = value.is_some_and(|value| {
             rule.above.is_some_and(|most| value > most) || rule.below.is_some_and(|least| value < least)
         });
         alarm.holds_since = holds.then(|| alarm.holds_since.unwrap_or(now));
-        let (fired, firing) =
-            (alarm.view.firing, alarm.holds_since.is_some_and(|since| now.since(since) >= rule.lasting));
-        (alarm.view.value, alarm.view.holds, alarm.view.firing) = (value, holds, firing);
+        let fired = alarm.view.firing;
+        let firing = alarm.holds_since.is_some_and(|since| now.since(since) >= rule.lasting);
+        alarm.view.value = value;
+        alarm.view.holds = holds;
+        alarm.view.firing = firing;
         if firing && !fired {
             alarm.view.fired += 1;
             let value = (value.unwrap_or(0.0) * 1e3).round() as u32;

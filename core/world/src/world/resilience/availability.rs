@@ -11,8 +11,10 @@ impl RedundantUnits {
     /// The expected share of time that the service is down with so many spares. The chain is exact. Takeovers and domains are
     /// added as if none of them overlapped. Further spares lie in the domains of the first units.
     fn unavailability(&self, spares: u32) -> f64 {
-        let (spec, takeover) = (&self.spec, self.spare.takeover.0 as f64);
-        let (failure, repair) = ((1.0 - spec.common_cause) / spec.mttf.0 as f64, spec.repair.0 as f64);
+        let spec = &self.spec;
+        let takeover = self.spare.takeover.0 as f64;
+        let failure = (1.0 - spec.common_cause) / spec.mttf.0 as f64;
+        let repair = spec.repair.0 as f64;
         let chain = |spares| Chain {
             needed: spec.needed,
             spares,
@@ -22,7 +24,8 @@ impl RedundantUnits {
             crews: spec.crews,
             fails_while_down: spec.fails_while_down,
         };
-        let (units, needed) = (spec.needed + spares, f64::from(spec.needed));
+        let units = spec.needed + spares;
+        let needed = f64::from(spec.needed);
         let mut up = (1.0 - chain(spares).more_down_than(spares)) * libm::exp(-needed * failure * takeover);
         for domain in &self.domains {
             let copies = |node: &switchyard_base::ids::NodeId| {
@@ -47,7 +50,8 @@ fn nines(unavailability: f64) -> f64 {
 impl World {
     pub(super) fn availability(&self, units: &RedundantUnits) -> AvailabilityFigures {
         let downtime = units.downtime + units.down_since.map_or(Duration::ZERO, |since| self.now.since(since));
-        let (down, count) = (ratio(downtime.0, self.now.0), units.all.len());
+        let down = ratio(downtime.0, self.now.0);
+        let count = units.all.len();
         let unit_price = self.workers[..count].iter().map(|worker| worker.price).sum::<f64>() / count as f64;
         let price = |spares| unit_price * (f64::from(units.spec.needed) + f64::from(spares) * units.spare.cost);
         let option = |spares| {

@@ -211,7 +211,8 @@ impl World {
 
     /// Requests that the old guards held ask the new ones.
     pub(super) fn install_guards(&mut self) {
-        let (guards, mut held) = (self.active_policies.policies.guard.build(), Vec::new());
+        let guards = self.active_policies.policies.guard.build();
+        let mut held = Vec::new();
         for caller in state!(self).client_groups.iter_mut().flat_map(|group| &mut group.clients) {
             caller.guards.clone_from(&guards);
             caller.view.circuit = guards.iter().find_map(|guard| guard.1.circuit());
@@ -283,7 +284,8 @@ impl World {
     }
 
     pub(super) fn draw_request_spec(&mut self, client: ClientId, key: u64) -> RequestSpec {
-        let (spec, source) = (&state!(self).group(client).spec, &self.setup.sources[usize::from(client.source)]);
+        let spec = &state!(self).group(client).spec;
+        let source = &self.setup.sources[usize::from(client.source)];
         let work =
             spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.of(key, 1)));
         let about = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.of(key, 0))));

@@ -77,7 +77,8 @@ impl World {
     /// A running task has done its work; true when it stays on its processors for its calls.
     #[inline(never)]
     pub(in crate::world) fn hold_for_calls(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) -> bool {
-        let (server, state) = (&self.workers[id], state!(self));
+        let server = &self.workers[id];
+        let state = state!(self);
         let Running { item, start_event, .. } = server.running[index];
         let Some(&attempt) = state.attempts.get(item.task) else { return false };
         let holds = state.group(attempt.client).spec.holds_worker
@@ -91,8 +92,13 @@ impl World {
         let item = server.current_item(&server.running[index], self.now);
         self.wake_holder(item.task);
         let running = &mut self.workers[id].running[index];
-        (running.item, running.since, running.timer) = (item, self.now, TimerId::NONE);
-        state!(self).attempts.modify(item.task, |it| (it.calls.holder, it.cause) = (Some(id.node), start_event));
+        running.item = item;
+        running.since = self.now;
+        running.timer = TimerId::NONE;
+        state!(self).attempts.modify(item.task, |it| {
+            it.calls.holder = Some(id.node);
+            it.cause = start_event;
+        });
         if attempt.calls.pending == 0 {
             self.begin_calls(item.task, sink);
         }
@@ -112,7 +118,8 @@ impl World {
     pub(super) fn begin_calls(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let Some(&attempt) = state.attempts.get(task) else { return };
-        let (spec, stage) = (Arc::clone(&state.group(attempt.client).spec), attempt.calls.stages);
+        let spec = Arc::clone(&state.group(attempt.client).spec);
+        let stage = attempt.calls.stages;
         let key = attempt.rng_for(DrawPurpose::Call).bits();
         let draw = |(index, &(callee, probability)): (u64, &(usize, f64))| {
             let mut rng = Rng::at(key, [stage.into(), index]);
@@ -121,7 +128,8 @@ impl World {
         };
         let calls: Vec<_> = (0..).zip(&spec.calls[usize::from(stage)]).filter_map(draw).collect();
         // A guard may refuse a call at once, so all are counted before the first begins.
-        let (count, first) = (calls.len() as u16, state.next_request);
+        let count = calls.len() as u16;
+        let first = state.next_request;
         let progress = CallProgress { stages: stage + 1, count, first, pending: count, ..attempt.calls };
         state.attempts.modify(task, |attempt| attempt.calls = progress);
         for (callee, key) in calls {

@@ -91,7 +91,8 @@ impl World {
             trend: TrendBuilder::new(self.workers.len().min(PLOTTED_MAX), period, f32::max),
             silences: Default::default(),
         });
-        (detection.detector, detection.half_periods) = (detector, 0);
+        detection.detector = detector;
+        detection.half_periods = 0;
         detection.datagrams.clear();
         detection.silences.iter_mut().for_each(VecDeque::clear);
         self.event_queue.cancel(std::mem::replace(&mut detection.timer, timer));
@@ -103,7 +104,8 @@ impl World {
             self.unwatch_all(control);
             for node in (0..self.control_nodes[control.index()].dispatcher.liveness.len() as u16).map(NodeId) {
                 let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
-                (member.monitor, member.last_heard) = (None, self.now);
+                member.monitor = None;
+                member.last_heard = self.now;
                 self.watch_node(control, node);
             }
         }
@@ -203,7 +205,8 @@ impl World {
         let Some(half) = state!(self).detection.as_ref().map(|it| Duration(it.detector.period.0 / 2)) else { return };
         let timer = self.set_timer_at(self.now + half, Timer::Detect);
         let Some(detection) = &mut state!(self).detection else { return };
-        (detection.timer, detection.half_periods) = (timer, detection.half_periods + 1);
+        detection.timer = timer;
+        detection.half_periods += 1;
         detection.exposure += Duration(half.0.saturating_mul(nodes));
         let begins = detection.half_periods.is_multiple_of(2);
         if self.has_peers() {

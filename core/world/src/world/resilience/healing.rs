@@ -57,7 +57,8 @@ impl World {
     /// New rules know nothing of the old ones' ejections and trials, which end.
     pub(super) fn install_healers(&mut self) {
         let healing = &mut state!(self).healing;
-        (healing.rules, healing.canary) = (self.active_policies.policies.heal.build(), None);
+        healing.rules = self.active_policies.policies.heal.build();
+        healing.canary = None;
         if !healing.rules.is_empty() {
             healing.figures.get_or_insert_default();
         }
@@ -80,7 +81,8 @@ impl World {
         if state!(self).healing.rules.is_empty() {
             return;
         }
-        let (now, mut loads) = (self.now, Vec::new());
+        let now = self.now;
+        let mut loads = Vec::new();
         if signal == Signal::Due {
             state!(self).healing.timer = None;
             loads.extend(self.dispatcher().nodes.iter().filter(|node| node.up).map(|node| (node.id, node.active)));
@@ -145,7 +147,10 @@ impl World {
             Remedy::Drain { .. } => figures.drains += 1,
             Remedy::Promote { .. } => figures.promotions += 1,
             Remedy::Withheld { .. } => figures.withheld += 1,
-            Remedy::RollBack { .. } => (figures.rollbacks, *canary) = (figures.rollbacks + 1, None),
+            Remedy::RollBack { .. } => {
+                figures.rollbacks += 1;
+                *canary = None;
+            }
             Remedy::Trial { percent } => canary.iter_mut().for_each(|canary| canary.percent = percent),
             Remedy::Eject { node, .. } => {
                 figures.ejections += 1;
@@ -202,7 +207,8 @@ impl World {
 
     /// The new worker joins the sources of the old one, which stays if there is no room or name for another.
     fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let (new, add) = (NodeId(self.workers.len() as u16), Input::AddNode(self.replacement_spec(node)));
+        let new = NodeId(self.workers.len() as u16);
+        let add = Input::AddNode(self.replacement_spec(node));
         self.on_input(&add, cause, sink);
         if self.workers.len() > new.index() {
             for group in state!(self).client_groups.iter_mut().filter(|group| group.spec.nodes.contains(&node)) {

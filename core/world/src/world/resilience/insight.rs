@@ -73,7 +73,8 @@ impl<'a> Clients<'a> {
 
     /// The level of the admission rule at this place of the stack, as their next attempt would find it.
     pub fn admission(self, place: usize) -> Option<[f64; 2]> {
-        let (world, priority) = (self.world, self.world.setup.sources.get(self.source)?.attributes.priority);
+        let world = self.world;
+        let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
         let arrival =
             Arrival { now: world.now, queue: world.backlog_of(self.class(), self.nodes()), priority, draw: 1.0 };
         self.state.admission_rules.get(self.depth())?.get(place)?.1.level(&arrival)

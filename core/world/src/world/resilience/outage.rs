@@ -43,7 +43,8 @@ impl Outages {
             self.seconds += self.current.saturating_sub(first_counted);
             self.healthy_since = Time(self.current * SECOND);
         }
-        (self.answered, self.failed) = (0, 0);
+        self.answered = 0;
+        self.failed = 0;
     }
 }
 
@@ -64,7 +65,8 @@ impl World {
 
     /// The outages until `now` when nothing changes before, and the requests that stall meanwhile.
     pub(super) fn outages_until(&self, state: &Resilience, now: Time) -> (Outages, Vec<RequestId>) {
-        let (mut outages, mut found) = (state.tally.outages, Vec::new());
+        let mut outages = state.tally.outages;
+        let mut found = Vec::new();
         if now < outages.end_of_current() {
             return (outages, found);
         }

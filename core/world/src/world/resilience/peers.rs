@@ -139,15 +139,17 @@ impl World {
         let Some(Datagram { members: [sender, me], sites: [from, to], message: body, lost, sent }) = datagram else {
             return;
         };
-        let (message, what) = (sent.unwrap_or_default(), kind(&body));
-        let reason = match () {
-            () if lost => DropReason::Lost,
-            () if self.network.is_cut(from, to) => DropReason::Cut,
-            () if self.member_site(me) != (to, true) => DropReason::ReceiverDown,
-            () => {
-                let cause = self.emit(sink, to, sent, EventKind::MessageDelivered { message, what });
-                return self.step_member(me, cause, sink, &|protocol, cx| protocol.on_message(cx, sender, &body));
-            }
+        let message = sent.unwrap_or_default();
+        let what = kind(&body);
+        let reason = if lost {
+            DropReason::Lost
+        } else if self.network.is_cut(from, to) {
+            DropReason::Cut
+        } else if self.member_site(me) != (to, true) {
+            DropReason::ReceiverDown
+        } else {
+            let cause = self.emit(sink, to, sent, EventKind::MessageDelivered { message, what });
+            return self.step_member(me, cause, sink, &|protocol, cx| protocol.on_message(cx, sender, &body));
         };
         self.emit(sink, to, sent, EventKind::MessageDropped { message, what, reason });
     }

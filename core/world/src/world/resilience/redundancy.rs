@@ -97,7 +97,8 @@ impl World {
     #[doc(hidden)]
     pub fn unit(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
         let units = self.resilience.as_ref()?.units.as_ref()?;
-        let (unit, worker) = (units.all.get(node.index())?, self.workers.get(node.index())?);
+        let unit = units.all.get(node.index())?;
+        let worker = self.workers.get(node.index())?;
         let state = match unit.role {
             Role::Serving => UnitState::Serving,
             Role::TakingOver(..) => UnitState::TakingOver,
@@ -209,7 +210,8 @@ impl World {
         let domain = &mut units.domains[usize::from(place)];
         domain.down = !domain.down;
         let next = exponential(&mut domain.rng, if domain.down { units.spec.repair.0 as f64 } else { domain.mttf });
-        let (nodes, down) = (domain.units.clone(), domain.down);
+        let nodes = domain.units.clone();
+        let down = domain.down;
         let incident = Incident::CommonFailure { units: nodes.len() as u32 };
         let cause = if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
         nodes.into_iter().for_each(|node| self.switch_unit(node, cause, sink));
@@ -272,15 +274,19 @@ impl World {
     }
 
     fn note_outage(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let (now, units) = (self.now, self.units());
-        let (serving, needed) = ((units.all.len() - units.idle().count()) as u32, units.spec.needed);
+        let now = self.now;
+        let units = self.units();
+        let serving = (units.all.len() - units.idle().count()) as u32;
+        let needed = units.spec.needed;
         let incident = match units.down_since {
             None if serving < needed => {
-                (units.down_since, units.metrics.outages) = (Some(now), units.metrics.outages + 1);
+                units.down_since = Some(now);
+                units.metrics.outages += 1;
                 Incident::OutageBegan { serving, needed }
             }
             Some(since) if serving >= needed => {
-                (units.down_since, units.downtime) = (None, units.downtime + now.since(since));
+                units.down_since = None;
+                units.downtime += now.since(since);
                 Incident::OutageEnded { length: now.since(since) }
             }
             _ => return,

@@ -178,11 +178,13 @@ impl World {
     }
 
     fn send_attempt(&mut self, id: RequestId, call: &Call, sink: &mut AnySink<'_>) {
-        let (state, now) = (state!(self), self.now);
+        let state = state!(self);
+        let now = self.now;
         let Some(request) = state.requests.get_mut(id) else { return };
         request.attempts += 1;
         let Request { spec, attempts: number, mut cause, .. } = *request;
-        let (site, hedged) = (Site::Client(spec.class), !request.live_attempts.is_empty());
+        let site = Site::Client(spec.class);
+        let hedged = !request.live_attempts.is_empty();
         state.count_attempt(&spec, now);
         state.caller(spec.client).guards.iter_mut().for_each(|guard| guard.1.on_sent(call));
         let retry = state.group(spec.client).retry;
@@ -210,8 +212,9 @@ impl World {
 
     /// Books the next task as an attempt. It has to come first: without latency a task is served while it is submitted.
     fn open_attempt(&mut self, id: RequestId, cause: Option<Seq>) {
-        let (state, task, client) =
-            (state!(self), self.tasks.next_id(), self.active_policies.policies.client.unwrap_or_default());
+        let state = state!(self);
+        let task = self.tasks.next_id();
+        let client = self.active_policies.policies.client.unwrap_or_default();
         let Some(request) = state.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
         let Request { spec: RequestSpec { client: who, class, key, .. }, attempts: number, deadline, .. } = *request;
@@ -387,7 +390,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(request) = state!(self).requests.remove(id) else { return };
-        let (order, attempts, latency) = (request.spec, request.attempts, self.now.since(request.began));
+        let order = request.spec;
+        let attempts = request.attempts;
+        let latency = self.now.since(request.began);
         self.event_queue.cancel(request.timer);
         self.event_queue.cancel(request.deadline_timer);
         let incident = match outcome {

@@ -126,7 +126,8 @@ impl World {
 
     /// The gateway finds out at once that no worker would take a connection.
     fn connect_failure(&self, task: TaskId) -> Option<Failure> {
-        let (own, state) = (self.own_workers(task), self.resilience.as_ref()?);
+        let own = self.own_workers(task);
+        let state = self.resilience.as_ref()?;
         let all = (0..if own.is_empty() { self.workers.len() as u16 } else { 0 }).map(NodeId);
         let is_up = |node: &NodeId| self.workers[node.index()].is_reachable() && !self.ledger().node(*node).down;
         let mut up = own.iter().copied().chain(all).filter(is_up).peekable();
@@ -171,11 +172,13 @@ impl World {
     fn admission(&mut self, task: TaskId, cause: Option<Seq>) -> Result<f64, (Failure, Option<u8>)> {
         let Some(attempt) = state!(self).attempts.get_mut(task) else { return Ok(0.0) };
         attempt.cause = cause;
-        let (who, mut rng) = (attempt.client, attempt.rng_for(DrawPurpose::Admission));
+        let who = attempt.client;
+        let mut rng = attempt.rng_for(DrawPurpose::Admission);
         if let Some(reason) = self.connect_failure(task) {
             return Err((reason, None));
         }
-        let (queue, priority) = (self.backlog(task), self.tasks.get(task).map_or(0, |task| task.attributes.priority));
+        let queue = self.backlog(task);
+        let priority = self.tasks.get(task).map_or(0, |task| task.attributes.priority);
         let state = state!(self);
         let depth = state.group(who).spec.depth;
         state.admission_rules[depth].iter_mut().try_fold(0.0, |delay: f64, (place, rule)| {
@@ -235,7 +238,8 @@ impl World {
     /// As long as one eligible candidate stays, takes out those that have a copy of the task or that it migrates from.
     #[inline(never)]
     pub(in crate::world) fn avoid_copies(&mut self, control: ReplicaId, task: TaskId, mut route: Option<&mut Route>) {
-        let (state, control) = (state!(self), &mut self.control_nodes[control.index()]);
+        let state = state!(self);
+        let control = &mut self.control_nodes[control.index()];
         let request = state.attempts.get(task).and_then(|attempt| state.requests.get(attempt.request));
         let copies = request.into_iter().flat_map(|request| &request.live_attempts).filter(|copy| **copy != task);
         let taken =
@@ -260,7 +264,9 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn try_decline(&mut self, id: ServerId, item: &Item, sink: &mut AnySink<'_>) -> bool {
         // What the queue compared belongs to the start, not to the events of a drop.
-        let (node, task, compared) = (id.node, item.task, std::mem::take(&mut self.candidates));
+        let node = id.node;
+        let task = item.task;
+        let compared = std::mem::take(&mut self.candidates);
         if self.is_elastic() && self.drop_reason(task).is_none() {
             match self.read_shard(node, task, sink) {
                 ShardRead::Served => {}
@@ -293,11 +299,13 @@ impl World {
         let node = id.node;
         // Workers and containers are both numbered from 0, so their queues take turns.
         let number = self.replica_at(id).map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
-        let (queue, behind, since) = match self.active_policies.is_late_binding() {
-            true => (0, self.dispatcher().central_queue.len(), item.arrival),
-            false => (number, self.workers[id].queue.len(), item.queued),
+        let (queue, behind, since) = if self.active_policies.is_late_binding() {
+            (0, self.dispatcher().central_queue.len(), item.arrival)
+        } else {
+            (number, self.workers[id].queue.len(), item.queued)
         };
-        let (state, head) = (state!(self), Head { now: self.now, queue, sojourn: self.now.since(since), behind });
+        let state = state!(self);
+        let head = Head { now: self.now, queue, sojourn: self.now.since(since), behind };
         let spec = Arc::clone(&state.group(attempt.client).spec);
         let Attempt { mut failure, mut calls, .. } = *attempt;
         // A task that resumes has been through this.
@@ -326,9 +334,11 @@ impl World {
         }
         self.event_queue.cancel(attempt.expiry_timer);
         let expiry = self.set_timer_at(attempt.deadline, Timer::Expire(node, item.task));
-        state!(self)
-            .attempts
-            .modify(item.task, |it| (it.failure, it.calls, it.expiry_timer) = (failure, calls, expiry));
+        state!(self).attempts.modify(item.task, |it| {
+            it.failure = failure;
+            it.calls = calls;
+            it.expiry_timer = expiry;
+        });
         Ok(())
     }
 
@@ -352,10 +362,13 @@ impl World {
             self.ledger().get(task).map_or(Duration::ZERO, |record| record.work.saturating_sub(record.remaining));
         let refusal = worker.is_none().then(|| self.drop_reason(task).map_or(Failure::Shed, |dropped| dropped.0));
         let state = state!(self);
-        let (mut failure, mut awaited) = (refusal, true);
+        let mut failure = refusal;
+        let mut awaited = true;
         if let Some(attempt) = state.attempts.get_mut(task).filter(|attempt| attempt.stage == AttemptStage::Open) {
-            (failure, awaited) = (refusal.or(attempt.failure), attempt.awaited);
-            (attempt.stage, attempt.failure) = (AttemptStage::Recorded, failure);
+            failure = refusal.or(attempt.failure);
+            awaited = attempt.awaited;
+            attempt.stage = AttemptStage::Recorded;
+            attempt.failure = failure;
             attempt.work_done += worked;
             self.event_queue.cancel(attempt.expiry_timer);
             if worker.is_some() && state.client_groups[usize::from(attempt.client.source)].spec.depth == 0 {
@@ -391,7 +404,8 @@ impl World {
         let state = state!(self);
         let Some(attempt) = state.attempts.get_mut(task) else { return false };
         if attempt.stage == AttemptStage::Recorded {
-            (attempt.stage, attempt.cause) = (AttemptStage::Replied, cause);
+            attempt.stage = AttemptStage::Replied;
+            attempt.cause = cause;
             self.continue_attempt(task, cause, sink);
         }
         true

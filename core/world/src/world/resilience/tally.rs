@@ -77,7 +77,8 @@ impl ClientTally {
                 self.counters.failed += 1;
                 self.outages.failed += 1;
                 let count = &mut self.failures[reason as usize];
-                (count.requests, count.last) = (count.requests + 1, told);
+                count.requests += 1;
+                count.last = told;
             }
         }
     }
@@ -173,7 +174,9 @@ impl Resilience {
         figures.failed += u64::from(!answered);
         figures.retrying -= u64::from(retrying);
         let view = &mut self.caller(who).view;
-        (view.open, view.retrying, view.gave_up) = (view.open - 1, view.retrying - u32::from(retrying), !answered);
+        view.open -= 1;
+        view.retrying -= u32::from(retrying);
+        view.gave_up = !answered;
     }
 }
 

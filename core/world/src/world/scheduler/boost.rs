@@ -91,7 +91,8 @@ impl World {
                 given.item.mark = item.mark;
             }
             if let Some(task) = self.tasks.get_mut(task) {
-                (task.queue_mark, task.unspent_slice) = (item.mark, item.unspent);
+                task.queue_mark = item.mark;
+                task.unspent_slice = item.unspent;
             }
         }
         let well = self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());

@@ -39,7 +39,8 @@ impl Dispatcher {
             free: worker.own_server.capacity,
         };
         self.min_capacity = combine(&self.min_capacity, &state.capacity, u32::min);
-        let (suspected, removed) = (record.down, record.removed);
+        let suspected = record.down;
+        let removed = record.removed;
         let member = NodeLiveness {
             suspected,
             removed,
@@ -49,7 +50,10 @@ impl Dispatcher {
             monitor: None,
         };
         match self.nodes.get_mut(node.index()) {
-            Some(place) => (*place, self.liveness[node.index()]) = (state, member),
+            Some(place) => {
+                *place = state;
+                self.liveness[node.index()] = member;
+            }
             None => {
                 self.nodes.push(state);
                 self.liveness.push(member);
@@ -135,7 +139,8 @@ impl World {
         if self.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.paused) {
             // A frozen node suspects no worker: the heartbeats may be in its inbox.
             let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
-            (member.last_heard, member.monitor) = (self.now, None);
+            member.last_heard = self.now;
+            member.monitor = None;
             return self.watch_node(control, node);
         }
         let member = &self.control_nodes[control.index()].dispatcher.liveness[node.index()];

@@ -330,7 +330,8 @@ impl World {
         if reason == EnqueueReason::Arrived
             && let Some(task) = self.tasks.get_mut(task)
         {
-            (task.queue_mark, task.unspent_slice) = (0, Duration::ZERO);
+            task.queue_mark = 0;
+            task.unspent_slice = Duration::ZERO;
         }
         self.predict(control, task);
         let Some(mut item) = self.queue_item(control, task) else { return };
@@ -370,7 +371,8 @@ impl World {
     pub(in crate::world) fn queue_item(&self, control: ReplicaId, id: TaskId) -> Option<Item> {
         let task = self.tasks.get(id)?;
         let record = self.control_nodes[control.index()].ledger.get(id)?;
-        let (mark, unspent) = (task.queue_mark, task.unspent_slice);
+        let mark = task.queue_mark;
+        let unspent = task.unspent_slice;
         Some(Item { queued: self.now, mark, unspent, ..task.item(id, record.remaining, record.attempt) })
     }
 
@@ -463,8 +465,11 @@ impl World {
     ) {
         let held = self.control_nodes[control.index()].dispatcher.reserve(item, node, self.now);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
-        (task.backlog_work, task.dispatched_at, task.reserved) = (item.remaining, self.now, held);
-        (task.queue_mark, task.unspent_slice) = (item.mark, item.unspent);
+        task.backlog_work = item.remaining;
+        task.dispatched_at = self.now;
+        task.reserved = held;
+        task.queue_mark = item.mark;
+        task.unspent_slice = item.unspent;
         let mut proposal_contexts = ProposalContext::of(cause);
         if sink.on {
             let among = self.explain_nodes(control, node, &item.demand);
@@ -534,15 +539,16 @@ impl World {
         let nodes =
             dispatcher.nodes.iter().zip(&dispatcher.liveness).filter(|(node, _)| !node.eligible && !node.removed);
         for (node, member) in nodes.take(ruled_out.min(CANDIDATES - self.candidates.len())) {
-            let verdict = match () {
-                () if member.suspected => Verdict::Down,
-                () if !node.capacity.fits(demand) => Verdict::TooSmall,
-                () if self.resilience.is_some()
-                    && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand)) =>
-                {
-                    Verdict::Excluded
-                }
-                () => Verdict::NoRoom,
+            let verdict = if member.suspected {
+                Verdict::Down
+            } else if !node.capacity.fits(demand) {
+                Verdict::TooSmall
+            } else if self.resilience.is_some()
+                && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand))
+            {
+                Verdict::Excluded
+            } else {
+                Verdict::NoRoom
             };
             self.candidates.push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
         }
@@ -572,7 +578,8 @@ impl World {
         if dispatcher.is_late_binding {
             state.free.give(&held);
         }
-        let (mut set, mut candidate) = (0, node);
+        let mut set = 0;
+        let mut candidate = node;
         if !dispatcher.routed.is_empty() {
             (set, candidate) = dispatcher.routed.choice(task, node);
             dispatcher.routed.release(task);
@@ -605,9 +612,10 @@ impl World {
         if !self.active_policies.is_late_binding() {
             return;
         }
-        match self.control_nodes[place].dispatcher.placer.defers() {
-            true => self.balance_all(control, sink),
-            false => self.place_all(control, sink),
+        if self.control_nodes[place].dispatcher.placer.defers() {
+            self.balance_all(control, sink)
+        } else {
+            self.place_all(control, sink)
         }
         if self.control_nodes[place].dispatcher.queue_limit == Some(0) {
             self.reject_waiting(control, sink);
@@ -632,7 +640,8 @@ impl World {
     /// Gives out the head of the central queue to the balancer's choice, for as long as it has room.
     #[inline]
     fn balance_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let (place, now) = (control.index(), self.now);
+        let place = control.index();
+        let now = self.now;
         loop {
             let dispatcher = &mut self.control_nodes[place].dispatcher;
             dispatcher.show_nodes(now);
@@ -666,7 +675,9 @@ impl World {
         }
         let held = dispatcher.reserve(&before, node, self.now);
         if let Some(task) = self.tasks.get_mut(task) {
-            (task.backlog_work, task.dispatched_at, task.reserved) = (item.remaining, self.now, held);
+            task.backlog_work = item.remaining;
+            task.dispatched_at = self.now;
+            task.reserved = held;
         }
         if self.batch.is_some() {
             self.record_batch_assignment(control, task, node, held);

@@ -101,16 +101,18 @@ impl NodeTable {
     /// From here on any node may have changed.
     #[inline]
     pub fn forget_changes(&mut self) {
-        (self.marks, self.is_listed) = (None, false);
+        self.marks = None;
+        self.is_listed = false;
         self.changed.clear();
     }
 
     /// A node whose load changes.
     #[inline]
     pub fn load_mut(&mut self, node: NodeId) -> &mut NodeState {
-        match self.marks.is_some() && self.changed.len() < LISTED_MIN.max(self.states.len() / SPARSE) {
-            true => self.changed.push(node),
-            false => self.forget_changes(),
+        if self.marks.is_some() && self.changed.len() < LISTED_MIN.max(self.states.len() / SPARSE) {
+            self.changed.push(node)
+        } else {
+            self.forget_changes()
         }
         &mut self.states[node.index()]
     }

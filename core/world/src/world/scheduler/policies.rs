@@ -204,9 +204,10 @@ impl World {
     /// What rules the tasks that run on a server: its own queue, or with late binding the discipline in force.
     #[inline]
     pub(in crate::world) fn discipline_of(&self, id: ServerId) -> &dyn QueueDiscipline {
-        match self.active_policies.is_late_binding() {
-            true => &*self.active_policies.discipline,
-            false => &*self.workers[id].queue,
+        if self.active_policies.is_late_binding() {
+            &*self.active_policies.discipline
+        } else {
+            &*self.workers[id].queue
         }
     }
 }

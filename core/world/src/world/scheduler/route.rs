@@ -175,7 +175,8 @@ impl World {
     fn find_route(&mut self, control: ReplicaId, item: &Item, fits_all: bool) -> Option<Box<Route>> {
         let spare = self.spare_route.take();
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
-        let (endpoints, tier) = (self.endpoints_for(item.task), self.own_workers(item.task));
+        let endpoints = self.endpoints_for(item.task);
+        let tier = self.own_workers(item.task);
         let holders = self.readable_replicas(control, item.task);
         let is_plain =
             endpoints.is_none() && tier.is_empty() && holders.is_none() && dispatcher.routed.loads.is_empty();
@@ -187,12 +188,16 @@ impl World {
             None => self.node_route(control, tier, spare),
         };
         let rule = dispatcher.eligibility(&item.demand);
-        let (mut suitable, mut is_narrowed, mut is_open) = (Vec::new(), false, false);
+        let mut suitable = Vec::new();
+        let mut is_narrowed = false;
+        let mut is_open = false;
         let Route { candidates, hosts, tier: filled, .. } = &mut *route;
         for index in members(filled, candidates.len()) {
-            let (candidate, (node, _)) = (&mut candidates[index], &hosts[index]);
+            let candidate = &mut candidates[index];
+            let (node, _) = &hosts[index];
             if !tier.is_empty() && tier.binary_search(node).is_err() {
-                (candidate.removed, candidate.up) = (true, false);
+                candidate.removed = true;
+                candidate.up = false;
             }
             let suits = candidate.capacity.fits(&item.demand) && holders.as_ref().is_none_or(|it| it.contains(node));
             suitable.extend((suits && !candidate.removed).then_some(*node));
@@ -222,14 +227,17 @@ impl World {
             let Route { candidates, tier: filled, .. } = &mut *route;
             for index in members(filled, candidates.len()) {
                 let absent = &mut candidates[index];
-                (absent.removed, absent.up, absent.eligible) = (true, false, false);
+                absent.removed = true;
+                absent.up = false;
+                absent.eligible = false;
             }
             tier.clone_into(filled);
             members(filled, nodes.len()).for_each(|index| candidates[index].clone_from(&nodes[index]));
         }
         for ((node, _), (count, work)) in &routed.loads {
             let node = &mut route.candidates[node.index()];
-            (node.active, node.backlog) = (node.active.saturating_sub(*count), node.backlog.saturating_sub(*work));
+            node.active = node.active.saturating_sub(*count);
+            node.backlog = node.backlog.saturating_sub(*work);
         }
         route
     }
@@ -264,8 +272,8 @@ impl World {
         route: &Route,
         chosen: NodeId,
     ) -> NodeId {
-        let (dispatcher, (node, container)) =
-            (&mut self.control_nodes[control.index()].dispatcher, route.hosts[chosen.index()]);
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let (node, container) = route.hosts[chosen.index()];
         dispatcher.routed.book(item, route, chosen);
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.container = container;

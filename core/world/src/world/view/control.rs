@@ -48,11 +48,14 @@ impl World {
             name: replica.name.to_string(),
             region: replica.region,
             region_name: self.setup.regions[replica.region.index()].clone(),
-            health: match () {
-                () if !replica.is_up() => Health::Crashed,
-                () if replica.paused => Health::Paused,
-                () if !replica.delay.is_zero() => Health::Slow,
-                () => Health::Up,
+            health: if !replica.is_up() {
+                Health::Crashed
+            } else if replica.paused {
+                Health::Paused
+            } else if !replica.delay.is_zero() {
+                Health::Slow
+            } else {
+                Health::Up
             },
             replica: process.view(),
             details: process.details(),
@@ -82,7 +85,8 @@ impl World {
     /// What control nodes have on the way to each other.
     pub(in crate::world) fn packet_views(&self) -> impl Iterator<Item = MessageView> {
         let view = move |packet: &datagram::Packet| {
-            let (from, to) = (Site::Control(packet.from), Site::Control(packet.to));
+            let from = Site::Control(packet.from);
+            let to = Site::Control(packet.to);
             let lost = packet.drop_reason.is_some()
                 || self.network.is_cut(from, to)
                 || !self.accepts(packet.to, &packet.content);

@@ -17,8 +17,8 @@ pub struct ReplicaLog<'a> {
 impl World {
     /// The log of a node of a replicated control plane.
     pub fn replica_log(&self, id: ReplicaId) -> Option<ReplicaLog<'_>> {
-        let (plane, replica) =
-            (self.replicated_plane.as_ref()?, self.control_nodes.get(id.index())?.replica.as_deref()?);
+        let plane = self.replicated_plane.as_ref()?;
+        let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
         let restarted = (!replica.is_up() || replica.unsynced() > 0).then(|| {
             let storage = replica.disk.storage.clone();
             let boot = Boot { id, params: plane.params, membership: plane.initial_membership, storage };

@@ -10,7 +10,8 @@ impl World {
     /// What the discipline compares these tasks by now, in its [`switchyard_base::policy::Measure`]. `None` for a task that neither
     /// waits centrally nor waits, runs or does I/O on the node.
     pub fn queue_keys(&self, node: NodeId, tasks: &[TaskId]) -> Vec<Option<i64>> {
-        let (mut keys, mut missing) = (vec![None; tasks.len()], tasks.len());
+        let mut keys = vec![None; tasks.len()];
+        let mut missing = tasks.len();
         let Some(worker) = self.workers.get(node.index()) else { return keys };
         let central = &*self.dispatcher().central_queue;
         for server in worker.servers() {

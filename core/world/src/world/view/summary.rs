@@ -125,13 +125,14 @@ impl World {
 
     /// The mean numbers of tasks that wait, run and do I/O, since the end of the warm-up.
     fn mean_counts(&self) -> [f64; 3] {
-        let (from, length) = (self.setup.warm_up_end, self.now.since(self.setup.warm_up_end));
+        let from = self.setup.warm_up_end;
+        let length = self.now.since(self.setup.warm_up_end);
         match (from, length) {
             (Time::ZERO, _) => self.flow.all_means(self.now),
             (_, Duration::ZERO) => [0.0; 3],
             _ => {
-                let (before, all) =
-                    (self.warm_up_times.unwrap_or_else(|| self.task_times(from)), self.task_times(self.now));
+                let before = self.warm_up_times.unwrap_or_else(|| self.task_times(from));
+                let all = self.task_times(self.now);
                 [0, 1, 2].map(|index| (all[index] - before[index]).max(0.0) / length.0 as f64)
             }
         }
@@ -316,12 +317,16 @@ impl World {
             name: worker.name.to_string(),
             region: worker.region,
             region_name: self.setup.regions[worker.region.index()].clone(),
-            health: match () {
-                () if worker.removed => Health::Removed,
-                () if !worker.up => Health::Crashed,
-                () if worker.paused => Health::Paused,
-                () if worker.speed < worker.nominal_speed => Health::Slow,
-                () => Health::Up,
+            health: if worker.removed {
+                Health::Removed
+            } else if !worker.up {
+                Health::Crashed
+            } else if worker.paused {
+                Health::Paused
+            } else if worker.speed < worker.nominal_speed {
+                Health::Slow
+            } else {
+                Health::Up
             },
             leader: post.map(|post| post.leader),
             term: post.map_or(0, |post| post.term),

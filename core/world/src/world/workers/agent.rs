@@ -148,7 +148,8 @@ impl World {
         id: ContainerId,
         (service, replica): (ServiceId, u16),
     ) {
-        let (now, demand) = (self.now, self.service_demand(service));
+        let now = self.now;
+        let demand = self.service_demand(service);
         let image = self.services.get(service, 0).image;
         let mut hosted = HostedContainer::new((id, 1), (service, replica, 0));
         hosted.phase = Phase::Running;
@@ -171,7 +172,8 @@ impl World {
         loop {
             let waits = |hosted: &&HostedContainer| hosted.phase == Phase::Waiting;
             let Some(hosted) = self.workers[node.index()].agent.hosted.iter().find(waits) else { return false };
-            let (id, demand) = (hosted.id, self.service_demand(hosted.service));
+            let id = hosted.id;
+            let demand = self.service_demand(hosted.service);
             let now = self.now;
             let worker = &mut self.workers[node.index()];
             if !worker.own_server.free.fits(&demand) {
@@ -188,7 +190,8 @@ impl World {
     /// Fetches the image of a container, if that takes time.
     fn pull(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
-        let (service, version) = (hosted.service, hosted.version);
+        let service = hosted.service;
+        let version = hosted.version;
         let &crate::world::containers::services::Version { image, pull_time, .. } = self.services.get(service, version);
         let now = self.now;
         let images = &mut self.workers[node.index()].agent.images;
@@ -227,7 +230,8 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_container_due(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
-        (hosted.timer, hosted.due) = (TimerId::NONE, Time::NEVER);
+        hosted.timer = TimerId::NONE;
+        hosted.due = Time::NEVER;
         match hosted.phase {
             Phase::Pulling => self.launch(node, container, None, sink),
             Phase::BackingOff => {
@@ -257,9 +261,10 @@ impl World {
             Phase::Running => {
                 self.stop_serving(node, container, ServingState::Draining);
                 let stop = self.setup.services[service.index()].spec.stop;
-                match stop.is_zero() {
-                    true => self.on_container_exit(node, container, Exit::Told, sink),
-                    false => self.set_phase(node, container, Phase::Terminating(Exit::Told), self.now + stop),
+                if stop.is_zero() {
+                    self.on_container_exit(node, container, Exit::Told, sink)
+                } else {
+                    self.set_phase(node, container, Phase::Terminating(Exit::Told), self.now + stop)
                 }
             }
             Phase::Terminating(_) => hosted.phase = Phase::Terminating(Exit::Told),
@@ -280,10 +285,12 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
-        let (service, held) = (hosted.service, hosted.phase != Phase::Waiting);
+        let service = hosted.service;
+        let held = hosted.phase != Phase::Waiting;
         self.set_phase(node, container, Phase::Terminated, Time::NEVER);
         if held {
-            let (now, demand) = (self.now, self.service_demand(service));
+            let now = self.now;
+            let demand = self.service_demand(service);
             let worker = &mut self.workers[node.index()];
             worker.own_server.accrue_busy_time(now);
             worker.own_server.free.give(&demand);
@@ -305,7 +312,9 @@ impl World {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         let serial = hosted.reported.serial + 1;
         hosted.reported = ContainerReport { status, restarts: hosted.restarts, serial };
-        let (attempt, state, over) = (hosted.attempt, hosted.reported, hosted.phase == Phase::Terminated);
+        let attempt = hosted.attempt;
+        let state = hosted.reported;
+        let over = hosted.phase == Phase::Terminated;
         if over && self.replicated_plane.is_none() {
             self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);
         }
@@ -338,10 +347,13 @@ impl World {
     /// A worker lets go of a container and says nothing of it.
     fn drop_hosted(&mut self, node: NodeId, container: ContainerId) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
-        let (service, timer, phase) = (hosted.service, hosted.timer, hosted.phase);
+        let service = hosted.service;
+        let timer = hosted.timer;
+        let phase = hosted.phase;
         self.event_queue.cancel(timer);
         self.stop_serving(node, container, ServingState::Killed);
-        let (now, demand) = (self.now, self.service_demand(service));
+        let now = self.now;
+        let demand = self.service_demand(service);
         let worker = &mut self.workers[node.index()];
         worker.agent.hosted.retain(|hosted| hosted.id != container);
         if !matches!(phase, Phase::Waiting | Phase::Terminated) {

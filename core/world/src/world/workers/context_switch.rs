@@ -34,7 +34,8 @@ impl Server {
 impl World {
     #[cold]
     pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, reason: DecisionReason, cause: Option<Seq>) {
-        let (server, item) = (&mut self.workers[id], running.item);
+        let server = &mut self.workers[id];
+        let item = running.item;
         server.switches.push(ContextSwitch {
             to: (item.task, item.attempt),
             reason,

@@ -21,7 +21,10 @@ impl World {
         worker.inbox.clear();
         worker.refused_requests.clear();
         let own = &mut worker.own_server;
-        (own.free, own.reserved_busy, own.last_task, own.is_held) = (own.capacity, 0, None, true);
+        own.free = own.capacity;
+        own.reserved_busy = 0;
+        own.last_task = None;
+        own.is_held = true;
         if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes[node.index()].clear_volatile();
         }
@@ -58,14 +61,16 @@ impl World {
 
     /// Starts a server's clocks at its present speed, unless its worker is not well or its container hangs.
     pub(in crate::world) fn resume_server(&mut self, id: ServerId) {
-        let (worker, replica) = (&self.workers[id.node.index()], self.replica_at(id));
+        let worker = &self.workers[id.node.index()];
+        let replica = self.replica_at(id);
         if !worker.is_healthy() || replica.is_some_and(|replica| replica.state == ServingState::Hung) {
             return;
         }
         let speed = throttled_speed(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.cpu_share));
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.now);
-        (server.is_held, server.speed) = (false, speed);
+        server.is_held = false;
+        server.speed = speed;
         for index in 0..server.running.len() {
             let running = &mut self.workers[id].running[index];
             running.since = running.since.max(self.now);

@@ -139,15 +139,19 @@ impl World {
         started: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let (Item { task, attempt, .. }, remaining) = (item, item.left.get());
-        let (late, until) = (self.active_policies.is_late_binding(), self.reserve_io(&item));
+        let Item { task, attempt, .. } = item;
+        let remaining = item.left.get();
+        let late = self.active_policies.is_late_binding();
+        let until = self.reserve_io(&item);
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
         let cause = self.emit(sink, Site::Worker(id.node), started, kind);
         self.event_queue.push(until, Rank::Unblock, Timer::Unblock { node: id.node, task });
         if let Some(known) = self.tasks.get_mut(task) {
             known.begin_io(&mut self.flow, self.now, until);
             if late && known.attempt == attempt {
-                (known.queue_mark, known.unspent_slice, known.io_until) = (item.mark, item.unspent, until);
+                known.queue_mark = item.mark;
+                known.unspent_slice = item.unspent;
+                known.io_until = until;
             }
         }
         if late {

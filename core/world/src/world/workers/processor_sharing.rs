@@ -111,7 +111,8 @@ impl Server {
             return share.served;
         }
         let (part, whole) = self.speed_ratio();
-        let (times, over) = (part * u128::from(self.speed), whole * u128::from(FULL_SPEED));
+        let times = part * u128::from(self.speed);
+        let over = whole * u128::from(FULL_SPEED);
         let passed = to_fixed_point(now.since(share.at));
         share.served + passed / over * times + passed % over * times / over
     }
@@ -134,7 +135,8 @@ impl Server {
         if let Some(share) = &self.processor_share {
             let served = self.served(share, now);
             if let Some(share) = &mut self.processor_share {
-                (share.served, share.at) = (served, now);
+                share.served = served;
+                share.at = now;
             }
         }
     }

@@ -69,8 +69,10 @@ impl World {
     /// The server for a request: of the container that the dispatcher chose or, if that has ended, of another of its service.
     #[inline(never)]
     pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
-        let (endpoints, chosen) = (self.endpoints_for(task)?, self.tasks.get(task)?.container);
-        let (worker, service) = (&self.workers[node.index()], endpoints.service);
+        let endpoints = self.endpoints_for(task)?;
+        let chosen = self.tasks.get(task)?.container;
+        let worker = &self.workers[node.index()];
+        let service = endpoints.service;
         let serving = worker.agent.hosted.iter().filter(|it| it.service == service && it.is_listening(self.now));
         let hosted = serving.min_by_key(|hosted| Some(hosted.id) != chosen)?;
         if let Some(id) = self.server_of(node, hosted.id) {
@@ -134,7 +136,8 @@ impl World {
                 self.start_queued(id, sink);
                 continue;
             };
-            let (server, mut leaving) = (&replica.server, Vec::new());
+            let server = &replica.server;
+            let mut leaving = Vec::new();
             if replica.is_killed() {
                 leaving.extend(server.running.iter().map(|it| it.item).chain(server.blocked.iter().map(|it| it.item)));
             }
@@ -148,7 +151,9 @@ impl World {
 
     /// Divides a worker's processors among its replicas, and sets their speeds.
     pub(super) fn share_cpu(&mut self, node: NodeId) {
-        let (worker, services, now) = (&self.workers[node.index()], &self.setup.services, self.now);
+        let worker = &self.workers[node.index()];
+        let services = &self.setup.services;
+        let now = self.now;
         let holding =
             worker.agent.hosted.iter().filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Terminated));
         let holding = holding.map(|hosted| &services[hosted.service.index()]);
@@ -193,7 +198,8 @@ fn fair_shares(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
         for index in order {
             let (demand, weight) = claims[index];
             shares[index] = demand.min((u128::from(total) * u128::from(weight) / u128::from(weights)) as u64);
-            (total, weights) = (total - shares[index], weights - weight);
+            total -= shares[index];
+            weights -= weight;
         }
     }
     shares

@@ -147,9 +147,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        match self.replicated_plane.is_some() {
-            true => self.report_replicated(node, body, cause, sink),
-            false => self.send(Site::Worker(node), Site::Control(ReplicaId(0)), body, cause, sink),
+        if self.replicated_plane.is_some() {
+            self.report_replicated(node, body, cause, sink)
+        } else {
+            self.send(Site::Worker(node), Site::Control(ReplicaId(0)), body, cause, sink)
         }
     }
 
@@ -234,9 +235,11 @@ impl World {
     ) {
         let Some(plane) = &mut self.replicated_plane else { return };
         let post = &mut plane.outboxes[node.index()];
-        let (leader, mut bodies) = (post.leader, Vec::new());
+        let leader = post.leader;
+        let mut bodies = Vec::new();
         for said in post.unacked.iter_mut().filter(|said| which(said, leader)) {
-            (said.notified, said.at) = (said.notified.with(leader), self.now);
+            said.notified = said.notified.with(leader);
+            said.at = self.now;
             bodies.push(said.body);
         }
         for body in bodies {
@@ -252,7 +255,8 @@ impl World {
         let post = &mut plane.outboxes[node.index()];
         post.silent_beats += 1;
         if post.silent_beats > SILENT_BEATS_MAX {
-            (post.silent_beats, post.redirect_count) = (0, 0);
+            post.silent_beats = 0;
+            post.redirect_count = 0;
             post.acknowledged_by = None;
             post.leader = post.search.on_timeout(ReplicaId((post.leader.0 + 1) % nodes), nodes);
         }
@@ -318,7 +322,9 @@ impl World {
                     post.search = LeaderSearch::default();
                 }
                 if term > post.term || post.leader != from || is_renewal {
-                    (post.term, post.leader, post.redirect_count) = (term, from, 0);
+                    post.term = term;
+                    post.leader = from;
+                    post.redirect_count = 0;
                     self.repeat_reports(node, cause, sink);
                     self.repeat_states(node, cause, sink);
                 }

@@ -24,9 +24,10 @@ impl World {
     }
 
     pub(in crate::world) fn check_results(&self, name: &str) -> Result<(), String> {
-        match self.results_of(self.node_by_name(name)?).iter().all(|kept| kept.corrupted) {
-            true => Err(format!("the disk of {name} has no intact result")),
-            false => Ok(()),
+        if self.results_of(self.node_by_name(name)?).iter().all(|kept| kept.corrupted) {
+            Err(format!("the disk of {name} has no intact result"))
+        } else {
+            Ok(())
         }
     }
 

@@ -105,7 +105,8 @@ impl World {
         if self.resilience.is_some() && self.try_decline(id, item, sink) {
             return;
         }
-        let (now, is_member) = (self.now, self.is_batch_task(item.task));
+        let now = self.now;
+        let is_member = self.is_batch_task(item.task);
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
         server.free.take(&server.effective_demand(&item.demand));
@@ -132,7 +133,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let (now, node) = (self.now, id.node);
+        let now = self.now;
+        let node = id.node;
         let mut fetch = if self.dependencies.is_empty() { Duration::ZERO } else { self.time_to_fetch(item.task, node) };
         let mut io_at = Duration::ZERO;
         if let Some(task) = self.tasks.get_mut(item.task) {
@@ -146,7 +148,8 @@ impl World {
             fetch = self.fetch_input(item.task, node, start_event, sink);
         }
         let server = &mut self.workers[id];
-        let (service_goal, index) = (server.served_target(item.left.get() + fetch, now), server.running.len());
+        let service_goal = server.served_target(item.left.get() + fetch, now);
+        let index = server.running.len();
         server.add_running(Running { io_at, service_goal, start_event, ..Running::new(item, slice, now, now + fetch) });
         self.arm_run_timer(id, index);
     }
@@ -201,7 +204,8 @@ impl World {
     }
 
     fn on_slice_end(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
-        let (now, server) = (self.now, &self.workers[id]);
+        let now = self.now;
+        let server = &self.workers[id];
         let item = server.current_item(&server.running[place], now);
         let late = self.active_policies.is_late_binding();
         // A network without latency shows a server the central queue.
@@ -213,9 +217,10 @@ impl World {
         }
         // No other task waits: it goes on with a new slice.
         let item = Item { unspent: Duration::ZERO, ..item };
-        let slice = match late {
-            true => self.control_nodes[0].dispatcher.central_queue.renew(now, &item),
-            false => self.workers[id].queue.renew(now, &item),
+        let slice = if late {
+            self.control_nodes[0].dispatcher.central_queue.renew(now, &item)
+        } else {
+            self.workers[id].queue.renew(now, &item)
         };
         let server = &mut self.workers[id];
         server.running[place] = Running { item, since: now, slice, ..server.running[place].clone() };

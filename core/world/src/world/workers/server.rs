@@ -263,7 +263,8 @@ impl Server {
     pub fn clear_discipline_state(&mut self) {
         let running = self.running.iter_mut().map(|running| &mut running.item);
         for item in running.chain(self.blocked.iter_mut().map(|blocked| &mut blocked.item)) {
-            (item.mark, item.unspent) = (0, Duration::ZERO);
+            item.mark = 0;
+            item.unspent = Duration::ZERO;
         }
     }
 }

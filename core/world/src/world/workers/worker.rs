@@ -105,7 +105,8 @@ impl Worker {
         queue: Box<dyn QueueDiscipline>,
         joined_at: Time,
     ) -> Self {
-        let (capacity, speed) = (capacity(spec), Speed(milli(spec.speed).max(1)));
+        let capacity = capacity(spec);
+        let speed = Speed(milli(spec.speed).max(1));
         Self {
             attributes: Arc::new(NodeAttributes::of(&name, spec)),
             name,

@@ -43,7 +43,8 @@ impl TaskClasses {
 /// again.
 pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     let session = frame.session();
-    let (from, to) = (Time(window.from.0.saturating_sub(window.span.0)), window.to() + window.span);
+    let from = Time(window.from.0.saturating_sub(window.span.0));
+    let to = window.to() + window.span;
     let mut stretches = Vec::new();
     for (row, owner) in rows.owners.iter().enumerate() {
         match *owner {
@@ -99,7 +100,8 @@ pub enum LaneState {
 
 /// The term of a message's sender. What control nodes say to each other has its colour.
 pub fn term_of(stretches: &[Interval], line: &Line) -> Option<u64> {
-    let (row, sent) = (line.rows.0, line.times.0);
+    let row = line.rows.0;
+    let sent = line.times.0;
     stretches.iter().find_map(|stretch| match stretch.state {
         LaneState::Role(term, _) if stretch.row == row && stretch.from <= sent && sent <= stretch.to => Some(term),
         _ => None,

@@ -208,6 +208,7 @@ mod tests {
     fn a_window_with_too_much_in_it_shows_the_latest() {
         let (marks, _) = picture("playground", 0, 60_000_000, 40_000_000);
         assert!(marks.is_truncated);
-        assert!(marks.dots.len() as u64 <= EVENTS_MAX && !marks.dots.is_empty());
+        assert!(marks.dots.len() as u64 <= EVENTS_MAX);
+        assert!(!marks.dots.is_empty());
     }
 }

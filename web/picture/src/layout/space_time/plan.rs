@@ -104,9 +104,10 @@ impl Rows {
         if !view.workers.is_empty() || !view.classes.is_empty() {
             rows.add(Owner::Gateway, [Site::Gateway]);
         }
-        match view.control.is_empty() {
-            true => rows.add(Owner::Control(ReplicaId(0)), [Site::Control(ReplicaId(0))]),
-            false => view.control.iter().for_each(|node| rows.add(Owner::Control(node.id), [Site::Control(node.id)])),
+        if view.control.is_empty() {
+            rows.add(Owner::Control(ReplicaId(0)), [Site::Control(ReplicaId(0))])
+        } else {
+            view.control.iter().for_each(|node| rows.add(Owner::Control(node.id), [Site::Control(node.id)]))
         }
         let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
         for (place, worker) in workers.enumerate() {

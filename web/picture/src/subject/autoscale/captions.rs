@@ -72,7 +72,8 @@ fn ordered_nodes_text(model: &Model) -> String {
 }
 
 fn result(model: &Model) -> StageCaption {
-    let (view, tally) = (&model.frame.view, model.frame.view.container_tally);
+    let view = &model.frame.view;
+    let tally = model.frame.view.container_tally;
     let stuck = model.world.progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
     let latency = || Some(fill_text(model, Text::AutoscaleResultLatency, &[&format_seconds(view.metrics.p99()?)]));
     let more = stuck.map(|stuck| unfinished_sentence(model.lang, &stuck)).or_else(latency);
@@ -82,7 +83,8 @@ fn result(model: &Model) -> StageCaption {
             fill_text(model, Text::AutoscaleResultServices, &[&tally.ready, &tally.desired, &updated, &tally.restarts]);
         return StageCaption { text: said, detail: more.unwrap_or_default() };
     };
-    let (bill, pools) = (model.format_money(elastic.bill.total), elastic.pools.unwrap_or_default());
+    let bill = model.format_money(elastic.bill.total);
+    let pools = elastic.pools.unwrap_or_default();
     let said = match elastic.autoscalers.first() {
         Some(it) => {
             let peak = format_replicas(model.lang, it.peak.into());
@@ -105,7 +107,8 @@ fn no_leader(model: &Model) -> Option<StageCaption> {
 }
 
 fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
-    let (view, tally) = (&model.frame.view, model.frame.view.container_tally);
+    let view = &model.frame.view;
+    let tally = model.frame.view.container_tally;
     let unplaced_services = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
     let said = fill_text(
         model,
@@ -117,7 +120,8 @@ fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
 
 /// A spot node that has its notice; else the last node that was ordered, came or went.
 fn node_event_caption(model: &Model) -> Option<StageCaption> {
-    let (frame, trace) = (model.frame, model.frame.trace());
+    let frame = model.frame;
+    let trace = model.frame.trace();
     let recent = || {
         trace
             .until(frame.view.next)
@@ -164,7 +168,8 @@ fn rollout_caption(model: &Model) -> Option<StageCaption> {
     let is_old = |it: &&ContainerView| model.frame.service(it.service).is_some_and(|own| own.version != it.version);
     let service = model.frame.service(view.containers.iter().find(is_old)?.service)?;
     let old = view.containers.iter().filter(is_old).filter(|it| it.service == service.id).count();
-    let (ready, [most, least]) = (updated_ready_count(model, service), model.rollout_bounds(service));
+    let ready = updated_ready_count(model, service);
+    let [most, least] = model.rollout_bounds(service);
     let said = fill_text(model, Text::AutoscaleRolling, &[&shorten(&service.image), &ready, &service.desired, &old]);
     let why = || fill_text(model, Text::AutoscaleRollingWhy, &[&most, &least]);
     Some(StageCaption { text: said, detail: failure_caption(model).map_or_else(why, |story| story.text) })
@@ -186,7 +191,8 @@ fn failure_caption(model: &Model) -> Option<StageCaption> {
 }
 
 fn scaling_caption(model: &Model) -> Option<StageCaption> {
-    let (lang, scaler @ Scaler { spec, service, turn }) = (model.lang, model.scaler?);
+    let lang = model.lang;
+    let scaler @ Scaler { spec, service, turn } = model.scaler?;
     let Some(turn) = turn else {
         let said =
             fill_text(model, Text::AutoscaleNotYet, &[&service.ready, &service.desired, &format_delay(spec.every)]);

@@ -31,7 +31,8 @@ impl Card {
 
     fn draw(&self, pen: &mut SvgBuilder, area: Area) {
         card(pen, area);
-        let (inner, is_small) = (area.inset(if area.width < 150.0 { 8.0 } else { GAP }, 0.0), area.height < 90.0);
+        let inner = area.inset(if area.width < 150.0 { 8.0 } else { GAP }, 0.0);
+        let is_small = area.height < 90.0;
         label(pen, (inner.x, inner.y + if is_small { 18.0 } else { 22.0 }), heading_style(), inner.width, &self.title);
         let (size, y) = if is_small { (19.0, inner.y + 42.0) } else { (28.0, inner.y + 56.0) };
         let kind = TextStyle::new(size, self.colour).bold();
@@ -63,7 +64,9 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
 }
 
 fn of_pools(model: &Model, elastic: &ElasticView) -> Vec<Card> {
-    let (lang, tally, orders) = (model.lang, model.frame.view.container_tally, model.world.ordered_nodes());
+    let lang = model.lang;
+    let tally = model.frame.view.container_tally;
+    let orders = model.world.ordered_nodes();
     let pools = elastic.pools.unwrap_or_default();
     let gone = lang.fill(Text::AutoscaleGone, &[&pools.replaced.to_string(), &pools.reclaimed.to_string()]);
     let next =
@@ -82,8 +85,9 @@ fn of_pools(model: &Model, elastic: &ElasticView) -> Vec<Card> {
 }
 
 fn of_update(model: &Model, service: &ServiceView) -> Vec<Card> {
-    let (lang, colour, [most, least]) =
-        (model.lang, colour(service.id, service.version), model.rollout_bounds(service));
+    let lang = model.lang;
+    let colour = colour(service.id, service.version);
+    let [most, least] = model.rollout_bounds(service);
     let of = || lang.fill(Text::AutoscaleOf, &[&service.desired.to_string()]);
     let restarts = lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]);
     let [least, most] = [lang.fill(Text::AutoscaleAtLeast, &[&least]), lang.fill(Text::AutoscaleAtMost, &[&most])];
@@ -110,10 +114,12 @@ fn of_service(lang: Lang, service: &ServiceView) -> Card {
 
 /// Load, measure, decide, act. Where the row is short, the formula stands for the measurement too.
 fn draw_loop(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
-    let (lang, (row, below)) = (model.lang, area.split_top(area.height - RETURN_ARROW_HEIGHT, 0.0));
+    let lang = model.lang;
+    let (row, below) = area.split_top(area.height - RETURN_ARROW_HEIGHT, 0.0);
     let weights: &[f64] = if area.width >= 1_100.0 { &[1.0, 1.1, 1.65, 1.15] } else { &[1.0, 1.75, 1.0] };
     let unit = (row.width - ARROW * (weights.len() - 1) as f64) / weights.iter().sum::<f64>();
-    let (mut cells, mut x) = (Vec::new(), row.x);
+    let mut cells = Vec::new();
+    let mut x = row.x;
     for weight in weights {
         if x > row.x {
             arrow(pen, (x - ARROW + 3.0, row.middle().1), (x - 3.0, row.middle().1), Colour::Accent);
@@ -121,8 +127,10 @@ fn draw_loop(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
         cells.push(Area { x, width: weight * unit, ..row });
         x += weight * unit + ARROW;
     }
-    let (last, title) = (cells.len() - 1, |step: usize, text| format!("{}. {}", step + 1, lang.translate(text)));
-    let (tally, load) = (model.frame.view.tally, model.world.scaling_loads(0).last());
+    let last = cells.len() - 1;
+    let title = |step: usize, text| format!("{}. {}", step + 1, lang.translate(text));
+    let tally = model.frame.view.tally;
+    let load = model.world.scaling_loads(0).last();
     let load = Card::new(
         &title(0, Text::AutoscaleLoad),
         load.map_or(UNKNOWN.to_owned(), |it| format_decimal(it.1, 1)),
@@ -152,7 +160,8 @@ fn change(lang: Lang, turn: ScalingTurn) -> String {
 
 /// Why the autoscaler did not do what the metric asks for.
 pub fn reason(lang: Lang, scaler: Scaler, turn: ScalingTurn) -> Option<String> {
-    let ((asked, basis), spec) = (turn.recommended(), scaler.spec);
+    let (asked, basis) = turn.recommended();
+    let spec = scaler.spec;
     Some(match (turn.limit(), basis) {
         (Some(ScaleLimit::Window), _) => lang.translate(Text::AutoscaleByWindow).to_owned(),
         (Some(ScaleLimit::Policy), _) => lang.translate(Text::AutoscaleByPolicy).to_owned(),
@@ -167,7 +176,8 @@ pub fn reason(lang: Lang, scaler: Scaler, turn: ScalingTurn) -> Option<String> {
 
 /// The arrow from the last step back, with a dot that arrives when the next measurement is due.
 fn draw_return(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, [from, to]: [f64; 2], area: Area) {
-    let (y, every) = (area.bottom() - 5.0, scaler.spec.every);
+    let y = area.bottom() - 5.0;
+    let every = scaler.spec.every;
     pen.polyline(&[(from, area.y + 2.0), (from, y), (to, y), (to, area.y + 4.0)], Style::line(Colour::Accent, 1.5));
     pen.head((to, y), (to, area.y + 2.0), Colour::Accent);
     let part = (model.frame.view.now.0 % every.0.max(1)) as f64 / every.0.max(1) as f64;
@@ -196,21 +206,20 @@ fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
 }
 
 fn draw_measure(pen: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, title: &str) {
-    let ((value, colour), target) = (metric_label(lang, scaler), scaler.spec.target);
+    let (value, colour) = metric_label(lang, scaler);
+    let target = scaler.spec.target;
     Card { unit: lang.translate(metric_name(scaler)).to_owned(), ..Card::new(title, value, colour) }.draw(pen, area);
     let top = if scaler.spec.metric == ScaleMetric::Cpu { (1.1 * target).max(100.0) } else { 3.0 * target };
     let gauge = Area::new(area.x + GAP, area.y + 66.0, area.width - 2.0 * GAP, 10.0);
-    let (value, up_to) =
-        (scaler.turn.map_or(0.0, |turn| turn.measured().1), |it: f64| gauge.width * (it / top).min(1.0));
+    let value = scaler.turn.map_or(0.0, |turn| turn.measured().1);
+    let up_to = |it: f64| gauge.width * (it / top).min(1.0);
     pen.rect(gauge, 3.0, Style::fill(Colour::Line));
     pen.rect(Area { width: up_to(value), ..gauge }, 3.0, Style::fill(Colour::Bad));
     pen.rect(Area { width: up_to(value.min(target)), ..gauge }, 3.0, Style::fill(Colour::Class1));
     let x = gauge.x + up_to(target);
     pen.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Style::line(Colour::Accent, 2.5));
-    let (kind, text) = (
-        TextStyle::new(12.0, Colour::Accent).bold(),
-        lang.fill(Text::AutoscaleTargetAt, &[&scaler.format_metric(lang, target)]),
-    );
+    let kind = TextStyle::new(12.0, Colour::Accent).bold();
+    let text = lang.fill(Text::AutoscaleTargetAt, &[&scaler.format_metric(lang, target)]);
     let half = text_width(kind, &text) / 2.0;
     label(pen, (x.min(gauge.right() - half).max(gauge.x + half), area.y + 93.0), kind.middle(), gauge.width, &text);
 }
@@ -220,12 +229,15 @@ fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
     let Some(turn) = scaler.turn else {
         return (UNKNOWN.to_owned(), lang.fill(Text::AutoscaleFirst, &[&format_delay(scaler.spec.every)]));
     };
-    let (count, ratio) = (turn.measured().0, turn.measured().1 / scaler.spec.target);
+    let count = turn.measured().0;
+    let ratio = turn.measured().1 / scaler.spec.target;
     let product = f64::from(count) * ratio;
-    let text = match () {
-        () if count > 0 && product.ceil() as u32 == turn.by_metric() => Text::AutoscaleRoundUp,
-        () if (ratio - 1.0).abs() <= scaler.spec.tolerance + 1e-9 => Text::AutoscaleTolerated,
-        () => Text::AutoscaleDamped,
+    let text = if count > 0 && product.ceil() as u32 == turn.by_metric() {
+        Text::AutoscaleRoundUp
+    } else if (ratio - 1.0).abs() <= scaler.spec.tolerance + 1e-9 {
+        Text::AutoscaleTolerated
+    } else {
+        Text::AutoscaleDamped
     };
     (format_trimmed(product, if product < 10.0 { 2 } else { 1 }), lang.fill(text, &[&turn.by_metric().to_string()]))
 }
@@ -233,24 +245,28 @@ fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
 /// Without a title it stands alone, and says what the last step would.
 fn draw_formula(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area, title: Option<&str>) {
     pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.0));
-    let (lang, inner, service) = (model.lang, area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0), scaler.service);
+    let lang = model.lang;
+    let inner = area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0);
+    let service = scaler.service;
     let alone = lang.fill(Text::AutoscaleWantedReady, &[&service.desired.to_string(), &service.ready.to_string()]);
     let why = scaler.turn.and_then(|turn| reason(lang, scaler, turn)).filter(|_| title.is_none()).unwrap_or_default();
-    let (y, title) = (inner.y + (0.22 * inner.height).max(16.0), title.unwrap_or(&alone));
+    let y = inner.y + (0.22 * inner.height).max(16.0);
+    let title = title.unwrap_or(&alone);
     label(pen, (inner.x, y), heading_style(), inner.width, title);
     label(pen, (inner.right(), y), small_style().end(), inner.width - text_width(heading_style(), title) - 8.0, &why);
     if model.frame.session().scenario().policies.script(Role::Autoscaler).is_some() {
         // The formula is the built-in rule's.
         let recommended = scaler.turn.map(|turn| turn.recommended()).filter(|(_, basis)| *basis == ScaleBasis::Metric);
         let said = format!("replicas(metrics) → {}", recommended.map_or(UNKNOWN.to_owned(), |it| it.0.to_string()));
-        let (kind, at) =
-            (TextStyle::new(18.0, Colour::Text).bold().middle(), (inner.middle().0, inner.y + 0.65 * inner.height));
+        let kind = TextStyle::new(18.0, Colour::Text).bold().middle();
+        let at = (inner.middle().0, inner.y + 0.65 * inner.height);
         keyed_group(pen, "formula", (0.0, 0.0), |pen| {
             label(pen, at, kind, inner.width, &said);
         });
         return;
     }
-    let ((value, colour), (result, made)) = (metric_label(lang, scaler), outcome(lang, scaler));
+    let (value, colour) = metric_label(lang, scaler);
+    let (result, made) = outcome(lang, scaler);
     let count = scaler.turn.map_or(UNKNOWN.to_owned(), |turn| turn.measured().0.to_string());
     let terms = [
         (count, lang.translate(Text::AutoscaleCounted), Colour::Text, "×"),
@@ -258,7 +274,8 @@ fn draw_formula(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
         (scaler.format_metric(lang, scaler.spec.target), lang.translate(Text::AutoscaleTarget), Colour::Accent, "="),
         (result, made.as_str(), Colour::Text, ""),
     ];
-    let (size, mut x) = ((inner.width / 15.0).min(0.29 * inner.height), inner.x);
+    let size = (inner.width / 15.0).min(0.29 * inner.height);
+    let mut x = inner.x;
     keyed_group(pen, "formula", (0.0, 0.0), |pen| {
         for ((value, name, colour, sign), share) in terms.into_iter().zip([0.18, 0.27, 0.22, 0.33]) {
             let cell = Area::new(x, inner.y + 0.31 * inner.height, share * inner.width, 0.34 * inner.height);

@@ -19,7 +19,8 @@ const NODES: usize = 2;
 const BILL: usize = 3;
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &ElasticView, area: Area) {
-    let (lang, bill) = (model.lang, model.format_money(elastic.bill.total));
+    let lang = model.lang;
+    let bill = model.format_money(elastic.bill.total);
     let name =
         lang.translate(if model.scaler.is_some() { Text::ChartContainers } else { Text::AutoscaleNodesAndPrice });
     let (area, title) = if area.width >= 700.0 {
@@ -76,7 +77,8 @@ fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)
 
 /// The price is the slope of the bill.
 fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
-    let (bill, hours) = (sampled(model, elastic, BILL, 0.0), elastic.trend.width.as_secs_f64() / 3_600.0);
+    let bill = sampled(model, elastic, BILL, 0.0);
+    let hours = elastic.trend.width.as_secs_f64() / 3_600.0;
     let slopes = bill[..bill.len() - 1].windows(2).map(|pair| (pair[0].0, (pair[1].1 - pair[0].1) / hours));
     let price = slopes.chain([(model.frame.view.now, model.nodes().map(|node| node.price).sum())]).collect();
     let nodes = sampled(model, elastic, NODES, model.nodes().count() as f64);
@@ -87,7 +89,8 @@ fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
 }
 
 fn draw_bill(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
-    let (lang, (upper, lower)) = (model.lang, card(pen, area).split_top(76.0, 28.0));
+    let lang = model.lang;
+    let (upper, lower) = card(pen, area).split_top(76.0, 28.0);
     let note = lang.fill(Text::AutoscaleBillNote, &[&format_trimmed(elastic.bill.node_hours, 2), &model.price_label()]);
     headline_metric(
         pen,

@@ -49,7 +49,9 @@ pub struct Lifetimes {
 
 impl Lifetimes {
     pub fn of(model: &Model) -> Self {
-        let (view, trace, mut lives) = (&model.frame.view, model.frame.trace(), Self::default());
+        let view = &model.frame.view;
+        let trace = model.frame.trace();
+        let mut lives = Self::default();
         let first = Seq(view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0));
         lives.from = trace.get(first).filter(|_| first.0 > 0).map_or(Time::ZERO, |event| event.at.min(view.now));
         trace.since(first).take_while(|event| event.seq < view.next).for_each(|event| lives.on_event(model, event));
@@ -126,8 +128,11 @@ impl Lifetimes {
 }
 
 pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (lang, lives, inner) = (model.lang, Lifetimes::of(model), card(pen, area).inset(-4.0, -5.0));
-    let (title, key) = (lang.translate(Text::AutoscaleLives), lang.translate(Text::AutoscaleLivesKey));
+    let lang = model.lang;
+    let lives = Lifetimes::of(model);
+    let inner = card(pen, area).inset(-4.0, -5.0);
+    let title = lang.translate(Text::AutoscaleLives);
+    let key = lang.translate(Text::AutoscaleLivesKey);
     label(pen, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
     if text_width(heading_style(), title) + text_width(small_style(), key) + GAP <= inner.width {
         pen.text(inner.right(), inner.y + 12.0, small_style().end(), key);
@@ -144,7 +149,8 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     }
     let now = model.frame.view.now;
     for stretch in lives.intervals.iter().rev().take(INTERVALS_MAX) {
-        let (from, to) = (scale.x(stretch.start), scale.x(stretch.end.unwrap_or(now)));
+        let from = scale.x(stretch.start);
+        let to = scale.x(stretch.end.unwrap_or(now));
         let bar = Area::new(from, plot.y + each * stretch.lane as f64, to - from, each).inset(0.0, each / 9.0);
         draw_interval(pen, stretch, bar);
     }
@@ -157,7 +163,8 @@ fn draw_interval(pen: &mut SvgBuilder, stretch: &Interval, bar: Area) {
         Phase::Running => pen.rect(bar, 0.0, Style::fill(stretch.colour)),
         Phase::BackingOff(delay) => {
             pen.hatch(bar, 7.0, Style::line(Colour::Bad, 1.0).opacity(0.45));
-            let (kind, text) = (TextStyle::new(12.0, Colour::Text).bold(), format_delay(delay));
+            let kind = TextStyle::new(12.0, Colour::Text).bold();
+            let text = format_delay(delay);
             if text_width(kind, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
                 pen.rect(
                     Area::around(bar.middle(), text_width(kind, &text) + 4.0, 14.0),

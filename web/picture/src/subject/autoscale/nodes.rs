@@ -63,15 +63,19 @@ fn body(cell: Area) -> Area {
 
 /// None when there are too many.
 fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
-    let (lang, all, orders) = (model.lang, &model.frame.view.containers, model.world.ordered_nodes());
+    let lang = model.lang;
+    let all = &model.frame.view.containers;
+    let orders = model.world.ordered_nodes();
     if model.nodes().count() + orders.len() > GROUPS_MAX || all.len() > TILES_MAX {
         return Vec::new();
     }
     let plain = |key: String, name: &str, note: &str, style| {
-        let (name, note) = (name.to_owned(), note.to_owned());
+        let name = name.to_owned();
+        let note = note.to_owned();
         Group { key, name, note, style, node: None, containers: Vec::new(), slots: 2, countdown: None }
     };
-    let (retiring, widest) = (model.world.retiring_nodes(), all.iter().map(|it| it.demand[0]).fold(0.0, f64::max));
+    let retiring = model.world.retiring_nodes();
+    let widest = all.iter().map(|it| it.demand[0]).fold(0.0, f64::max);
     let of_node = |node: &WorkerView| {
         let containers: Vec<_> = all.iter().filter(|container| container.node == Some(node.id)).collect();
         let room = if widest > 0.0 { ((node.capacity[0] / widest) as usize).min(8) } else { 2 };
@@ -146,10 +150,8 @@ fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
 
 fn draw_group(pen: &mut SvgBuilder, group: &Group, area: Area) {
     pen.rect(area.inset(0.5, 0.5), 9.0, group.style);
-    let (head, kind) = (
-        area.inset(MARGIN + 1.0, 0.0),
-        TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold(),
-    );
+    let head = area.inset(MARGIN + 1.0, 0.0);
+    let kind = TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
     label(pen, (head.x, 17.0), kind, head.width, &group.name);
     if text_width(kind, &group.name) + text_width(small_style(), &group.note) + 4.0 <= head.width {
         pen.text(head.right(), 17.0, small_style().end(), &group.note);
@@ -164,7 +166,8 @@ fn draw_group(pen: &mut SvgBuilder, group: &Group, area: Area) {
 }
 
 fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (all, lang) = (&model.frame.view.containers, model.lang);
+    let all = &model.frame.view.containers;
+    let lang = model.lang;
     let mut area = area;
     if area.height >= 60.0 {
         let nodes = lang.fill(Text::AutoscaleAllNodes, &[&model.nodes().count().to_string()]);
@@ -194,8 +197,8 @@ fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
 /// The word for a container's state, a sign for where the word has no room, its look, and the colour of its text.
 fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, Style, Colour) {
     let own = colour(container.service, container.version);
-    let (pale, bad) =
-        (Style::fill(own).fill_opacity(0.15).edge(own, 1.5), Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5));
+    let pale = Style::fill(own).fill_opacity(0.15).edge(own, 1.5);
+    let bad = Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5);
     match container.status {
         ContainerStatus::Pending => (Text::AutoscalePending, "?", bad.dash("4 3"), Colour::Bad),
         ContainerStatus::Placed | ContainerStatus::Pulling | ContainerStatus::Started => {
@@ -216,11 +219,13 @@ fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, 
 
 fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, area: Area) {
     let (word, sign, look, colour) = appearance(model, container);
-    let (word, tile) = (model.lang.translate(word), Area { x: 0.0, y: 0.0, ..area });
+    let word = model.lang.translate(word);
+    let tile = Area { x: 0.0, y: 0.0, ..area };
     let image = if model.elastic.is_some() { "" } else { &container.image };
     let due = container.due.map(|due| model.countdown(due));
     let size = text_size(tile);
-    let (kind, mut lines) = (TextStyle::new(size, colour), vec![container.name.as_str(), word]);
+    let kind = TextStyle::new(size, colour);
+    let mut lines = vec![container.name.as_str(), word];
     lines.extend([due.as_deref().unwrap_or_default(), image].into_iter().filter(|line| !line.is_empty()));
     if !image.is_empty() && tile.height < 3.0 * (size + 3.0) + 4.0 {
         lines[0] = image;
@@ -251,9 +256,12 @@ fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, are
         }
     };
     let is_touched = model.frame.view.containers.iter().take(INTERACTIVE_MAX).any(|other| other.id == container.id);
-    keyed_group(pen, &format!("container-{}", container.id.0), (area.x, area.y), |pen| match is_touched {
-        true => button(pen, ClickAction::Container(container.id), &format!("{}: {word}", container.name), draw),
-        false => draw(pen),
+    keyed_group(pen, &format!("container-{}", container.id.0), (area.x, area.y), |pen| {
+        if is_touched {
+            button(pen, ClickAction::Container(container.id), &format!("{}: {word}", container.name), draw)
+        } else {
+            draw(pen)
+        }
     });
 }
 

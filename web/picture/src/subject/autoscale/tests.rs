@@ -35,7 +35,9 @@ fn every_scenario_can_be_read() {
 fn tiles_and_orders_are_those_of_the_trace() {
     let mut ordered = 0;
     check::for_each_frame(&mut check::player("spot-and-consolidation"), 14, |frame| {
-        let (drawn, mut places, mut orders) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), Vec::new(), 0);
+        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let mut places = Vec::new();
+        let mut orders = 0;
         for event in frame.trace().until(frame.view.next) {
             match &event.kind {
                 EventKind::ContainerCreated { .. } => places.push(None),
@@ -50,10 +52,8 @@ fn tiles_and_orders_are_those_of_the_trace() {
                 _ => {}
             }
         }
-        assert_eq!(
-            (drawn.items_with_prefix("container-").len(), drawn.items_with_prefix("order-").len()),
-            (places.len(), orders)
-        );
+        assert_eq!(drawn.items_with_prefix("container-").len(), places.len());
+        assert_eq!(drawn.items_with_prefix("order-").len(), orders);
         for (id, (x, y)) in drawn.items_with_prefix("container-") {
             let is_group = |key: &str| key.starts_with("node-") || key == "pending";
             let group = drawn.items.iter().rfind(|(key, at)| is_group(key) && at.0 <= x && at.1 <= y).unwrap();
@@ -78,7 +78,9 @@ fn a_script_takes_the_place_of_the_formula() {
 #[test]
 fn the_formula_gives_what_the_autoscaler_recommended() {
     for key in ["autoscaler-oscillates", "node-pools"] {
-        let (end, mut player, mut rounded) = (at(key, 600), check::player(key), 0);
+        let end = at(key, 600);
+        let mut player = check::player(key);
+        let mut rounded = 0;
         for event in end.trace().until(end.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
             let Incident::Elastic(Adjustment::ReplicasDecided { to, recommended, .. }) = **incident else { continue };

@@ -87,18 +87,20 @@ fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
         names.extend(Some(all.count()).filter(|more| *more > 0).map(|more| fill(Text::PictureMore, &[&more])));
         Some(lang.list(&names)).filter(|list| !list.is_empty())
     };
-    let (failed, last) = (recent.count(|pick| pick.has_failed), recent.picks.len());
+    let failed = recent.count(|pick| pick.has_failed);
+    let last = recent.picks.len();
     if let Some(ejected) = names(&|worker| is_ejected(frame, worker.id)) {
         return fill(Text::BalanceNowEjected, &[&ejected, &failed, &last]);
     }
     if let Some(slow) = present_workers(frame).find(|worker| worker.health == Health::Slow) {
-        let (speed, got) = (format_percent(slow.speed / slow.nominal_speed), recent.count(|pick| pick.node == slow.id));
+        let speed = format_percent(slow.speed / slow.nominal_speed);
+        let got = recent.count(|pick| pick.node == slow.id);
         return fill(Text::BalanceNowSlow, &[&slow.name, &speed, &got, &last, &slow.queue.length]);
     }
     let idle =
         present_workers(frame).filter(|it| it.running.is_empty() && unavailable_reason(frame, it).is_none()).count();
-    let (all, longest) =
-        (present_workers(frame).count(), present_workers(frame).max_by_key(|worker| worker.queue.length));
+    let all = present_workers(frame).count();
+    let longest = present_workers(frame).max_by_key(|worker| worker.queue.length);
     let queues = match longest.filter(|worker| worker.queue.length > 0) {
         _ if failed > 0 => fill(Text::BalanceNowFailed, &[&failed, &last]),
         _ if frame.view.binding == Binding::Late => {

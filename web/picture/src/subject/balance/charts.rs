@@ -59,7 +59,8 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let text = if canvas.frame.baseline.is_some() { Text::BalanceLatencyGhost } else { Text::BalanceLatencyOf };
     let note = canvas.fill(text, &[&metrics.all.tasks.to_string()]);
     let area = title_row(pen, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
-    let (bars, step) = (&metrics.series.latency.bars, |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0)));
+    let bars = &metrics.series.latency.bars;
+    let step = |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0));
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else {
         return label(pen, (area.x, area.y + 16.0), small_style(), area.width, canvas.translate(Text::BalanceNoneDone));
     };
@@ -68,13 +69,14 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let low = (step(first.0).round() - 1.0).clamp(high - BARS[0], high - BARS[1]);
     // Shares of all tasks, since the earlier run is a whole one.
     let [shares, earlier] = [bars, earlier].map(|bars: &[_]| {
-        let (mut shares, all) =
-            (vec![0.0; (high - low) as usize], bars.iter().map(|bar| f64::from(bar.1)).sum::<f64>());
+        let mut shares = vec![0.0; (high - low) as usize];
+        let all = bars.iter().map(|bar| f64::from(bar.1)).sum::<f64>();
         bars.iter()
             .for_each(|(top, count)| shares[(step(*top).round() - low - 1.0) as usize] += f64::from(*count) / all);
         shares
     });
-    let (chart, most) = (area.split_top(35.0, 0.0).1, shares.iter().chain(&earlier).copied().fold(0.0, f64::max));
+    let chart = area.split_top(35.0, 0.0).1;
+    let most = shares.iter().chain(&earlier).copied().fold(0.0, f64::max);
     let chart = Area { height: (chart.height - 16.0).max(1.0), ..chart };
     let x = |seconds: f64| chart.x + chart.width * ((step(seconds) - low) / (high - low));
     let mut outline = format!("M{} {}", number(chart.x), number(chart.bottom()));
@@ -96,11 +98,13 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             pen.text(x(tick), chart.bottom() + 15.0, TextStyle::new(11.0, Colour::Soft).middle(), &text);
         }
     }
-    let (stat, [mean, tail]) = (metrics.all.turnaround, latency_labels(canvas));
+    let stat = metrics.all.turnaround;
+    let [mean, tail] = latency_labels(canvas);
     for (key, value, text, colour, y) in
         [("tail", stat.p99, tail, Colour::Bad, 12.0), ("mean", stat.mean, mean, Colour::Text, 28.0)]
     {
-        let (at, kind) = (x(value).clamp(chart.x, chart.right()), TextStyle::new(13.0, colour).bold());
+        let at = x(value).clamp(chart.x, chart.right());
+        let kind = TextStyle::new(13.0, colour).bold();
         pen.line([at, area.y + y - 10.0, at, chart.bottom()], Style::line(colour, 1.5));
         let wide = text_width(kind, &text);
         let left = if at - 5.0 - wide >= chart.x { at - 5.0 - wide } else { (at + 5.0).min(chart.right() - wide) };
@@ -116,21 +120,23 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area
     }
     let arms = arms(frame, canvas.lang);
     let workers = visible_workers(frame, ((area.height - 20.0) / 7.0) as usize, |_| false);
-    let (title, names) = match arms.is_empty() {
-        true => (Text::BalanceLast, workers.iter().map(|worker| worker.name.as_str()).collect()),
-        false => (Text::BalanceLastArms, arms.clone()),
+    let (title, names) = if arms.is_empty() {
+        (Text::BalanceLast, workers.iter().map(|worker| worker.name.as_str()).collect())
+    } else {
+        (Text::BalanceLastArms, arms.clone())
     };
-    let row_of = |pick: &Pick| match arms.is_empty() {
-        true => workers.iter().position(|worker| worker.id == pick.node),
-        false => arm_of(frame, pick),
+    let row_of = |pick: &Pick| {
+        if arms.is_empty() { workers.iter().position(|worker| worker.id == pick.node) } else { arm_of(frame, pick) }
     };
     let is_tried = has_canary(frame);
     let is_other = |place: usize| Balance::entry_at(place).is_some_and(|it| it.key != frame.view.balance_policy.key);
     let is_tall = |pick: &Pick| if is_tried { pick.balancer.is_some_and(is_other) } else { pick.from.is_some() };
-    let note = match () {
-        () if recent.count(|pick| pick.has_failed) > 0 => canvas.translate(Text::BalanceFailed),
-        () if recent.count(is_tall) == 0 => "",
-        () => canvas.translate(if is_tried { Text::BalanceOnTrial } else { Text::BalanceMoved }),
+    let note = if recent.count(|pick| pick.has_failed) > 0 {
+        canvas.translate(Text::BalanceFailed)
+    } else if recent.count(is_tall) == 0 {
+        ""
+    } else {
+        canvas.translate(if is_tried { Text::BalanceOnTrial } else { Text::BalanceMoved })
     };
     let area = title_row(pen, area, heading_style(), canvas.translate(title), note);
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
@@ -138,8 +144,10 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area
     let pitch = track.width / PICKS_MAX as f64;
     for (age, (pick, row)) in recent.picks.iter().zip(rows).enumerate() {
         let Some(row) = row else { continue };
-        let (x, y) = (track.right() - pitch * (age as f64 + 0.5), track.y + each * (row as f64 + 0.5));
-        let (look, high) = (Style::line(Colour::Bad, 1.5), (each * 0.5).clamp(5.0, 16.0));
+        let x = track.right() - pitch * (age as f64 + 0.5);
+        let y = track.y + each * (row as f64 + 0.5);
+        let look = Style::line(Colour::Bad, 1.5);
+        let high = (each * 0.5).clamp(5.0, 16.0);
         if pick.has_failed {
             pen.line([x - 3.5, y - 4.0, x + 3.5, y + 4.0], look);
             pen.line([x - 3.5, y + 4.0, x + 3.5, y - 4.0], look);
@@ -153,7 +161,8 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area
 
 /// A track for each name, with its share of the decisions; returns the room of the tracks and the height of one.
 fn tracks(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, names: &[&str], rows: &[Option<usize>]) -> (Area, f64) {
-    let (kind, each) = (TextStyle::new(11.0, Colour::Soft), area.height / names.len().max(1) as f64);
+    let kind = TextStyle::new(11.0, Colour::Soft);
+    let each = area.height / names.len().max(1) as f64;
     let left = names.iter().map(|name| text_width(kind, name)).fold(0.0, f64::max).min(area.width * 0.66);
     let track = Area::new(area.x + left + 6.0, area.y, area.width - left - 46.0, area.height);
     for (row, name) in names.iter().enumerate() {

@@ -65,7 +65,8 @@ pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
 
 /// `source` is where the ways to the workers begin, where a balancer is drawn.
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area, source: Option<(f64, f64)>) {
-    let (frame, pick) = (canvas.frame, recent.shown_pick(canvas.frame));
+    let frame = canvas.frame;
+    let pick = recent.shown_pick(canvas.frame);
     let labels = pick.map_or(Vec::new(), |pick| Reason::of(frame, canvas.lang, pick).labels);
     let longest = frame.view.workers.iter().max_by_key(|worker| worker.queue.length).filter(|it| it.queue.length > 0);
     let matters = |it: &WorkerView| labels.iter().any(|of| of.0 == it.id) || longest.is_some_and(|of| of.id == it.id);
@@ -78,7 +79,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
     let shape = Shape::of(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
     let mut taken = Vec::new();
     for (place, worker) in workers.iter().enumerate() {
-        let (x, rank) = (cell(place).middle().0, labels.iter().position(|of| of.0 == worker.id));
+        let x = cell(place).middle().0;
+        let rank = labels.iter().position(|of| of.0 == worker.id);
         let top = all.y + shape.floor - shape.task * worker.queue.length as f64 - LINE - 4.0;
         if rank.is_some() {
             let look = if rank == Some(0) {
@@ -141,9 +143,8 @@ fn score(pen: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), 
     let text = if rank == 0 { format!("{text} ✓").trim().to_owned() } else { text };
     let wide = Font::bold(12.0).width(&text) + 17.0;
     let at = |x: f64| Area::new((x - wide / 2.0).min(band.right() - wide).max(band.x), band.y, wide, band.height);
-    let beside = taken.first().filter(|_| rank == 1).map(|first| match x < first.middle().0 {
-        true => at(first.x - wide / 2.0 - 1.0),
-        false => at(first.right() + wide / 2.0 + 1.0),
+    let beside = taken.first().filter(|_| rank == 1).map(|first| {
+        if x < first.middle().0 { at(first.x - wide / 2.0 - 1.0) } else { at(first.right() + wide / 2.0 + 1.0) }
     });
     if let Some(area) = [at(x)].into_iter().chain(beside).find(|area| !taken.iter().any(|other| other.meets(*area))) {
         let colour = if rank == 0 { Colour::Accent } else { Colour::Soft };
@@ -162,9 +163,11 @@ fn column_labels(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView],
     let lines = notes.iter().map(Vec::len).max().unwrap_or(0).min(if area.height < 170.0 { 1 } else { 2 });
     let height = (rows + lines) as f64 * LINE + 7.0;
     for (place, (worker, notes)) in workers.iter().zip(notes).enumerate() {
-        let (x, top) = (area.x + each * (place as f64 + 0.5), area.bottom() - height + 4.0);
+        let x = area.x + each * (place as f64 + 0.5);
+        let top = area.bottom() - height + 4.0;
         let reach = each * rows as f64 / 2.0;
-        let (left, right) = ((x - reach).max(area.x), (x + reach).min(area.right()));
+        let left = (x - reach).max(area.x);
+        let right = (x + reach).min(area.right());
         let half = text_width(kind, &worker.name).min(right - left - 1.0) / 2.0;
         let at = (x.min(right - half).max(left + half), top + (place % rows + 1) as f64 * LINE - 1.0);
         label(pen, at, kind, 2.0 * half + 0.01, &worker.name);
@@ -178,7 +181,8 @@ fn column_labels(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView],
 
 /// What is special about a worker, the gravest first, each in full and in brief.
 fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
-    let (view, mut notes) = (&canvas.frame.view, Vec::new());
+    let view = &canvas.frame.view;
+    let mut notes = Vec::new();
     notes.extend(
         unavailable_reason(canvas.frame, worker)
             .map(|text| (Colour::Bad, [canvas.translate(text).to_owned(), "×".to_owned()])),
@@ -189,10 +193,8 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
         notes.push((Colour::Bad, [Text::BalanceErrors, Text::BalancePercent].map(|text| canvas.fill(text, &[&share]))));
     }
     if worker.health == Health::Slow || view.workers.iter().any(|other| other.nominal_speed != worker.nominal_speed) {
-        let (speed, colour) = (
-            format_trimmed(worker.speed, 2) + "×",
-            if worker.health == Health::Slow { Colour::Bad } else { Colour::Soft },
-        );
+        let speed = format_trimmed(worker.speed, 2) + "×";
+        let colour = if worker.health == Health::Slow { Colour::Bad } else { Colour::Soft };
         notes.push((colour, [canvas.fill(Text::BalanceSpeed, &[&speed]), speed]));
     }
     if view.workers.iter().any(|other| other.weight != worker.weight) {
@@ -224,7 +226,8 @@ impl Shape {
     /// A block for each task that waits, or one bar where blocks would be too flat; and their number.
     fn queue(&self, pen: &mut SvgBuilder, worker: &WorkerView) {
         let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else { return };
-        let (wide, top) = (self.width * 0.82, self.floor - self.task * count as f64);
+        let wide = self.width * 0.82;
+        let top = self.floor - self.task * count as f64;
         if self.task < 5.0 || count > 40 {
             pen.rect(
                 [-wide / 2.0, top - 2.0, wide, self.floor - top],
@@ -250,13 +253,15 @@ impl Shape {
     fn worker(&self, pen: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
         let area = Area::new(-self.width / 2.0, self.floor, self.width, self.worker);
         let is_absent = unavailable_reason(canvas.frame, worker).is_some();
-        let look = match is_absent || worker.health == Health::Slow {
-            true => Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5),
-            false => Style::fill(Colour::Panel).edge(Colour::Strong, 1.0),
+        let look = if is_absent || worker.health == Health::Slow {
+            Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5)
+        } else {
+            Style::fill(Colour::Panel).edge(Colour::Strong, 1.0)
         };
         let margin = self.width.min(self.worker) / 8.0;
         pen.rect(area, margin + 1.0, look);
-        let (inner, running) = (area.inset(margin, margin), worker.running.len().min(8));
+        let inner = area.inset(margin, margin);
+        let running = worker.running.len().min(8);
         for (place, task) in worker.running.iter().take(running).enumerate() {
             let slot = inner.cell(place, [running, 1], 1.0);
             let done = slot.height * (1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64).clamp(0.0, 1.0);

@@ -14,28 +14,33 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// Returns where tasks leave the balancer, and the room below.
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) -> ((f64, f64), Area) {
-    let (frame, is_late) = (canvas.frame, canvas.frame.view.binding == Binding::Late);
+    let frame = canvas.frame;
+    let is_late = canvas.frame.view.binding == Binding::Late;
     let own = if area.height < 400.0 { 44.0 } else { 68.0 };
     let (band, rest) = area.split_top(if is_late { area.height * 0.4 } else { own }, 0.0);
     let wide = (area.width * if area.width < 400.0 && !is_late { 0.46 } else { 0.3 }).min(250.0);
     let x = if is_late { band.right() - wide - 1.0 } else { band.x + (band.width - wide) / 2.0 };
     let hub = Area::new(x, band.bottom() - own + 1.0, wide, own - 1.0);
     balancer(pen, canvas, recent, hub);
-    let (before, y) = (Area { width: hub.x - band.x - 24.0, ..band }, hub.middle().1);
+    let before = Area { width: hub.x - band.x - 24.0, ..band };
+    let y = hub.middle().1;
     if is_late {
         central(pen, canvas, recent, before);
         arrow(pen, (before.right(), y), (hub.x - 2.0, y), Colour::Strong);
     } else {
-        let (room, kind) = (before.width + 18.0, TextStyle::new(own / 3.4 + 1.0, Colour::Text).bold());
+        let room = before.width + 18.0;
+        let kind = TextStyle::new(own / 3.4 + 1.0, Colour::Text).bold();
         label(pen, (band.x, y - 7.0), heading_style(), room, canvas.translate(Text::Arrivals));
         label(pen, (band.x, y + 5.0 + kind.size), kind, room, &format_rate(recent.arrival_rate));
         arrow(pen, (band.x, y), (hub.x - 2.0, y), Colour::Strong);
     }
     if let Some(pick) = recent.shown_pick(frame).filter(|_| !is_late) {
-        let (comparison, chosen) = (Reason::of(frame, canvas.lang, pick).comparison, frame.node_name(pick.node));
-        let texts = match comparison.is_empty() {
-            true => [format!("{} → {chosen}", frame.task_name(pick.task)), format!("→ {chosen}")],
-            false => [canvas.fill(Text::BalanceSo, &[&comparison, &chosen]), comparison],
+        let comparison = Reason::of(frame, canvas.lang, pick).comparison;
+        let chosen = frame.node_name(pick.node);
+        let texts = if comparison.is_empty() {
+            [format!("{} → {chosen}", frame.task_name(pick.task)), format!("→ {chosen}")]
+        } else {
+            [canvas.fill(Text::BalanceSo, &[&comparison, &chosen]), comparison]
         };
         let kinds = [22.0, 17.0, 13.0].map(|size| TextStyle::new(size, Colour::Accent).bold());
         let mut ways = texts.iter().flat_map(|text| kinds.map(|kind| (kind, text)));
@@ -58,7 +63,8 @@ fn balancer(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
         None => balancer_name(canvas.lang, in_force).to_owned(),
     };
     pen.rect(area, 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
-    let ((x, y), is_large) = (area.middle(), area.height > 50.0);
+    let (x, y) = area.middle();
+    let is_large = area.height > 50.0;
     let [title, below] = if is_large { [17.0, 13.0] } else { [if area.width < 125.0 { 11.0 } else { 13.0 }, 11.0] };
     let colour = if other.is_some() { Colour::Class1 } else { Colour::Soft };
     label(
@@ -82,7 +88,8 @@ fn central(pen: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Ar
     }
     let tray = area.split_top(22.0, 0.0).1.inset(0.5, 0.5);
     pen.rect(tray, 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
-    let (inner, grid) = (tray.inset(7.0, 7.0), [16, 4]);
+    let inner = tray.inset(7.0, 7.0);
+    let grid = [16, 4];
     for place in 0..grid[0] * grid[1] {
         let cell = inner.cell(place % grid[1] * grid[0] + grid[0] - 1 - place / grid[1], grid, inner.width / 120.0);
         match queue.tasks.get(place) {

@@ -13,13 +13,14 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         .or_else(|| late_binding_knob(scenario, lang))
         .or_else(|| choices_knob(scenario, lang))
         .or_else(|| {
-            let usual: &[&str] = match () {
-                () if !scenario.network.places.is_empty() => &["geoproximity", "geo", "least_connections"],
-                () if scenario.nodes.iter().any(|node| node.region.is_some()) => {
-                    &["geo", "priority_failover", "locality_weighted", "least_connections"]
-                }
-                () if scenario.nodes.iter().any(|node| node.weight != 1) => &WEIGHTED,
-                () => &["random", "round_robin", "least_connections", "peak_ewma", "greedy"],
+            let usual: &[&str] = if !scenario.network.places.is_empty() {
+                &["geoproximity", "geo", "least_connections"]
+            } else if scenario.nodes.iter().any(|node| node.region.is_some()) {
+                &["geo", "priority_failover", "locality_weighted", "least_connections"]
+            } else if scenario.nodes.iter().any(|node| node.weight != 1) {
+                &WEIGHTED
+            } else {
+                &["random", "round_robin", "least_connections", "peak_ewma", "greedy"]
             };
             Some(balancer_knob(scenario, lang, Text::BalanceBalancer, usual))
         })
@@ -65,7 +66,8 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             _ => (Text::BalanceKnobEjected, "max_percent", &[0.0, 20.0, 50.0, 100.0]),
         };
         let choice = |value| {
-            let (mut rules, number) = (rules.clone(), format_trimmed(value, 1));
+            let mut rules = rules.clone();
+            let number = format_trimmed(value, 1);
             rules.0[place] = with(rule, param, value);
             let shown = if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
             Choice::new(shown, "policies.heal", serde_json::to_string(&rules).unwrap_or_default())
@@ -83,7 +85,8 @@ fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 /// Under a load that swings, a central queue asks for capacity; under a steady one, for the comparison with many queues.
 fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let (policies, sources) = (&scenario.policies, &scenario.workload);
+    let policies = &scenario.policies;
+    let sources = &scenario.workload;
     if policies.binding != Binding::Late {
         return None;
     }

@@ -43,7 +43,8 @@ type LabelRequest = (Point, f64, Vec<(TextStyle, String)>, Option<usize>);
 impl<'a> Map<'a> {
     /// `None` unless the workers stand in several regions.
     pub fn of(frame: &'a Frame) -> Option<Self> {
-        let (session, mut regions) = (frame.session(), Vec::new());
+        let session = frame.session();
+        let mut regions = Vec::new();
         let scenario = session.scenario();
         for worker in frame.view.workers.iter().filter(|worker| !worker.region_name.is_empty()) {
             find_or_insert(&mut regions, &worker.region_name)?.workers.push(worker);
@@ -83,8 +84,10 @@ impl<'a> Map<'a> {
         for (from, region) in self.regions.iter().enumerate() {
             wishes.push((points[from], radius + 5.0, self.lines(canvas, recent, from), Some(from)));
             for (to, &end) in points.iter().enumerate().filter(|(to, _)| *to != from) {
-                let (share, latency) = (self.share(recent, from, to), self.latencies[from][to].map(format_duration));
-                let (start, end) = (toward(points[from], end, radius + 2.0), toward(end, points[from], radius + 2.0));
+                let share = self.share(recent, from, to);
+                let latency = self.latencies[from][to].map(format_duration);
+                let start = toward(points[from], end, radius + 2.0);
+                let end = toward(end, points[from], radius + 2.0);
                 let half = toward(start, end, distance(start, end) / 2.0);
                 if share > 0.0 {
                     let colour = region.colour();
@@ -105,19 +108,22 @@ impl<'a> Map<'a> {
             region.draw(pen, canvas.frame, points[place], radius, self.share(recent, place, place));
         }
 
-        let (regions, ways) = (wishes.iter().filter(|it| it.3.is_some()), wishes.iter().filter(|it| it.3.is_none()));
+        let regions = wishes.iter().filter(|it| it.3.is_some());
+        let ways = wishes.iter().filter(|it| it.3.is_none());
         regions.chain(ways).for_each(|wish| draw_label(pen, area.inset(3.0, 3.0), wish, &mut taken));
     }
 
     /// The share of the recent tasks of one region's clients that went to another region.
     fn share(&self, recent: &RecentPicks, from: usize, to: usize) -> f64 {
-        let (classes, workers) = (&self.regions[from].classes, &self.regions[to].workers);
+        let classes = &self.regions[from].classes;
+        let workers = &self.regions[to].workers;
         let went = recent.count(|pick| classes.contains(&pick.class) && workers.iter().any(|it| it.id == pick.node));
         went as f64 / recent.count(|pick| classes.contains(&pick.class)).max(1) as f64
     }
 
     fn lines(&self, canvas: &Canvas, recent: &RecentPicks, place: usize) -> Vec<(TextStyle, String)> {
-        let (region, stay) = (&self.regions[place], self.share(recent, place, place));
+        let region = &self.regions[place];
+        let stay = self.share(recent, place, place);
         let up = region.workers.iter().filter(|worker| unavailable_reason(canvas.frame, worker).is_none()).count();
         let mut lines = vec![(TextStyle::new(14.0, Colour::Text).bold(), Font::bold(14.0).cut(&region.name, 110.0))];
         if !region.classes.is_empty() {
@@ -138,13 +144,14 @@ impl<'a> Map<'a> {
             let (low, high) = places.iter().map(of).fold((180.0, -180.0), |(a, b), it| (it.min(a), it.max(b)));
             ((low + high) / 2.0, (high - low).max(1.0))
         };
-        let ((longitude, wide), (latitude, high)) = (range(|it| it.0), range(|it| it.1));
+        let (longitude, wide) = range(|it| it.0);
+        let (latitude, high) = range(|it| it.1);
         let scale = ((area.width - 90.0) / wide).min((area.height * 0.9 - 40.0) / high);
         let (x, y) = area.middle();
         let at = |place: Point| (x + (place.0 - longitude) * scale, y - 8.0 - (place.1 - latitude) * scale);
         for degrees in -18..=18 {
-            let ((x, y), look) =
-                (at((f64::from(degrees) * 10.0, f64::from(degrees) * 10.0)), Style::line(Colour::Line, 1.0));
+            let (x, y) = at((f64::from(degrees) * 10.0, f64::from(degrees) * 10.0));
+            let look = Style::line(Colour::Line, 1.0);
             if (area.x..area.right()).contains(&x) {
                 pen.line([x, area.y, x, area.bottom()], look);
             }
@@ -156,7 +163,8 @@ impl<'a> Map<'a> {
     }
 
     fn on_ellipse(&self, area: Area) -> Vec<Point> {
-        let ((x, y), count) = (area.middle(), self.regions.len() as f64);
+        let (x, y) = area.middle();
+        let count = self.regions.len() as f64;
         let first = if count == 2.0 && area.width > area.height { 0.5 } else { 0.75 };
         let angles = (0..self.regions.len()).map(|place| TAU * (first + place as f64 / count));
         angles.map(|it| (x + area.width * 0.34 * libm::cos(it), y + area.height * 0.32 * libm::sin(it))).collect()
@@ -174,7 +182,8 @@ impl Region<'_> {
         pen.circle(x, y, radius, Style::fill(ground).edge(self.colour(), 1.5 + stay * radius / 7.0));
         let count = self.workers.len().min(16);
         let columns = (count as f64).sqrt().ceil().max(1.0) as usize;
-        let (rows, each) = (count.div_ceil(columns), radius * 1.25 / columns as f64);
+        let rows = count.div_ceil(columns);
+        let each = radius * 1.25 / columns as f64;
         let grid = Area::around((x, y), each * columns as f64, each * rows as f64);
         for (place, worker) in self.workers.iter().take(count).enumerate().filter(|_| each >= 5.0) {
             let cell = grid.cell(place, [columns, rows], each / 6.0);
@@ -209,7 +218,8 @@ fn toward(from: Point, to: Point, by: f64) -> Point {
 
 fn flow(pen: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Colour) {
     let neck = toward(to, from, (8.0 + thickness).min(distance(from, to)));
-    let (dx, dy) = ((to.0 - neck.0) * 0.6, (to.1 - neck.1) * 0.6);
+    let dx = (to.0 - neck.0) * 0.6;
+    let dy = (to.1 - neck.1) * 0.6;
     pen.line([from.0, from.1, neck.0, neck.1], Style::line(colour, thickness));
     pen.polyline(&[(neck.0 - dy, neck.1 + dx), to, (neck.0 + dy, neck.1 - dx)], Style::fill(colour));
 }

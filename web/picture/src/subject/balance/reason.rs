@@ -90,10 +90,13 @@ fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
     };
     let is_weighted = || frame.view.workers.iter().any(|worker| worker.weight != 1);
     Some(match key {
-        "power_of_d_choices" | "least_connections" | "locality_weighted" | "priority_failover" => match is_weighted() {
-            true => (Text::BalanceWentLoad, Some(Text::BalancePerWeight), ratio),
-            false => (Text::BalanceWentFewer, Some(Text::BalanceHeld), ratio),
-        },
+        "power_of_d_choices" | "least_connections" | "locality_weighted" | "priority_failover" => {
+            if is_weighted() {
+                (Text::BalanceWentLoad, Some(Text::BalancePerWeight), ratio)
+            } else {
+                (Text::BalanceWentFewer, Some(Text::BalanceHeld), ratio)
+            }
+        }
         "greedy" => (Text::BalanceWentSooner, None, time),
         "peak_ewma" => (Text::BalanceWentQuicker, None, time),
         "geo" => (Text::BalanceWentNearer, None, time),

@@ -46,8 +46,11 @@ pub struct RecentPicks {
 
 impl RecentPicks {
     pub fn of(frame: &Frame) -> Self {
-        let (trace, mut recent) = (frame.trace(), Self::default());
-        let (mut failed, mut arrivals, mut first) = (Vec::new(), 0, frame.view.now);
+        let trace = frame.trace();
+        let mut recent = Self::default();
+        let mut failed = Vec::new();
+        let mut arrivals = 0;
+        let mut first = frame.view.now;
         for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
             if recent.last_event.is_none()
                 && (mark_of(&event.kind).is_some() || matches!(event.kind, EventKind::NodeSlowed { .. }))
@@ -60,12 +63,15 @@ impl RecentPicks {
                     recent.of_task(task).for_each(|later| later.from = later.from.or(Some(node)));
                     let balancer = if let Rule::Balance(place) = why.rule { Some(place.into()) } else { None };
                     let class = frame.session().world().class_of(task).unwrap_or_default();
-                    let (seq, at, has_failed) = (event.seq, event.at, failed.contains(&task));
+                    let seq = event.seq;
+                    let at = event.at;
+                    let has_failed = failed.contains(&task);
                     recent.picks.push(Pick { seq, at, task, class, node, balancer, from: None, has_failed });
                 }
                 EventKind::TaskArrived { task, class, .. } => {
                     recent.of_task(task).for_each(|pick| pick.class = class);
-                    (arrivals, first) = (arrivals + 1, event.at);
+                    arrivals += 1;
+                    first = event.at;
                 }
                 EventKind::Resilience(ref incident) => {
                     if let Incident::AttemptFailed { task, .. } = **incident {
@@ -82,7 +88,8 @@ impl RecentPicks {
 
     /// The decision that is shown: the last one. While the run plays, one stays for a second of watching, or none could be read.
     pub fn shown_pick(&self, frame: &Frame) -> Option<&Pick> {
-        let (now, stay) = (frame.view.now.0, if frame.playing { frame.speed.simulated_micros(1).max(1) } else { 1 });
+        let now = frame.view.now.0;
+        let stay = if frame.playing { frame.speed.simulated_micros(1).max(1) } else { 1 };
         self.picks.iter().find(|pick| pick.at.0 <= now - now % stay).or(self.picks.last())
     }
 

@@ -61,7 +61,8 @@ fn the_two_choices_are_told_with_what_they_held() {
     let text = "version: 1\nuntil: 60s\nnodes: [{count: 8}]\npolicies: {balance: power_of_d_choices}\n\
                 workload: [{arrivals: {poisson: {rate: 7}}, service: {exponential: {mean: 1s}}}]";
     for_each_frame(&mut player(text), 6, |frame| {
-        let (mut held, mut last) = ([0; 8], None);
+        let mut held = [0; 8];
+        let mut last = None;
         for event in frame.trace().until(frame.view.next) {
             match event.kind {
                 EventKind::TaskAssigned { node, .. } => {
@@ -73,11 +74,10 @@ fn the_two_choices_are_told_with_what_they_held() {
             }
         }
         let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
-        let (drawn, said) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), (PICTURE.caption)(frame, Lang::En).text);
-        assert_eq!(
-            (drawn.texts_of("score-0"), drawn.items_with_prefix("score-").len()),
-            (vec![&*format!("held {count} ✓")], 2)
-        );
+        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let said = (PICTURE.caption)(frame, Lang::En).text;
+        assert_eq!(drawn.texts_of("score-0"), vec![&*format!("held {count} ✓")]);
+        assert_eq!(drawn.items_with_prefix("score-").len(), 2);
         let has = |part: String| said.contains(&part);
         assert!(has(format!("went to {}, ", frame.node_name(node))), "{said}");
         assert!(has(format!("held {count}, and not")) || has(format!("(held {count})")), "{said}");

@@ -29,7 +29,9 @@ struct Circle<'a> {
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
     let radius = (area.height.min(area.width) / 14.0).clamp(15.0, 36.0);
     let room = Area { height: area.height - 14.0, ..area }.inset((1.6 * radius).max(46.0), radius + 3.0);
-    let ((x, y), across, down) = (room.middle(), (room.width / 2.0).min(room.height), room.height / 2.0);
+    let (x, y) = room.middle();
+    let across = (room.width / 2.0).min(room.height);
+    let down = room.height / 2.0;
     let has_hub = watch.method == Method::Heartbeats;
     let count = (watch.drawn_workers.len() + usize::from(!has_hub)) as f64;
     // No seat lies straight above or below a hub, where the circle is flattest.
@@ -84,9 +86,11 @@ impl Circle<'_> {
 
     /// Who has turned to whom in this period, and the messages on their way.
     fn traffic(&self, pen: &mut SvgBuilder, messages: &[Message]) {
-        let (now, method) = (self.canvas.frame.view.now, self.watch.method);
+        let now = self.canvas.frame.view.now;
+        let method = self.watch.method;
         for worker in self.watch.drawn_workers.iter().filter(|_| method == Method::Heartbeats) {
-            let ([from, to], look) = (self.segment([Some(worker.id), None]), Style::line(Colour::Strong, 1.2));
+            let [from, to] = self.segment([Some(worker.id), None]);
+            let look = Style::line(Colour::Strong, 1.2);
             pen.line([from.0, from.1, to.0, to.1], if is_down(worker) { look.dash("2 5") } else { look });
             pen.head(from, to, if is_down(worker) { Colour::Line } else { Colour::Strong });
         }
@@ -124,7 +128,8 @@ impl Circle<'_> {
 
     /// A label for each step of the probe, at the first free place on one of its arrows.
     fn steps(&mut self, pen: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
-        let (is_small, is_silent) = (self.radius < 24.0, !steps[1].is_empty());
+        let is_small = self.radius < 24.0;
+        let is_silent = !steps[1].is_empty();
         let first = if is_silent && !is_small { Text::DetectorStepSilent } else { Text::DetectorStepPing };
         let second = if is_small { Text::DetectorStepAskShort } else { Text::DetectorStepAsk };
         for (step, text) in [first, second, Text::DetectorStepIndirect].into_iter().enumerate() {
@@ -150,11 +155,14 @@ impl Circle<'_> {
 
     /// The words below a member with their tone, and how much of its patience is spent.
     fn state(&self, member: Option<&WorkerView>) -> Option<(String, StateStyle, f64)> {
-        let (canvas, focus, world) = (self.canvas, self.watch.focus, past::world(self.canvas.frame));
+        let canvas = self.canvas;
+        let focus = self.watch.focus;
+        let world = past::world(self.canvas.frame);
         let plain = |tone: StateStyle, spent| Some((canvas.translate(tone.0).to_owned(), tone, spent));
         if self.watch.method == Method::Heartbeats {
             let worker = member?;
-            let (heard, now) = (world.silences(worker.id).last().map(|silence| silence[0].0), canvas.frame.view.now);
+            let heard = world.silences(worker.id).last().map(|silence| silence[0].0);
+            let now = canvas.frame.view.now;
             let share = heard.zip(world.heartbeat_deadline(worker.id));
             let spent = share.map_or(0.0, |(from, to)| now.since(from).0 as f64 / to.since(from).0.max(1) as f64);
             return plain(StateStyle::of_verdict(is_down(worker), worker.suspected), spent);
@@ -187,9 +195,10 @@ impl Circle<'_> {
     }
 
     fn member(&mut self, pen: &mut SvgBuilder, place: usize) {
-        let ((member, at), radius) = (self.seats[place], self.radius);
-        let (state, name) =
-            (self.state(member), member.map_or(self.canvas.translate(Text::DetectorMonitor), |it| &it.name));
+        let (member, at) = self.seats[place];
+        let radius = self.radius;
+        let state = self.state(member);
+        let name = member.map_or(self.canvas.translate(Text::DetectorMonitor), |it| &it.name);
         let kind = TextStyle::new((radius * if member.is_some() { 0.55 } else { 0.4 }).max(11.0), Colour::Text)
             .bold()
             .middle();
@@ -229,7 +238,8 @@ impl Circle<'_> {
 
 /// A share of the edge of a disc around the origin, clockwise from the top.
 fn ring(pen: &mut SvgBuilder, disc: Area, share: f64, colour: Colour) {
-    let (across, down) = (disc.width / 2.0, disc.height / 2.0);
+    let across = disc.width / 2.0;
+    let down = disc.height / 2.0;
     let angle = |step: u32| TAU * share.min(1.0) * f64::from(step) / 32.0;
     let points = (0..=32).map(angle).map(|angle| (across * libm::sin(angle), -down * libm::cos(angle)));
     pen.polyline(&points.filter(|_| share > 0.0).collect::<Vec<_>>(), Style::line(colour, (down / 7.0).max(3.0)));

@@ -16,7 +16,9 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 const TOP: f64 = 1.25;
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
-    let (world, now, values) = (past::world(canvas.frame), canvas.frame.view.now, watch.policy.values());
+    let world = past::world(canvas.frame);
+    let now = canvas.frame.view.now;
+    let values = watch.policy.values();
     let (title, text, threshold) = match watch.policy.key() {
         "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, format_trimmed(values.real(2), 1)),
         "chen" => (
@@ -63,7 +65,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: 
 
 /// Below the scale, a heart for each heartbeat that came and a hollow one for each that is overdue; below them the time.
 fn beats(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, heard: Vec<Time>, scale: Scale) {
-    let (y, now) = (scale.area.bottom() + 10.0, canvas.frame.view.now);
+    let y = scale.area.bottom() + 10.0;
+    let now = canvas.frame.view.now;
     let last = heard.last().copied().unwrap_or(now);
     for at in heard.into_iter().filter(|at| *at > scale.span.0) {
         heart(pen, (scale.x(at), y), Style::fill(Colour::Term1));
@@ -79,7 +82,8 @@ fn beats(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, heard: Ve
 fn clip_curve(scale: Scale, points: &[(Time, f64)]) -> Vec<(f64, f64)> {
     let mut line = Vec::new();
     for pair in points.windows(2).filter(|pair| pair[0].0 >= scale.span.0) {
-        let ((from, low), (to, high)) = (pair[0], pair[1]);
+        let (from, low) = pair[0];
+        let (to, high) = pair[1];
         line.push((scale.x(from), scale.y(low)));
         if low < TOP && high > TOP {
             let share = (TOP - low) / (high.min(1e9) - low);

@@ -72,7 +72,8 @@ pub fn draw(
     span: (Time, Time),
     area: Area,
 ) -> Scale {
-    let (bold, height) = (TextStyle::new(12.0, Colour::Text).bold(), (area.height - 20.0).max(12.0));
+    let bold = TextStyle::new(12.0, Colour::Text).bold();
+    let height = (area.height - 20.0).max(12.0);
     let lanes = &lanes[..lanes.len().min((height / 11.5) as usize)];
     let left = lanes.iter().map(|lane| text_width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
     let scale = Scale::new(Area::new(area.x + left, area.y, area.width - left, height), span);
@@ -138,7 +139,9 @@ pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, scale
         let Some((at, colour, text)) = mark.filter(|mark| (scale.span.0..=scale.span.1).contains(&mark.0)) else {
             continue;
         };
-        let (x, kind, top) = (scale.x(at), TextStyle::new(12.0, colour).bold(), scale.area.y);
+        let x = scale.x(at);
+        let kind = TextStyle::new(12.0, colour).bold();
+        let top = scale.area.y;
         pen.line([x, top - 3.0, x, scale.area.bottom()], Style::line(colour, 1.3).dash("4 3"));
         let wide = text_width(kind, &text);
         let left = if place == 0 {
@@ -157,7 +160,8 @@ pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, scale
 
 /// What each member has thought of the worker in question. Once all hold it dead, the axis stands still.
 pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
-    let (world, now) = (past::world(canvas.frame), canvas.frame.view.now);
+    let world = past::world(canvas.frame);
+    let now = canvas.frame.view.now;
     let lane = |member: Option<&WorkerView>| {
         let opinion = world.opinion(member.map(|worker| worker.id), watch.focus.id).unwrap_or_default();
         let changes = opinion.changes().iter().map(|(at, status)| (*at, StateStyle::of(*status, watch.method)));
@@ -180,7 +184,8 @@ pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, ar
 
 /// The verdicts of the whole run, held against the truth.
 pub fn verdicts(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
-    let (frame, start) = (canvas.frame, past::window_start(canvas.frame, &canvas.frame.trace()));
+    let frame = canvas.frame;
+    let start = past::window_start(canvas.frame, &canvas.frame.trace());
     let lane = |worker: &&WorkerView| {
         let faults = watch.faults.iter().filter(|it| it.node == Some(worker.id)).map(|it| (0, it.from, it.to));
         let verdicts = watch.verdicts.iter().filter(|it| it.node == worker.id).map(|it| (1, it.from, it.to));

@@ -51,7 +51,8 @@ impl<'a> DetectorModel<'a> {
         let policy = frame.view.metrics.resilience.as_ref()?.policies.detector.as_ref()?;
         let mut faults = past::faults(frame);
         faults.retain(|fault| matches!(fault.kind, Text::Crashed | Text::Paused));
-        let (verdicts, workers) = (verdicts(frame, &faults), &frame.view.workers);
+        let verdicts = verdicts(frame, &faults);
+        let workers = &frame.view.workers;
         let open = faults.iter().rfind(|fault| fault.to.is_none()).and_then(|fault| fault.node);
         let last = [faults.last().map(|it| (it.from, it.node)), verdicts.last().map(|it| (it.from, Some(it.node)))];
         let named = open.or(last.into_iter().flatten().max().and_then(|last| last.1)).and_then(|it| frame.worker(it));
@@ -89,7 +90,8 @@ impl<'a> DetectorModel<'a> {
 }
 
 fn verdicts(frame: &Frame, faults: &[Fault]) -> Vec<Verdict> {
-    let (trace, mut verdicts) = (frame.trace(), Vec::<Verdict>::new());
+    let trace = frame.trace();
+    let mut verdicts = Vec::<Verdict>::new();
     for event in past::events_since(frame, &trace, Time::ZERO) {
         match event.kind {
             EventKind::NodeDown { node, silence, .. } => {

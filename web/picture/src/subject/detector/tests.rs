@@ -43,10 +43,12 @@ fn it_is_sound() {
 fn verdicts_are_those_that_the_run_counts() {
     for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", ALONE] {
         for_each_frame(&mut player(key), 9, |frame| {
-            let (watch, figures) = (DetectorModel::of(frame).unwrap(), frame.view.metrics.detector().unwrap());
+            let watch = DetectorModel::of(frame).unwrap();
+            let figures = frame.view.metrics.detector().unwrap();
             let wrong = watch.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
             assert_eq!([wrong, watch.verdicts.len() as u64 - wrong], [figures.false_alarms, figures.detected], "{key}");
-            let (said, focus) = ((PICTURE.caption)(frame, Lang::En).text, watch.focus);
+            let said = (PICTURE.caption)(frame, Lang::En).text;
+            let focus = watch.focus;
             assert!(!said.contains("has not declared") || focus.health == Health::Crashed && !focus.suspected);
             assert!(!said.starts_with("The monitor declared") || focus.health == Health::Crashed && focus.suspected);
         });
@@ -92,8 +94,8 @@ fn the_curve_meets_the_threshold_at_the_verdict() {
 fn units_serve_as_the_view_says() {
     for key in ["cold-standby", "common-cause", "shared-spares", "three-zones"] {
         for_each_frame(&mut player(key), 24, |frame| {
-            let (drawn, view) =
-                (Drawn::of(frame, Lang::En, DESKTOP_SIZE), frame.view.metrics.resilience.as_ref().unwrap());
+            let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+            let view = frame.view.metrics.resilience.as_ref().unwrap();
             for worker in &frame.view.workers {
                 let serves = worker.health == Health::Up && !view.spares.contains(&worker.id);
                 assert_eq!(drawn.texts_of(&format!("unit-{}", worker.id.0))[1] == "serving", serves, "{key}");

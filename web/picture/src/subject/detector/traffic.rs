@@ -42,7 +42,8 @@ pub fn recent(frame: &Frame, watch: &DetectorModel) -> Vec<Message> {
         Site::Control(_) => Some(None),
         _ => None,
     };
-    let (trace, mut messages) = (frame.trace(), Vec::<Message>::new());
+    let trace = frame.trace();
+    let mut messages = Vec::<Message>::new();
     for event in past::events_since(frame, &trace, watch.periods_before(frame.view.now, SHOWN_PERIODS)) {
         match event.kind {
             EventKind::MessageSent {

@@ -55,13 +55,15 @@ pub fn state_label(state: UnitState) -> Text {
 
 /// The service above its units, with a line to each that serves.
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let (units, is_small) = (all(canvas.frame), area.height < 250.0);
+    let units = all(canvas.frame);
+    let is_small = area.height < 250.0;
     let is_up = canvas.frame.view.metrics.availability().is_some_and(|figures| figures.up);
     let (top, below) = area.split_top(if is_small { 38.0 } else { 56.0 }, if is_small { 18.0 } else { 44.0 });
     let service = Area::around(top.middle(), top.width.min(300.0) - 2.0, top.height - 2.0);
     let tiles = zones(pen, canvas, &units, below);
     for (unit, tile) in tiles.iter().filter(|(it, _)| matches!(it.state, UnitState::Serving | UnitState::TakingOver)) {
-        let (from, x) = ((service.middle().0, service.bottom()), tile.middle().0);
+        let from = (service.middle().0, service.bottom());
+        let x = tile.middle().0;
         let look = if unit.state == UnitState::Serving {
             Style::line(Colour::Good, 2.5)
         } else {
@@ -122,8 +124,8 @@ fn zone_box(pen: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
         return area;
     }
     pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Line).fill_opacity(0.4).edge(Colour::Strong, 1.0));
-    let (inner, title) =
-        (area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0), canvas.fill(Text::DetectorZone, &[zone]));
+    let inner = area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0);
+    let title = canvas.fill(Text::DetectorZone, &[zone]);
     label(pen, (area.middle().0, inner.bottom() - 1.0), small_style().bold().middle(), inner.width, &title);
     inner.split_top(inner.height - 16.0, 0.0).0
 }
@@ -138,7 +140,8 @@ fn tile(pen: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     pen.rect(area.inset(1.0, 1.0), 8.0, look);
     // A rack of as many shelves as there is room for, whose lamps are lit while it serves.
     let shelves = (((area.height - 50.0) / 22.0) as u32).min(3);
-    let (x, mut y) = (area.middle().0, area.middle().1 - (f64::from(shelves) * 22.0 + 32.0) / 2.0);
+    let x = area.middle().0;
+    let mut y = area.middle().1 - (f64::from(shelves) * 22.0 + 32.0) / 2.0;
     for _ in 0..shelves {
         pen.rect([x - 28.0, y, 56.0, 17.0], 3.0, Style::fill(colour).fill_opacity(0.12).edge(colour, 1.2));
         pen.circle(
@@ -162,7 +165,8 @@ fn tile(pen: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
 
 /// The service and its first units over a stretch in which a few dozen failures are to be expected.
 pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let (frame, units) = (canvas.frame, all(canvas.frame));
+    let frame = canvas.frame;
+    let units = all(canvas.frame);
     let Some(redundancy) = frame.session().scenario().redundancy else { return };
     let standby = frame.view.metrics.resilience.as_ref().and_then(|view| view.policies.standby.as_ref());
     let idle = if standby.is_some_and(|policy| policy.build().serves) { SERVING } else { SPARE };
@@ -196,10 +200,12 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 }
 
 fn day_axis(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
-    let (area, (from, to)) = (scale.area, scale.span);
+    let area = scale.area;
+    let (from, to) = scale.span;
     let step = crate::ticks::axis_max((to.since(from).0 / DAY) as f64 * 90.0 / area.width).max(1.0) as u64;
     for day in (from.0.div_ceil(step * DAY)..=to.0 / (step * DAY)).map(|count| count * step) {
-        let (x, text) = (scale.x(Time(day * DAY)), canvas.fill(Text::DetectorDay, &[&day.to_string()]));
+        let x = scale.x(Time(day * DAY));
+        let text = canvas.fill(Text::DetectorDay, &[&day.to_string()]);
         pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
         if x + text_width(small_style(), &text) / 2.0 <= area.right() + 10.0 {
             pen.text(x, area.bottom() + 17.0, small_style().middle(), &text);
@@ -214,9 +220,10 @@ pub fn draw_spare_options(pen: &mut SvgBuilder, canvas: &Canvas, figures: &Avail
     let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
     let own = all(canvas.frame).len().saturating_sub(needed as usize);
     for (place, option) in figures.options.iter().enumerate() {
-        let (row, is_own) = (room.cell(place, [1, figures.options.len()], 0.0), option.spares as usize == own);
-        let (y, kind) =
-            (row.middle().1 + 4.0, if is_own { TextStyle::new(12.0, Colour::Text).bold() } else { small_style() });
+        let row = room.cell(place, [1, figures.options.len()], 0.0);
+        let is_own = option.spares as usize == own;
+        let y = row.middle().1 + 4.0;
+        let kind = if is_own { TextStyle::new(12.0, Colour::Text).bold() } else { small_style() };
         let spares = canvas.lang.count(option.spares.into(), Text::DetectorOneSpare, Text::DetectorManySpares);
         label(pen, (row.x, y), kind, 70.0, &spares);
         let bar = Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / most, 20.0);

@@ -61,10 +61,13 @@ fn opinions(frame: &Frame, watch: &DetectorModel) -> Vec<Opinion> {
 
 /// How the members are divided, or how long the monitor will wait.
 fn beliefs(frame: &Frame, lang: Lang, watch: &DetectorModel) -> String {
-    let (name, opinions) = (truncate_name(&watch.focus.name), opinions(frame, watch));
+    let name = truncate_name(&watch.focus.name);
+    let opinions = opinions(frame, watch);
     let count = |status| opinions.iter().filter(|it| it.status() == status).count().to_string();
-    let (all, dead) = (opinions.len().to_string(), count(Status::Confirm));
-    let (world, now) = (past::world(frame), frame.view.now);
+    let all = opinions.len().to_string();
+    let dead = count(Status::Confirm);
+    let world = past::world(frame);
+    let now = frame.view.now;
     match watch.method {
         Method::Swim => lang.fill(Text::DetectorSaySwim, &[&all, &count(Status::Suspect), &name, &dead]),
         Method::Gossip => {
@@ -85,9 +88,12 @@ fn beliefs(frame: &Frame, lang: Lang, watch: &DetectorModel) -> String {
 }
 
 fn of_detector(frame: &Frame, lang: Lang, watch: &DetectorModel, figures: &DetectorFigures) -> StageCaption {
-    let (now, name, beliefs) = (frame.view.now, truncate_name(&watch.focus.name), beliefs(frame, lang, watch));
+    let now = frame.view.now;
+    let name = truncate_name(&watch.focus.name);
+    let beliefs = beliefs(frame, lang, watch);
     let so_far = lang.fill(Text::DetectorSaySoFar, &[&figures.false_alarms.to_string()]);
-    let (fault, lately) = (watch.fault().filter(|fault| fault.to.is_none()), watch.periods_before(now, 2));
+    let fault = watch.fault().filter(|fault| fault.to.is_none());
+    let lately = watch.periods_before(now, 2);
     let is_news = |at: Time| at >= lately && fault.is_none_or(|fault| at > fault.from);
     if let Some(wrong) = watch.verdicts.last().filter(|it| it.failed_at.is_none() && is_news(it.from)) {
         let values = [truncate_name(&frame.node_name(wrong.node)), format_duration(wrong.silence)];

@@ -24,19 +24,19 @@ struct Column {
 }
 
 pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (lang, columns) = (model.lang, columns(model));
+    let lang = model.lang;
+    let columns = columns(model);
     let title = lang.fill(Text::JobBag, &[&model.done.to_string(), &model.total.to_string()]);
     let area = draw_title(pen, area, &title, (lang.translate(Text::JobBagLegend), Colour::Soft));
     let bags: Vec<_> = columns.chunk_by(|a, b| a.arrival == b.arrival).collect();
     let gap = if bags.len() <= 8 { 0.02 * area.width } else { 0.0 };
     let pitch = ((area.width - gap * (bags.len() as f64 - 1.0)) / columns.len().max(1) as f64).max(0.0);
     let longest = columns.iter().map(|column| column.work.0).max().unwrap_or(1).max(1) as f64;
-    let (floor, mut x) = (area.bottom() - 16.0, area.x);
+    let floor = area.bottom() - 16.0;
+    let mut x = area.x;
     for bag in bags {
-        let (arrival, below) = (
-            duration_label(bag[0].arrival.since(Time::ZERO)),
-            Area::new(x, floor + 2.0, pitch * bag.len() as f64, 14.0),
-        );
+        let arrival = duration_label(bag[0].arrival.since(Time::ZERO));
+        let below = Area::new(x, floor + 2.0, pitch * bag.len() as f64, 14.0);
         centred_label(pen, below, small_style(), &[&lang.fill(Text::JobArrivalAt, &[&arrival]), &arrival]);
         for column in bag {
             let high = ((floor - area.y) * column.work.0 as f64 / longest).max(4.0);
@@ -73,14 +73,16 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
 
 /// The latest tasks, and where the scenario lists few, those that it has still to send.
 fn columns(model: &Model) -> Vec<Column> {
-    let (session, view) = (model.frame.session(), &model.frame.view);
+    let session = model.frame.session();
+    let view = &model.frame.view;
     let arrived = view.tally.arrived as u32;
     // Of a long line of waiting tasks the front is of interest, not the end.
     let first = (view.tally.completed as u32).saturating_sub(16).min(arrived.saturating_sub(COLUMNS_MAX as u32));
     let column = |id: TaskId| {
         let detail = session.task(id)?;
         let runs = detail.node.and_then(|node| session.world().done(node, id)).is_some();
-        let (task, state) = (detail.task, State::of(Some(detail.status), runs, true));
+        let task = detail.task;
+        let state = State::of(Some(detail.status), runs, true);
         Some(Column { task: Some(id), name: task.name, arrival: task.arrival, work: task.work, state })
     };
     let mut columns: Vec<_> = (first..arrived).take(COLUMNS_MAX).map(TaskId).filter_map(column).collect();

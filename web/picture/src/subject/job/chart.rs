@@ -26,9 +26,11 @@ const RACE: f64 = 68.0;
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(pen, area);
     let inner = draw_metrics(pen, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
-    let (workers, body) = (&canvas.frame.view.workers, inner.split_top(inner.height - 18.0, 0.0).0);
+    let workers = &canvas.frame.view.workers;
+    let body = inner.split_top(inner.height - 18.0, 0.0).0;
     let tops = lane_offsets(workers, ((body.height / LANE_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
-    let (shown, pitch) = (&workers[..tops.len() - 1], body.height / tops[tops.len() - 1].max(1) as f64);
+    let shown = &workers[..tops.len() - 1];
+    let pitch = body.height / tops[tops.len() - 1].max(1) as f64;
     let names: Vec<_> = shown.iter().map(node_label).collect();
     let more =
         Some(workers.len() - shown.len()).filter(|more| *more > 0).map_or(String::new(), |more| format!("+{more}"));
@@ -80,7 +82,8 @@ fn node_label(worker: &WorkerView) -> String {
 
 /// The time that the axis should reach: the end of what runs, and at least the earliest end of all.
 fn horizon(model: &Model) -> Time {
-    let (session, view) = (model.frame.session(), &model.frame.view);
+    let session = model.frame.session();
+    let view = &model.frame.view;
     let running = view.workers.iter().take(LANES_MAX).flat_map(|it| it.running.iter().map(|task| (it.id, task.id)));
     let ends = running.filter_map(|(node, task)| session.world().projected_end(node, task));
     let least = match model.shape {
@@ -94,11 +97,13 @@ fn horizon(model: &Model) -> Time {
 
 /// Draws the figure and the races; returns the room that is left.
 fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
-    let (lang, view) = (model.lang, &model.frame.view);
+    let lang = model.lang;
+    let view = &model.frame.view;
     let [idle, all] = model.idle_counts();
-    let (name, value) = match view.over && model.done == model.total {
-        true => (lang.translate(Text::JobMakespan), seconds_label(view.metrics.makespan)),
-        false => (lang.translate(Text::JobIdle), format!("{idle} / {all}")),
+    let (name, value) = if view.over && model.done == model.total {
+        (lang.translate(Text::JobMakespan), seconds_label(view.metrics.makespan))
+    } else {
+        (lang.translate(Text::JobIdle), format!("{idle} / {all}"))
     };
     let is_batch = matches!(model.shape, Shape::Stages(_));
     if area.width < 800.0 || is_batch && area.height < 108.0 + RACE {
@@ -134,7 +139,8 @@ fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
 
 /// Further figures and what the bars mean, a line each as far as they fit; returns their height.
 fn notes(pen: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
-    let (lang, metrics) = (model.lang, &model.frame.view.metrics);
+    let lang = model.lang;
+    let metrics = &model.frame.view.metrics;
     let lines = match model.shape {
         Shape::Stages(batch) => [
             lang.fill(Text::JobCopiesWon, &[&batch.copies_won.to_string(), &batch.copies.to_string()]),
@@ -154,13 +160,16 @@ fn notes(pen: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
 }
 
 fn bars(pen: &mut SvgBuilder, model: &Model, past: &RecentBars, scale: Scale, lane: impl Fn(usize, usize) -> Area) {
-    let (session, mut bars, mut taken) = (model.frame.session(), Bars::default(), Vec::<Area>::new());
+    let session = model.frame.session();
+    let mut bars = Bars::default();
+    let mut taken = Vec::<Area>::new();
     for bar in past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
         let lane = lane(bar.node.index(), bar.lane.into());
         let Some(whole) = past.area(scale, bar, lane) else { continue };
         let fetch = scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - whole.x;
         let (fetching, area) = whole.split_left(fetch.min(whole.width), 0.0);
-        let ((colour, texts), is_open) = (style(model, bar), bar.end.is_none());
+        let (colour, texts) = style(model, bar);
+        let is_open = bar.end.is_none();
         let is_wasted = bar.outcome == Outcome::Lost
             || bar.outcome == Outcome::Preempted && session.world().job_task(bar.task).is_some();
         if fetching.width > 0.0 {

@@ -22,7 +22,8 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
     let done = model.lang.fill(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
     let area = draw_title(pen, area, &done, (&critical, Colour::Bad));
     let Some((layers, cell)) = fit_layout(vertices, area) else { return levels(pen, vertices, area) };
-    let (x, y) = (area.middle().0 - f64::from(layers.width) / 2.0, area.middle().1 - f64::from(layers.height) / 2.0);
+    let x = area.middle().0 - f64::from(layers.width) / 2.0;
+    let y = area.middle().1 - f64::from(layers.height) / 2.0;
     pen.moved(x, y, 1.0, |pen| {
         for line in layers.lines() {
             let on_path = vertices[line.to].0.after.iter().map(|it| *it as usize).filter(|it| vertices[*it].0.critical);
@@ -66,7 +67,8 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     let pitch = (0..count).map(row).fold(64.0, f64::min);
     let wide = ((area.width + MARGINS) / (count as f64 * 1.25 - 0.25) - 4.0).min(170.0).floor();
     let between = ((area.width - wide * count as f64) / (count - 1).max(1) as f64).min(260.0);
-    let (gap, cell) = ((0.14 * pitch) as u32, Area::new(0.0, 0.0, wide, (0.86 * pitch).floor()));
+    let gap = (0.14 * pitch) as u32;
+    let cell = Area::new(0.0, 0.0, wide, (0.86 * pitch).floor());
     let sizes = Sizes {
         cell: (wide as u32, cell.height as u32),
         layer_gap: between as u32,
@@ -79,7 +81,8 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
 }
 
 fn task_box(pen: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
-    let (state, (task, progress)) = (state(vertex), vertex);
+    let state = state(vertex);
+    let (task, progress) = vertex;
     let colour = state.draw(pen, area, if task.critical { Colour::Bad } else { Colour::Accent });
     let name = Font::bold(14.0).cut(&task.name, area.width - 4.0);
     let marked = if state == State::Done { format!("✓ {name}") } else { name.clone() };
@@ -95,7 +98,8 @@ fn task_box(pen: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
     }
     let (above, below) = area.inset(0.0, (area.height - 32.0) / 2.0).split_top(17.0, 0.0);
     caption_bar(pen, above, colour, &[&marked, &name]);
-    let (work, node) = (duration_label(task.work), progress.node.map(|node| model.frame.node_name(node)));
+    let work = duration_label(task.work);
+    let node = progress.node.map(|node| model.frame.node_name(node));
     let node = node.unwrap_or_else(|| model.lang.translate(state.text()).to_owned());
     centred_label(pen, below, TextStyle::new(12.0, colour), &[&format!("{work} · {node}"), &work]);
 }
@@ -111,7 +115,8 @@ fn levels(pen: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     }
     let most = counts.iter().map(|parts| parts.iter().sum::<usize>()).max().unwrap_or(1).max(1);
     for (column, parts) in counts.iter().enumerate() {
-        let (cell, mut y) = (area.cell(column, [columns, 1], 3.0), area.bottom());
+        let cell = area.cell(column, [columns, 1], 3.0);
+        let mut y = area.bottom();
         for (tasks, state) in parts.iter().zip([State::Done, State::Running, State::Held]).filter(|it| *it.0 > 0) {
             let height = area.height * *tasks as f64 / most as f64;
             y -= height;

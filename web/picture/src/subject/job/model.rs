@@ -54,7 +54,8 @@ pub struct Model<'a> {
 
 impl<'a> Model<'a> {
     pub fn of(frame: &'a Frame, lang: Lang) -> Self {
-        let (session, view) = (frame.session(), &frame.view);
+        let session = frame.session();
+        let view = &frame.view;
         let tasks = listed_tasks(session.scenario(), VERTICES_MAX).unwrap_or_default();
         let shape = match view.metrics.batch.as_deref() {
             Some(batch) => Shape::Stages(batch),
@@ -71,7 +72,8 @@ impl<'a> Model<'a> {
         let long_threshold =
             Duration(if tasks.is_empty() { u64::MAX } else { (2.0 * work / tasks.len() as f64) as u64 });
         let listed: usize = session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
-        let (mut total, mut done) = (view.tally.arrived.max(listed as u64), view.tally.completed);
+        let mut total = view.tally.arrived.max(listed as u64);
+        let mut done = view.tally.completed;
         if let Shape::Stages(batch) = shape {
             let stages = batch.jobs.iter().flat_map(|job| &job.stages);
             (total, done) = stages.fold((0, 0), |sum, it| (sum.0 + u64::from(it.tasks), sum.1 + u64::from(it.done)));
@@ -114,11 +116,12 @@ impl RunningTask<'_> {
 }
 
 fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
-    let (session, mut runners) = (frame.session(), Vec::new());
+    let session = frame.session();
+    let mut runners = Vec::new();
     for worker in frame.view.workers.iter().take(NODES_MAX) {
         runners.extend(worker.running.iter().filter_map(|task| {
-            let (member, end) =
-                (session.world().job_task(task.id)?, session.world().projected_end(worker.id, task.id)?);
+            let member = session.world().job_task(task.id)?;
+            let end = session.world().projected_end(worker.id, task.id)?;
             Some(RunningTask { task, member, node: worker.id, end })
         }));
     }

@@ -37,13 +37,17 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
 
 /// Stages from left to right, each with the barrier that waits for all its tasks.
 fn flow(pen: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
-    let (count, mut rest) = (job.stages.len(), area);
-    let (link, wide) = (0.035 * area.width, (0.1 * area.width).max(78.0));
+    let count = job.stages.len();
+    let mut rest = area;
+    let link = 0.035 * area.width;
+    let wide = (0.1 * area.width).max(78.0);
     let room = area.width + link - (wide + 2.0 * link) * count as f64;
     for (place, (stage, share)) in job.stages.iter().zip(shares(job)).enumerate() {
         let (own, after) = rest.split_left(share * room, link);
-        let (grid, is_last) = (tiles(pen, model, (place, stage), own), place + 1 == count);
-        let (y, is_done) = (grid.middle().1, stage.done == stage.tasks);
+        let grid = tiles(pen, model, (place, stage), own);
+        let is_last = place + 1 == count;
+        let y = grid.middle().1;
+        let is_done = stage.done == stage.tasks;
         let barrier = Area::new(after.x, y - 28.0, wide - 1.0, 56.0);
         for row in 0..4 {
             let edge = grid.cell(row, [1, 4], 0.0).middle().1;
@@ -82,7 +86,8 @@ fn flow(pen: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
 
 /// The tasks of a stage of the only job, under its title; returns their area.
 fn tiles(pen: &mut SvgBuilder, model: &Model, (place, stage): (usize, &BatchStageView), area: Area) -> Area {
-    let (session, count) = (model.frame.session(), stage.tasks as usize);
+    let session = model.frame.session();
+    let count = stage.tasks as usize;
     let races = || model.stragglers.iter().filter(|race| race.original.member.place()[1] == place);
     let is_slow = |index: &usize| races().any(|race| race.original.member.place()[2] == *index);
     let slow: Vec<_> = (0..count).filter(is_slow).map(|index| (index + 1).to_string()).collect();
@@ -122,7 +127,8 @@ fn tiles(pen: &mut SvgBuilder, model: &Model, (place, stage): (usize, &BatchStag
 
 /// A bar for each stage, from the first job that has not ended on, as many as fit.
 fn bars(pen: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
-    let (session, most) = (model.frame.session(), ((area.height / 20.0) as usize).max(1));
+    let session = model.frame.session();
+    let most = ((area.height / 20.0) as usize).max(1);
     let stages = || batch.jobs.iter().flat_map(|job| job.stages.iter().map(move |stage| (job, stage)));
     let is_over = |job: &BatchJobView| matches!(job.status, BatchStatus::Done | BatchStatus::Failed);
     let behind = stages().take_while(|(job, stage)| is_over(job) || stage.done == stage.tasks).count();
@@ -139,8 +145,8 @@ fn bars(pen: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
         let row = area.cell(place, [1, shown.len()], 0.0);
         label(pen, (row.x, row.middle().1 + 4.0), heading_style(), left - 6.0, title);
         let bar = row.split_left(left, 0.0).1.inset(0.0, (row.height / 2.0 - 11.0).max(3.0));
-        let (colour, share) =
-            (stage_colour(stage.class), |tasks: u32| f64::from(tasks) / f64::from(stage.tasks.max(1)));
+        let colour = stage_colour(stage.class);
+        let share = |tasks: u32| f64::from(tasks) / f64::from(stage.tasks.max(1));
         let done = meter(pen, bar, colour, share(stage.done));
         let running = Area { x: done.right(), width: bar.width * share(stage.running + stage.fetching), ..bar };
         let slow = model.stragglers.iter().filter(|race| race.original.task.class == stage.class).count();

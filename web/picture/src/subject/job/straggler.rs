@@ -34,8 +34,8 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, race: &Straggler, mut area: Are
             &lang.fill(text, &[&model.frame.node_name(node)]),
         );
         keyed_group(pen, &format!("runner-{}", runner.task.id.0), (0.0, 0.0), |pen| {
-            let (filled, text) =
-                (meter(pen, bar, colour, runner.progress()), format!("{} %", format_percent(runner.progress())));
+            let filled = meter(pen, bar, colour, runner.progress());
+            let text = format!("{} %", format_percent(runner.progress()));
             let (on, colour) = if runner.progress() >= 0.5 {
                 (filled, Colour::OnClass)
             } else {

@@ -40,7 +40,8 @@ fn every_scenario_can_be_read() {
 fn tiles_are_the_tasks_of_the_run() {
     for key in ["mapreduce", "bags-min-min", "longest-first"] {
         for_each_frame(&mut player(key), 12, |frame| {
-            let (drawn, view) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), &frame.view);
+            let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+            let view = &frame.view;
             let stages = view.metrics.batch.iter().flat_map(|batch| &batch.jobs[0].stages);
             let copies: u32 = stages.map(|stage| stage.copies).sum();
             assert_eq!(drawn.items_with_prefix("tile-Done").len() as u64, view.tally.completed, "{key}");
@@ -62,7 +63,8 @@ fn a_task_stands_behind_those_it_waits_for_and_is_ticked_when_done() {
             assert!(vertex.after.iter().all(|before| boxes[*before as usize].1.0 < own.0));
         }
         let ticked = drawn.texts.iter().filter(|(text, _, key)| key.starts_with("vertex-") && text.starts_with('✓'));
-        assert_eq!((boxes.len(), ticked.count() as u64), (10, frame.view.tally.completed));
+        assert_eq!(boxes.len(), 10);
+        assert_eq!(ticked.count() as u64, frame.view.tally.completed);
     });
 }
 

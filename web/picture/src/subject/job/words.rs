@@ -21,9 +21,10 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::of(frame, lang);
     let [done, total] = [model.done, model.total].map(|count| count.to_string());
     if frame.view.over {
-        let said = match model.done == model.total {
-            true => lang.fill(Text::JobAllDone, &[&total, &seconds_label(frame.view.metrics.makespan)]),
-            false => lang.fill(Text::JobSomeDone, &[&done, &total]),
+        let said = if model.done == model.total {
+            lang.fill(Text::JobAllDone, &[&total, &seconds_label(frame.view.metrics.makespan)])
+        } else {
+            lang.fill(Text::JobSomeDone, &[&done, &total])
         };
         return result_caption(frame, lang, said, verdict(&model));
     }
@@ -37,7 +38,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let (model, StageCaption { text: said, detail }) = (Model::of(frame, lang), caption(frame, lang));
+    let model = Model::of(frame, lang);
+    let StageCaption { text: said, detail } = caption(frame, lang);
     let line = |name: &str, state: &str| {
         lang.fill(Text::GraphLabel, &[&truncate_name(name), state]) + lang.translate(Text::FullStop)
     };
@@ -83,7 +85,8 @@ fn rank(kind: &EventKind) -> u8 {
 }
 
 fn describe_event(model: &Model, event: &Event) -> String {
-    let (frame, lang) = (model.frame, model.lang);
+    let frame = model.frame;
+    let lang = model.lang;
     let name = |task: TaskId| truncate_name(&frame.task_name(task));
     match event.kind {
         EventKind::TaskStarted { task, node, remaining, .. } => {
@@ -105,7 +108,8 @@ fn describe_event(model: &Model, event: &Event) -> String {
 }
 
 fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> String {
-    let (name, own) = (truncate_name(&original.task.name), format_percent(original.progress()));
+    let name = truncate_name(&original.task.name);
+    let own = format_percent(original.progress());
     let Some(copy) = copy else {
         return model.lang.fill(Text::JobStraggles, &[&name, &own, &format_trimmed(original.member.slowdown(), 1)]);
     };
@@ -115,7 +119,8 @@ fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> Str
 
 /// What explains the makespan.
 fn verdict(model: &Model) -> String {
-    let (frame, lang) = (model.frame, model.lang);
+    let frame = model.frame;
+    let lang = model.lang;
     if let Shape::Stages(batch) = model.shape {
         let counts = [batch.copies_won, batch.copies].map(|count| count.to_string());
         return lang.fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds_label(batch.wasted)]);

@@ -34,7 +34,8 @@ pub enum Cell {
 
 impl Cell {
     pub fn at(row: &Row, store: Store, index: u64) -> Option<Self> {
-        let (in_memory, on_disk) = (row.term(index).filter(|_| !row.is_down()), row.term_on_disk(index));
+        let in_memory = row.term(index).filter(|_| !row.is_down());
+        let on_disk = row.term_on_disk(index);
         let unsynced = in_memory.filter(|_| in_memory != on_disk).map(Self::Unsynced);
         let stored = match on_disk {
             Some(_) if row.node.disk_corrupted.contains(&Index(index)) => Some(Self::Corrupt),
@@ -52,7 +53,8 @@ impl Cell {
 }
 
 pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
-    let (canvas, node) = (table.canvas, row.node);
+    let canvas = table.canvas;
+    let node = row.node;
     draw_background(pen, table, row, store, area);
     let margin = (0.09 * area.height).min(0.05 * area.width / table.columns.len() as f64).clamp(1.0, 4.0);
     if store == Store::Memory && row.is_down() {
@@ -65,7 +67,8 @@ pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
     }
     for (place, (first, last)) in table.columns.iter().enumerate().filter(|(_, (_, last))| *last > base) {
         // A folded column shows the first entry in it, and only its second half where the snapshot reaches into it.
-        let (index, mut room) = ((base + 1).max(*first), table.cell_area(area, place));
+        let index = (base + 1).max(*first);
+        let mut room = table.cell_area(area, place);
         if index > *first {
             room = room.cell(1, [2, 1], 0.0);
         }
@@ -84,15 +87,16 @@ pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
 
 /// The band of a disk, and the name of a strip.
 fn draw_background(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
-    let (canvas, node) = (table.canvas, row.node);
+    let canvas = table.canvas;
+    let node = row.node;
     if store != Store::Memory {
         pen.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
     }
     if store != Store::Both {
         let is_faulty =
             store == Store::Disk && (node.disk_lies > 0 || node.disk_full || !node.disk_corrupted.is_empty());
-        let (kind, y) =
-            (if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() }, area.middle().1 + 4.0);
+        let kind = if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
+        let y = area.middle().1 + 4.0;
         pen.text(
             area.x - 6.0,
             y,
@@ -120,14 +124,17 @@ fn colour(table: &Table, cell: Cell) -> Colour {
 }
 
 fn dots(pen: &mut SvgBuilder, table: &Table, cell: Cell, room: Area) {
-    let ((x, y), step) = (room.middle(), (room.width / 4.0).min(8.0));
+    let (x, y) = room.middle();
+    let step = (room.width / 4.0).min(8.0);
     for place in [-1.0, 0.0, 1.0] {
         pen.circle(x + place * step, y, (step / 3.0).max(1.0), Style::fill(colour(table, cell)));
     }
 }
 
 fn entry(pen: &mut SvgBuilder, table: &Table, cell: Cell, letter: Option<char>, room: Area) {
-    let (colour, (x, y), reach) = (colour(table, cell), room.middle(), (0.22 * room.height).min(0.25 * room.width));
+    let colour = colour(table, cell);
+    let (x, y) = room.middle();
+    let reach = (0.22 * room.height).min(0.25 * room.width);
     let (look, on, term) = match cell {
         Cell::InMemory(term) => (Style::fill(colour).fill_opacity(0.18), Colour::Text, term),
         Cell::Stored(term) => (Style::fill(colour), Colour::OnTerm, term),

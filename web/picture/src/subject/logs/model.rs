@@ -49,7 +49,8 @@ pub struct Row<'a> {
 
 impl<'a> Logs<'a> {
     pub fn of(frame: &'a Frame, session: &'a Session) -> Self {
-        let (view, world) = (&frame.view, session.world());
+        let view = &frame.view;
+        let world = session.world();
         let is_shown = frame.side == StageSide::Shown && world.next_seq() == view.next;
         let row = |node: &'a ControlView| Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten());
         let rows: Vec<_> = view.control.iter().map(row).collect();
@@ -124,9 +125,11 @@ impl<'a> Logs<'a> {
 
 impl<'a> Row<'a> {
     fn new(node: &'a ControlView, log: Option<ReplicaLog<'a>>) -> Self {
-        let (replica, last) = (&node.replica, node.replica.last_index.0);
+        let replica = &node.replica;
+        let last = node.replica.last_index.0;
         let (confirmed, durable) = log.as_ref().map_or((last, last), |log| (log.confirmed().0, log.durable().0));
-        let (snapshot_index, commit) = (replica.first_index.0.saturating_sub(1), replica.commit_index.0);
+        let snapshot_index = replica.first_index.0.saturating_sub(1);
+        let commit = replica.commit_index.0;
         let durable = durable.min(confirmed);
         Self {
             node,
@@ -165,7 +168,8 @@ impl<'a> Row<'a> {
 
 /// The violation names the last committed entry that a new leader lacks; the votes for it tell where its log ended.
 fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
-    let (broken, trace) = (frame.view.broken.filter(|broken| broken.index > Index::ZERO)?, frame.trace());
+    let broken = frame.view.broken.filter(|broken| broken.index > Index::ZERO)?;
+    let trace = frame.trace();
     let end_of_log = |event: &Event| match &event.kind {
         EventKind::Consensus { note } => match **note {
             Why::Voted { candidate, term, candidate_last, .. }

@@ -18,7 +18,8 @@ const LINE: f64 = 17.0;
 pub fn draw(pen: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     let canvas = table.canvas;
     let has_title = table.is_split && canvas.is_narrow();
-    let (has_marks, has_note) = (area.height >= 44.0, canvas.area.width < 900.0 && area.height >= 112.0);
+    let has_marks = area.height >= 44.0;
+    let has_note = canvas.area.width < 900.0 && area.height >= 112.0;
     let lines = [has_title, has_marks, has_note].into_iter().filter(|has| *has).count() as f64;
     let free = area.height - LINE * lines - (0.1 * area.height).min(if has_title { 10.0 } else { 24.0 });
     let height = free.min(if table.is_split { 112.0 } else { 56.0 });
@@ -53,11 +54,15 @@ pub fn draw(pen: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
 
 /// A disc with the node's term, crowned if it leads, then its name and its role as far as they fit.
 fn draw_node_label(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
-    let (node, canvas, words) = (row.node, table.canvas, table.vocabulary);
-    let (colour, y) = (Colour::term(words.ordinal(node.replica.current_term)), room.middle().1);
+    let node = row.node;
+    let canvas = table.canvas;
+    let words = table.vocabulary;
+    let colour = Colour::term(words.ordinal(node.replica.current_term));
+    let y = room.middle().1;
     let radius = if canvas.is_narrow() { 10.0_f64 } else { 26.0 }.min(0.42 * room.height + 2.0);
     let look = Style::fill(colour).opacity(if row.is_down() { 0.45 } else { 1.0 });
-    let (is_large, x) = (radius > 22.0, if canvas.is_narrow() { 11.0 } else { 28.0 });
+    let is_large = radius > 22.0;
+    let x = if canvas.is_narrow() { 11.0 } else { 28.0 };
     pen.rect(Area { width: room.width.min(150.0), ..room }, 0.0, Style::fill(Colour::Panel).fill_opacity(0.0));
     pen.circle(x, y, radius, look);
     let leads = node.replica.role == Role::Leader && !row.is_down();
@@ -66,10 +71,8 @@ fn draw_node_label(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
         let draw = |pen: &mut SvgBuilder| pen.path("M-7 0L-8 -9L-3.5 -5L0 -11L3.5 -5L8 -9L7 0Z", crown);
         pen.moved(x, y - radius - 1.0, (radius / 20.0).max(0.6), draw);
     }
-    let (term, on) = (
-        words.term_label(node.replica.current_term),
-        TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::OnTerm).bold(),
-    );
+    let term = words.term_label(node.replica.current_term);
+    let on = TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::OnTerm).bold();
     centred_label(pen, Area::around((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0), on, &[&term]);
     if is_large {
         centred_label(
@@ -79,7 +82,8 @@ fn draw_node_label(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
             &[&words.translate(Text::LogsTerm)],
         );
     }
-    let (role, left) = (words::role_label(words, row), 2.0 * x + if canvas.is_narrow() { 3.0 } else { 8.0 });
+    let role = words::role_label(words, row);
+    let left = 2.0 * x + if canvas.is_narrow() { 3.0 } else { 8.0 };
     let kind = if row.is_down() { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
     if canvas.is_narrow() || room.height < 28.0 {
         let own = TextStyle::new(13.0, if row.is_down() { Colour::Bad } else { Colour::Text }).bold();
@@ -93,9 +97,12 @@ fn draw_node_label(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
 
 /// The commit mark, and the place at which the leader looks for the last common entry; with their names in the room `below`.
 fn marks(pen: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, below: f64) {
-    let (canvas, y, mut taken) = (table.canvas, strips.bottom() + 13.0, Area::default());
+    let canvas = table.canvas;
+    let y = strips.bottom() + 13.0;
+    let mut taken = Area::default();
     if !row.is_down() {
-        let (x, kind) = (table.x_after(row.commit), TextStyle::new(12.0, Colour::Text).bold());
+        let x = table.x_after(row.commit);
+        let kind = TextStyle::new(12.0, Colour::Text).bold();
         let text = canvas.fill(Text::LogsCommit, &[&row.commit.to_string()]);
         let across = text_width(kind, &text);
         let left = if x - across - 5.0 >= strips.x { -across - 5.0 } else { 5.0 };
@@ -106,7 +113,8 @@ fn marks(pen: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, below: f6
         });
     }
     let Some(peer) = table.logs.peer(row).filter(|peer| peer.flow == Flow::Probe && !row.is_down()) else { return };
-    let (x, kind) = (table.x_after(peer.next_index.0.saturating_sub(1)), TextStyle::new(12.0, Colour::Accent).bold());
+    let x = table.x_after(peer.next_index.0.saturating_sub(1));
+    let kind = TextStyle::new(12.0, Colour::Accent).bold();
     let text = canvas.fill(Text::LogsNext, &[&peer.next_index.to_string()]);
     let across = text_width(kind, &text);
     let left = if x + across + 9.0 <= strips.right() { 9.0 } else { -across - 9.0 };

@@ -17,7 +17,8 @@ const HEAD: f64 = 36.0;
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let logs = Logs::of(canvas.frame, &session);
-    let (area, count) = (canvas.area, logs.rows.len().max(1) as f64);
+    let area = canvas.area;
+    let count = logs.rows.len().max(1) as f64;
     let foot = if area.height - HEAD > 40.0 * count + 24.0 && !canvas.is_low() { 24.0 } else { 0.0 };
     let each = ((area.height - HEAD - foot) / count).max(16.0);
     let is_split = each
@@ -60,21 +61,21 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 impl Table<'_> {
     /// The indices, and above them what is violated or else what a cell is.
     fn head(&self, pen: &mut SvgBuilder) {
-        let (canvas, mut hint_end) = (self.canvas, self.canvas.area.width);
+        let canvas = self.canvas;
+        let mut hint_end = self.canvas.area.width;
         if let Some((first, last)) = self.logs.violation_range {
-            let (from, to) = (self.x_after(first - 1), self.x_after(last));
+            let from = self.x_after(first - 1);
+            let to = self.x_after(last);
             pen.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).fill_opacity(0.11));
             let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
-            let (text, kind) = (
-                canvas.fill(text, &[&words::range_label(canvas.lang, first, last)]),
-                TextStyle::new(13.0, Colour::Bad).bold(),
-            );
+            let text = canvas.fill(text, &[&words::range_label(canvas.lang, first, last)]);
+            let kind = TextStyle::new(13.0, Colour::Bad).bold();
             let across = text_width(kind, &text);
             hint_end = ((from + to - across) / 2.0).min(canvas.area.width - across).max(0.0);
             label(pen, (hint_end, 14.0), kind, canvas.area.width, &text);
         }
-        let (hint, x) =
-            (self.vocabulary.translate(Text::LogsHint), if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 });
+        let hint = self.vocabulary.translate(Text::LogsHint);
+        let x = if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 };
         if x + text_width(small_style(), &hint) + 8.0 < hint_end {
             pen.text(x, 13.0, small_style(), &hint);
         }
@@ -89,7 +90,8 @@ impl Table<'_> {
 
     /// How many logs have each entry: bold where that is a majority.
     fn copies(&self, pen: &mut SvgBuilder) {
-        let (strip, all) = (Area { y: self.cells.bottom() + 2.0, height: 22.0, ..self.cells }, self.logs.rows.len());
+        let strip = Area { y: self.cells.bottom() + 2.0, height: 22.0, ..self.cells };
+        let all = self.logs.rows.len();
         pen.text(strip.x - 8.0, strip.y + 15.0, small_style().end(), self.canvas.translate(Text::LogsCopies));
         for (place, (index, _)) in self.columns.iter().enumerate().filter(|(_, (first, last))| first == last) {
             let Some((term, count)) = self.logs.copies(*index) else { continue };
@@ -104,13 +106,16 @@ impl Table<'_> {
 
     /// A line between neighbours that cannot reach each other.
     fn draw_partitions(&self, pen: &mut SvgBuilder) {
-        let (canvas, kind) = (self.canvas, TextStyle::new(12.0, Colour::Bad).bold());
+        let canvas = self.canvas;
+        let kind = TextStyle::new(12.0, Colour::Bad).bold();
         for (place, pair) in self.logs.rows.windows(2).enumerate() {
             let [one, other] = [0, 1].map(|it| Site::Control(pair[it].node.id));
             if !canvas.frame.view.cuts.iter().any(|cut| [(one, other), (other, one)].contains(cut)) {
                 continue;
             }
-            let (row, text, mut end) = (self.row(place), canvas.translate(Text::LogsCut), canvas.area.width);
+            let row = self.row(place);
+            let text = canvas.translate(Text::LogsCut);
+            let mut end = canvas.area.width;
             if end >= 900.0 && row.height > 70.0 {
                 pen.text(end, row.bottom() + 4.0, kind.end(), text);
                 end -= text_width(kind, text) + 8.0;

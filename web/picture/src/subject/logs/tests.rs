@@ -48,10 +48,13 @@ fn the_picture_is_sound_under_every_protocol_with_a_log() {
 fn cells_and_commit_marks_are_those_of_the_view() {
     for key in ["log-repair", "snapshot"] {
         check::for_each_frame(&mut check::player(key), 7, |frame| {
-            let (session, drawn) = (frame.session(), Drawn::of(frame, Lang::En, DESKTOP_SIZE));
+            let session = frame.session();
+            let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
             let logs = Logs::of(frame, &session);
             let columns = columns::of(&logs, 9);
-            assert!(columns.len() <= 9 && columns[0].0 == 1 && columns.windows(2).all(|two| two[0].1 + 1 == two[1].0));
+            assert!(columns.len() <= 9);
+            assert!(columns[0].0 == 1);
+            assert!(columns.windows(2).all(|two| two[0].1 + 1 == two[1].0));
             for row in logs.rows.iter().filter(|row| !row.is_down()) {
                 for entry in &row.node.log {
                     assert_eq!(Cell::at(row, Store::Memory, entry.index.0), Some(Cell::InMemory(entry.term)));
@@ -84,7 +87,8 @@ fn damage_and_conflicts_are_drawn_until_they_are_repaired() {
     assert_eq!(on_disk(&repaired, 1, |cell| cell == Cell::Corrupt), [0; 0]);
     assert_eq!(said(&repaired), "n2 repairs entry 51 with the copy of n1.");
     let conflicts = |millis| on_disk(&at("log-repair", millis), 6, |cell| matches!(cell, Cell::Conflicting(_)));
-    assert_eq!((conflicts(35), conflicts(500)), ((4..=11).collect(), Vec::new()));
+    assert_eq!(conflicts(35), (4..=11).collect::<Vec<_>>());
+    assert!(conflicts(500).is_empty());
     assert!(said(&at("figure-8", 75)).starts_with("n1 does not commit entry 2"));
 }
 
@@ -100,7 +104,9 @@ fn the_knob_changes_what_happens() {
         let turned = knob(&scenario, Lang::En).unwrap().choices[choice].apply_to(&scenario).unwrap();
         let mut player = Player::new(turned).unwrap();
         player.seek(Time(millis * 1_000));
-        let (turned, own) = (said(&player.frame()), said(&at(key, millis)));
-        assert!(turned.starts_with(caption) && !own.starts_with(caption), "{key}: {turned} | {own}");
+        let turned = said(&player.frame());
+        let own = said(&at(key, millis));
+        assert!(turned.starts_with(caption), "{key}: {turned} | {own}");
+        assert!(!own.starts_with(caption), "{key}: {turned} | {own}");
     }
 }

@@ -18,7 +18,8 @@ use switchyard_diagram::svg::Colour;
 const LAG_USUAL: u64 = 8;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let (session, view) = (frame.session(), &frame.view);
+    let session = frame.session();
+    let view = &frame.view;
     let logs = Logs::of(frame, &session);
     if let Some(story) = violation(frame, lang, &logs) {
         return story;
@@ -53,7 +54,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let (session, words) = (frame.session(), Vocabulary::of(&frame.view, lang));
+    let session = frame.session();
+    let words = Vocabulary::of(&frame.view, lang);
     let logs = Logs::of(frame, &session);
     let row = |row: &Row| {
         let [last, durable, commit] = [row.last, row.durable, row.commit].map(|index| index.to_string());
@@ -64,7 +66,8 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
-    let (broken, words) = (frame.view.broken?, Vocabulary::of(&frame.view, lang));
+    let broken = frame.view.broken?;
+    let words = Vocabulary::of(&frame.view, lang);
     let what = match logs.violation_range {
         Some((first, last)) if logs.is_lost && first < last => {
             let values =
@@ -80,7 +83,8 @@ fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
 
 /// The weightiest of the recent events. Without a stream of commands nothing else happens, so the last one stays.
 fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
-    let (trace, view) = (frame.trace(), &frame.view);
+    let trace = frame.trace();
+    let view = &frame.view;
     let is_quiet = view.classes.is_empty();
     let fresh = Duration::from_millis(if is_quiet { 25 } else { 800 });
     let past = || trace.until(view.next).rev().take(LOOK_BACK).filter(|event| weight(event) > u8::from(!is_quiet));
@@ -135,7 +139,8 @@ pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
 
 /// What matters most about a log. Its colour tells harm, a cure, a difference and the ordinary apart.
 pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, String) {
-    let (node, one) = (row.node, |text, number: u64| lang.fill(text, &[&number.to_string()]));
+    let node = row.node;
+    let one = |text, number: u64| lang.fill(text, &[&number.to_string()]);
     let harm = match node.disk_corrupted.first() {
         Some(index) => Some(one(if node.repairing { Text::LogsRepairing } else { Text::LogsCorrupt }, index.0)),
         None if node.disk_forgot > 0 => Some(one(Text::LogsForgot, node.disk_forgot.into())),

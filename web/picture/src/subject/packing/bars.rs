@@ -53,7 +53,8 @@ pub fn of(model: &Model) -> Bars {
 }
 
 fn classes(model: &Model) -> Vec<Row> {
-    let (lang, sources) = (model.lang, &model.session.scenario().workload);
+    let lang = model.lang;
+    let sources = &model.session.scenario().workload;
     let row = |class: &ClassView| {
         let done = class.metrics.tasks;
         let wait = if done > 0 { Some(class.metrics.wait.mean) } else { wait_so_far(model, class) };
@@ -62,7 +63,8 @@ fn classes(model: &Model) -> Vec<Row> {
             Some((weight, cpu)) => lang.fill(Text::PackingWorth, &[&weight.to_string(), &format_trimmed(cpu, 1)]),
             None => lang.fill(Text::PackingDone, &[&done.to_string()]),
         };
-        let (name, value) = (model.translate_name(&class.name), wait.map_or_else(|| "–".to_owned(), format_seconds));
+        let name = model.translate_name(&class.name);
+        let value = wait.map_or_else(|| "–".to_owned(), format_seconds);
         Row { name, value, note, colour: Colour::class(class.id.0), fraction: wait.unwrap_or_default(), mark: None }
     };
     model.frame.view.classes.iter().take(ROWS_MAX).map(row).collect()
@@ -103,14 +105,17 @@ pub fn status(lang: Lang, job: &BatchJobView) -> String {
 
 /// The bar is the largest of a tenant's shares, whatever the discipline counts: that shows what it overlooks.
 fn tenants(model: &Model) -> Vec<Row> {
-    let (lang, all) = (model.lang, model.world.tenant_holdings());
-    let (named, total) = (all.len().saturating_sub(1), [0, 1, 2].map(|it| model.capacity(it).max(EPSILON)));
+    let lang = model.lang;
+    let all = model.world.tenant_holdings();
+    let named = all.len().saturating_sub(1);
+    let total = [0, 1, 2].map(|it| model.capacity(it).max(EPSILON));
     let row = |(place, (name, held)): (usize, &(&str, [f64; 3]))| {
         let shares = [0, 1, 2].map(|resource| held[resource] / total[resource]);
         let fraction = shares.into_iter().fold(0.0, f64::max);
-        let note = match model.has_memory {
-            true => lang.fill(Text::PackingBoth, &[&format_percent(shares[0]), &format_percent(shares[1])]),
-            false => super::model::format_processors(lang, held[0]),
+        let note = if model.has_memory {
+            lang.fill(Text::PackingBoth, &[&format_percent(shares[0]), &format_percent(shares[1])])
+        } else {
+            super::model::format_processors(lang, held[0])
         };
         let name =
             if place == 0 { lang.translate(Text::PackingNoTenant).to_owned() } else { model.translate_name(name) };
@@ -123,7 +128,8 @@ fn tenants(model: &Model) -> Vec<Row> {
 
 /// A team has the colour of its first job.
 fn teams(model: &Model) -> Vec<Row> {
-    let (lang, specs) = (model.lang, model.session.scenario().batch.as_ref().map_or(&[][..], |batch| &batch.jobs));
+    let lang = model.lang;
+    let specs = model.session.scenario().batch.as_ref().map_or(&[][..], |batch| &batch.jobs);
     let row = |queue: &BatchQueueView| Row {
         name: "› ".repeat(queue.depth.min(3) as usize) + &model.translate_name(&queue.name),
         value: lang.fill(Text::PackingPercent, &[&format_percent(queue.share)]),
@@ -157,16 +163,17 @@ pub fn draw(pen: &mut SvgBuilder, bars: &Bars, area: Area) {
     }
     for (place, row) in bars.rows[..shown].iter().enumerate() {
         let cell = Area::new(0.0, 0.0, body.width, each);
-        keyed_group(pen, &format!("bar-{place}"), (body.x, body.y + each * place as f64), |pen| match each < 36.0 {
-            true => draw_line(pen, row, cell),
-            false => draw_row(pen, row, cell),
+        keyed_group(pen, &format!("bar-{place}"), (body.x, body.y + each * place as f64), |pen| {
+            if each < 36.0 { draw_line(pen, row, cell) } else { draw_row(pen, row, cell) }
         });
     }
 }
 
 /// Name, bar and value side by side.
 fn draw_line(pen: &mut SvgBuilder, row: &Row, cell: Area) {
-    let (y, kind, name) = (cell.height / 2.0, TextStyle::new(12.0, Colour::Text), (0.36 * cell.width).min(110.0));
+    let y = cell.height / 2.0;
+    let kind = TextStyle::new(12.0, Colour::Text);
+    let name = (0.36 * cell.width).min(110.0);
     label(pen, (0.0, y + 4.0), kind, name - 4.0, &row.name);
     let value = if row.mark.is_some() { 46.0 } else { 72.0 };
     draw_bar(pen, row, Area::new(name, y - 5.0, cell.width - name - value, 10.0));
@@ -176,7 +183,8 @@ fn draw_line(pen: &mut SvgBuilder, row: &Row, cell: Area) {
 /// Name and value above the bar, and the note below it if there is room.
 fn draw_row(pen: &mut SvgBuilder, row: &Row, cell: Area) {
     let (size, thick) = if cell.height >= 74.0 { (22.0, 16.0) } else { (14.0, 9.0) };
-    let (value, y) = (TextStyle::new(size, Colour::Text).bold().end(), size + 3.0);
+    let value = TextStyle::new(size, Colour::Text).bold().end();
+    let y = size + 3.0;
     label(pen, (cell.width, y), value, 0.6 * cell.width, &row.value);
     let room = cell.width - text_width(value, &row.value).min(0.6 * cell.width) - 6.0;
     label(pen, (0.0, y), TextStyle::new(14.0, Colour::Text).bold(), room, &row.name);

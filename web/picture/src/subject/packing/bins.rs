@@ -33,11 +33,13 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     // A small node needs room for its name too.
     let least = if room.width < 400.0 { 0.8 } else { 0.4 };
     let whole = room.width / shown.iter().map(|node| memory(node).max(least)).sum::<f64>().max(1.0);
-    let (gap, misfit, mut x) = ((0.14 * whole).min(28.0), model.blocked_task(), room.x);
+    let gap = (0.14 * whole).min(28.0);
+    let misfit = model.blocked_task();
+    let mut x = room.x;
     let mut bins = Vec::new();
     for node in shown {
-        let (slot, height) =
-            (whole * memory(node).max(least), room.height * node.capacity[0] / model.largest_capacity(0));
+        let slot = whole * memory(node).max(least);
+        let height = room.height * node.capacity[0] / model.largest_capacity(0);
         let across = ((whole - gap) * memory(node)).min(slot - 4.0).max(4.0);
         let inner = Area::new(x + (slot - across) / 2.0, room.bottom() - height, across, height);
         let bin = Bin { model, node, area: inner };
@@ -54,9 +56,10 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let nearest =
         tried.reduce(|best, bin| if bin.fitting_share(misfit) > best.fitting_share(misfit) { bin } else { best });
     for bin in &bins {
-        match nearest.is_some_and(|nearest| nearest.node.id == bin.node.id) {
-            true => bin.draw_overflow(pen, misfit, Area { y: area.y + 19.0, ..room }, gap),
-            false => bin.draw_stranded(pen),
+        if nearest.is_some_and(|nearest| nearest.node.id == bin.node.id) {
+            bin.draw_overflow(pen, misfit, Area { y: area.y + 19.0, ..room }, gap)
+        } else {
+            bin.draw_stranded(pen)
         }
     }
 }
@@ -64,7 +67,8 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
 fn draw_heading(pen: &mut SvgBuilder, model: &Model, area: Area, left_out: usize) {
     let more = if left_out > 0 { model.lang.fill(Text::PictureMore, &[&left_out.to_string()]) } else { String::new() };
     pen.text(area.right(), area.y + 12.0, small_style().end(), &more);
-    let (room, axes) = (area.width - text_width(small_style(), &more) - 4.0, model.lang.translate(Text::PackingAxes));
+    let room = area.width - text_width(small_style(), &more) - 4.0;
+    let axes = model.lang.translate(Text::PackingAxes);
     let axes = if text_width(heading_style(), axes) <= room { axes } else { model.lang.translate(Text::PackingWidth) };
 
     let title = if model.has_memory { axes } else { model.lang.translate(Text::PackingProcessors) };
@@ -75,7 +79,8 @@ fn draw_axis(pen: &mut SvgBuilder, top: f64, area: Area) {
     let is_countable = top <= 16.0 && top == top.floor() && area.height / top >= 16.0;
     let steps = if is_countable { top as usize } else { 1 };
     for step in 0..=steps {
-        let (part, right) = (step as f64 / steps as f64, area.right());
+        let part = step as f64 / steps as f64;
+        let right = area.right();
         let y = area.bottom() - area.height * part;
         pen.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
         label(pen, (right - 8.0, y + 3.0), small_style().end(), area.width - 8.0, &format_trimmed(top * part, 1));
@@ -112,22 +117,28 @@ impl Bin<'_> {
     }
 
     fn draw_walls(&self, pen: &mut SvgBuilder) {
-        let (walls, is_down) = (self.area.inset(-1.5, -0.5), self.node.health == Health::Crashed);
+        let walls = self.area.inset(-1.5, -0.5);
+        let is_down = self.node.health == Health::Crashed;
         pen.rect(walls, 0.0, Style::fill(if is_down { Colour::BadWash } else { Colour::Panel }));
-        let (left, right, bottom) = (walls.x, walls.right(), walls.bottom() + 1.0);
+        let left = walls.x;
+        let right = walls.right();
+        let bottom = walls.bottom() + 1.0;
         let look = if is_down { Style::line(Colour::Bad, 1.5).dash("4 3") } else { Style::line(Colour::Text, 1.5) };
         pen.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], look);
     }
 
     /// Its name, and below it what sets it apart from the other nodes.
     fn draw_name(&self, pen: &mut SvgBuilder, area: Area) {
-        let (lang, node, nodes) = (self.model.lang, self.node, &self.model.nodes);
+        let lang = self.model.lang;
+        let node = self.node;
+        let nodes = &self.model.nodes;
         let (first, second) = area.split_top(15.0, 1.0);
         let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&format_trimmed(self.free()[0], 1)]));
         let kind = TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
-        match text_width(kind, &free) + 8.0 <= area.width {
-            true => centred_label(pen, first, kind, &[&free]),
-            false => label(pen, (first.middle().0, first.y + 12.0), kind.middle(), area.width, &node.name),
+        if text_width(kind, &free) + 8.0 <= area.width {
+            centred_label(pen, first, kind, &[&free])
+        } else {
+            label(pen, (first.middle().0, first.y + 12.0), kind.middle(), area.width, &node.name)
         }
         let is_priced = self.model.session.scenario().nodes.iter().any(|spec| spec.price.is_some());
         let own = match node.health {
@@ -141,15 +152,17 @@ impl Bin<'_> {
         };
         let [busy, bare] =
             [Text::PackingBusy, Text::PackingPercent].map(|it| lang.fill(it, &[&format_percent(node.utilisation)]));
-        match own.is_empty() {
-            true => centred_label(pen, second, small_style(), &[&busy, &bare]),
-            false => centred_label(pen, second, small_style(), &[&format!("{own} · {busy}"), &own]),
+        if own.is_empty() {
+            centred_label(pen, second, small_style(), &[&busy, &bare])
+        } else {
+            centred_label(pen, second, small_style(), &[&format!("{own} · {busy}"), &own])
         }
     }
 
     /// Held room lies at the bottom: it stays while tasks come and go.
     fn draw_blocks(&self, pen: &mut SvgBuilder, most: usize) {
-        let (model, mut below) = (self.model, [0.0; 3]);
+        let model = self.model;
+        let mut below = [0.0; 3];
         let held = model.gangs.iter().flat_map(|gang| {
             let members = gang.holds().iter().zip(1..).filter(|(node, _)| **node == self.node.id);
             members.map(move |(_, member)| {
@@ -212,7 +225,8 @@ impl Bin<'_> {
         if self.free()[0] <= EPSILON {
             return;
         }
-        let (free, amount) = (self.draw_hatching(pen), format_trimmed(self.free()[0], 1));
+        let free = self.draw_hatching(pen);
+        let amount = format_trimmed(self.free()[0], 1);
         let kind = TextStyle::new(12.0, Colour::Text).bold();
         let texts = [self.model.lang.fill(Text::PackingStranded, &[&amount]), amount];
         if let Some(text) = texts.iter().find(|text| text_width(kind, text) + 8.0 <= free.width && free.height >= 15.0)
@@ -226,7 +240,8 @@ impl Bin<'_> {
     fn draw_overflow(&self, pen: &mut SvgBuilder, task: &TaskView, room: Area, gap: f64) {
         self.draw_hatching(pen);
         let whole = self.block_area(self.allocated(), task.demand);
-        let (top, right) = (whole.y.max(room.y), whole.right().min(self.area.right() + gap / 2.0));
+        let top = whole.y.max(room.y);
+        let right = whole.right().min(self.area.right() + gap / 2.0);
         let block = Area::new(0.0, 0.0, right - whole.x, whole.bottom() - top);
         let lang = self.model.lang;
         keyed_group(pen, &format!("misfit-{}", task.id.0), (whole.x, top), |pen| {
@@ -259,7 +274,8 @@ pub fn two_lines(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, note]:
 
 /// The waiting tasks in columns, as high as they would be in a bin. The first in line is at the bottom, next to the bins.
 pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (queue, room) = (&model.frame.view.central, blocks_area(area));
+    let queue = &model.frame.view.central;
+    let room = blocks_area(area);
     let title = model.lang.fill(Text::PackingWaiting, &[&queue.length.to_string()]);
     let kind = if text_width(heading_style(), &title) <= area.width {
         heading_style()
@@ -273,18 +289,23 @@ pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
         return centred_label(pen, room, small_style(), &[model.lang.translate(Text::PackingNobody)]);
     }
     let columns = ((room.width / 70.0) as usize).clamp(1, 6);
-    let (mut column, mut used, mut drawn) = (0, 0.0, 0);
+    let mut column = 0;
+    let mut used = 0.0;
+    let mut drawn = 0;
     for task in &queue.tasks {
         let height = (room.height * task.demand[0] / model.largest_capacity(0)).clamp(1.0, room.height);
         if used + height > room.height + 0.5 {
-            (column, used) = (column + 1, 0.0);
+            column += 1;
+            used = 0.0;
         }
         if column == columns {
             break;
         }
-        (used, drawn) = (used + height, drawn + 1);
+        used += height;
+        drawn += 1;
         let cell = Area { width: room.width - 6.0, ..room }.cell(columns - 1 - column, [columns, 1], 4.0);
-        let (colour, block) = (model.colour(task.id, task.class), Area::new(0.0, 0.0, cell.width, height));
+        let colour = model.colour(task.id, task.class);
+        let block = Area::new(0.0, 0.0, cell.width, height);
         keyed_group(pen, &format!("waiting-{}", task.id.0), (cell.x, room.bottom() - used), |pen| {
             pen.rect(
                 block.inset(1.0, (height / 8.0).min(1.5)),

@@ -24,13 +24,15 @@ struct Gang {
 }
 
 pub fn draw(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
-    let (area, gangs) = (canvas.area, shown_gangs(model));
+    let area = canvas.area;
+    let gangs = shown_gangs(model);
     let has_arcs = !canvas.is_narrow() && !canvas.is_low();
     let (middle, cards) = if canvas.is_narrow() {
         let (above, below) = area.split_top(area.height - if canvas.is_low() { 92.0 } else { 150.0 }, 6.0);
         (above, [0, 1].map(|place| below.cell(place, [2, 1], 28.0)))
     } else {
-        let (row, side) = (area.inset(0.0, if has_arcs { 40.0 } else { 0.0 }), (0.22 * area.width).max(150.0));
+        let row = area.inset(0.0, if has_arcs { 40.0 } else { 0.0 });
+        let side = (0.22 * area.width).max(150.0);
         let card = |x| Area { x, width: side, ..row.inset(0.0, if has_arcs { 14.0 } else { 0.0 }) };
         (row.inset(side + 2.0 * GAP, 0.0), [card(row.x), card(row.right() - side)])
     };
@@ -45,7 +47,8 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
             if has_arcs {
                 draw_arc(pen, model, [gang, other], [cards[place], cards[1 - place]]);
             } else if canvas.is_narrow() {
-                let (ends, y) = ([cards[0].right() + 2.0, cards[1].x - 2.0], y + height / 2.0 + 20.0 * place as f64);
+                let ends = [cards[0].right() + 2.0, cards[1].x - 2.0];
+                let y = y + height / 2.0 + 20.0 * place as f64;
                 arrow(pen, (ends[place], y - 10.0), (ends[1 - place], y - 10.0), job_colour(gang.job));
             }
         });
@@ -71,10 +74,13 @@ fn shown_gangs(model: &Model) -> Vec<Gang> {
 
 /// From one card to the other: above the bins to the right, below them to the left.
 fn draw_arc(pen: &mut SvgBuilder, model: &Model, [gang, other]: [&Gang; 2], [from, to]: [Area; 2]) {
-    let (colour, start, end) = (job_colour(gang.job), from.middle().0, to.middle().0);
+    let colour = job_colour(gang.job);
+    let start = from.middle().0;
+    let end = to.middle().0;
     let (edge, y) =
         if start < end { (from.y - 2.0, from.y - 40.0) } else { (from.bottom() + 2.0, from.bottom() + 40.0) };
-    let (look, bend) = (Style::line(colour, 2.5), if start < end { 24.0 } else { -24.0 });
+    let look = Style::line(colour, 2.5);
+    let bend = if start < end { 24.0 } else { -24.0 };
     pen.curve([(start, edge), (start, y), (start, y), (start + bend, y)], look);
     pen.line([start + bend, y, end - bend, y], look);
     pen.curve([(end - bend, y), (end, y), (end, y), (end, edge - bend / 4.0)], look);
@@ -84,14 +90,17 @@ fn draw_arc(pen: &mut SvgBuilder, model: &Model, [gang, other]: [&Gang; 2], [fro
 }
 
 fn draw_card(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit: f64) {
-    let (lang, colour, job) = (model.lang, job_colour(gang.job), &model.jobs()[gang.job]);
+    let lang = model.lang;
+    let colour = job_colour(gang.job);
+    let job = &model.jobs()[gang.job];
     pen.rect(area.inset(1.0, 1.0), 10.0, Style::fill(Colour::Panel).edge(colour, 2.0));
     let is_roomy = area.width >= 220.0 && area.height >= 200.0;
     let (head, mut rest) =
         area.inset(if is_roomy { 18.0 } else { 9.0 }, if is_roomy { 16.0 } else { 7.0 }).split_top(20.0, 4.0);
-    let (status, kind) = match gang.is_waiting {
-        true => (lang.translate(Text::PackingBlocked).to_owned(), TextStyle::new(12.0, Colour::Bad).bold().end()),
-        false => (Font::plain(12.0).cut(&bars::status(lang, job), 0.6 * head.width), small_style().end()),
+    let (status, kind) = if gang.is_waiting {
+        (lang.translate(Text::PackingBlocked).to_owned(), TextStyle::new(12.0, Colour::Bad).bold().end())
+    } else {
+        (Font::plain(12.0).cut(&bars::status(lang, job), 0.6 * head.width), small_style().end())
     };
     pen.text(head.right(), head.y + 15.0, kind, &status);
     let title = TextStyle { colour, size: if is_roomy { 20.0 } else { 14.0 }, ..name_style() };
@@ -114,7 +123,8 @@ fn draw_card(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit:
 }
 
 fn draw_tiles(pen: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area) {
-    let (colour, tiles) = (job_colour(gang.job), gang.members.min(TILES_MAX));
+    let colour = job_colour(gang.job);
+    let tiles = gang.members.min(TILES_MAX);
     for place in 0..tiles {
         let (look, text) = match status {
             BatchStatus::Running | BatchStatus::Done if !gang.is_waiting => (Style::fill(colour), Colour::OnClass),
@@ -133,12 +143,16 @@ fn draw_tiles(pen: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area
 
 /// The counts, and below them the members without room, as high as they would be in a bin.
 fn draw_shortfall(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit: f64) {
-    let (lang, colour, lacks) = (model.lang, job_colour(gang.job), gang.members.saturating_sub(gang.held));
-    let (kind, y) = (TextStyle::new(if area.width >= 180.0 { 15.0 } else { 12.0 }, Colour::Text).bold(), area.y + 14.0);
+    let lang = model.lang;
+    let colour = job_colour(gang.job);
+    let lacks = gang.members.saturating_sub(gang.held);
+    let kind = TextStyle::new(if area.width >= 180.0 { 15.0 } else { 12.0 }, Colour::Text).bold();
+    let y = area.y + 14.0;
     label(pen, (area.x, y), kind, area.width / 2.0, &lang.fill(Text::PackingHolds, &[&gang.held.to_string()]));
     let lacking = lang.fill(Text::PackingLacks, &[&lacks.to_string()]);
     label(pen, (area.right(), y), TextStyle { colour: Colour::Bad, ..kind.end() }, area.width / 2.0, &lacking);
-    let (height, blocks) = (gang.processors * unit, lacks.min(6));
+    let height = gang.processors * unit;
+    let blocks = lacks.min(6);
     if height > area.height - 24.0 {
         return;
     }

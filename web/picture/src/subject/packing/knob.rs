@@ -19,7 +19,8 @@ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         (Some(batch), _) => of_batch(batch, lang),
         (None, "drf" | "max_min") => of_tenants(&policies.queue, lang),
         (None, "easy" | "conservative") if policies.predict.key() == "percentile" => {
-            let (own, usual) = (policies.predict.values().integer(0) as f64, [10.0, 50.0, 75.0, 90.0, 100.0]);
+            let own = policies.predict.values().integer(0) as f64;
+            let usual = [10.0, 50.0, 75.0, 90.0, 100.0];
             Knob::numeric(lang.translate(Text::PackingKnobPercentile), own, &usual, |percent| {
                 let percent = (percent as u32).to_string();
                 Choice::new(percent.clone(), "policies.predict.percentile.percent", percent)
@@ -65,7 +66,8 @@ fn of_tenants(queue: &QueuePolicy, lang: Lang) -> Knob {
     let own = format!("{}{}", queue.key(), if queue.values().flag(1) { "+" } else { "" });
     let weighted = queue.values().flag(0);
     Knob::categorical(lang.translate(Text::QueueDiscipline), &own, &["max_min", "drf", "max_min+", "drf+"], |spelt| {
-        let (key, reclaim) = (spelt.trim_end_matches('+'), spelt.ends_with('+'));
+        let key = spelt.trim_end_matches('+');
+        let reclaim = spelt.ends_with('+');
         let name = name_of_key::<Queue>(lang, key);
         let name = if reclaim { lang.fill(Text::PackingWithReclaim, &[name]) } else { name.to_owned() };
         Choice::new(name, "policies.queue", format!("{{{key}: {{weighted: {weighted}, reclaim: {reclaim}}}}}"))

@@ -54,7 +54,8 @@ pub struct Reservation<'a> {
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
         let world = session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
-        let (workers, gangs) = (&frame.view.workers, world.waiting_gangs());
+        let workers = &frame.view.workers;
+        let gangs = world.waiting_gangs();
         let mut free: Vec<_> = workers.iter().map(|node| subtract(node.capacity, node.used)).collect();
         for gang in &gangs {
             for node in gang.holds() {
@@ -62,7 +63,8 @@ impl<'a> Model<'a> {
             }
         }
         let nodes = workers.iter().filter(|node| node.health != Health::Removed).collect();
-        let (topic, has_memory) = (topic(frame, session.scenario()), asks_for_memory(session.scenario()));
+        let topic = topic(frame, session.scenario());
+        let has_memory = asks_for_memory(session.scenario());
         Self { frame, session, world, lang, topic, nodes, gangs, has_memory, free }
     }
 

@@ -39,8 +39,10 @@ pub fn is_readable(model: &Model) -> bool {
 }
 
 pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (inner, now) = (card(pen, area).inset(-4.0, -4.0), model.frame.view.now);
-    let (bars, workers) = (bars(model), &model.frame.view.workers);
+    let inner = card(pen, area).inset(-4.0, -4.0);
+    let now = model.frame.view.now;
+    let bars = bars(model);
+    let workers = &model.frame.view.workers;
     let top: f64 = workers.iter().map(|node| node.capacity[0]).sum();
     let widest =
         workers.iter().map(|node| text_width(small_style(), &node.name)).fold(0.0, f64::max).min(0.15 * inner.width);
@@ -53,7 +55,8 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let visible: Vec<_> = bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
     let pieces = visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
     pieces.rev().take(PIECES).for_each(|(bar, piece)| draw_piece(pen, model, scale, bar, piece));
-    let (x, word) = (scale.x(now), model.lang.translate(Text::PackingNow));
+    let x = scale.x(now);
+    let word = model.lang.translate(Text::PackingNow);
     pen.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
     if model.prefers_schedule() {
         pen.text(
@@ -65,10 +68,12 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     }
     let title = model.lang.translate(Text::PackingOverTime);
     label(pen, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
-    let key = match () {
-        () if model.prefers_schedule() => model.lang.translate(Text::PackingPlanKey),
-        () if visible.iter().any(|bar| bar.was_preempted) => model.lang.translate(Text::PackingPreemptedKey),
-        () => "",
+    let key = if model.prefers_schedule() {
+        model.lang.translate(Text::PackingPlanKey)
+    } else if visible.iter().any(|bar| bar.was_preempted) {
+        model.lang.translate(Text::PackingPreemptedKey)
+    } else {
+        ""
     };
     if text_width(heading_style(), title) + text_width(small_style(), key) + 12.0 < inner.width {
         pen.text(inner.right(), inner.y + 12.0, small_style().end(), key);
@@ -77,13 +82,16 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
 
 /// In the order of their start.
 pub fn bars(model: &Model) -> Vec<Bar> {
-    let (view, mut offsets) = (&model.frame.view, vec![0.0]);
+    let view = &model.frame.view;
+    let mut offsets = vec![0.0];
     view.workers.iter().for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[0]));
     let bar = |task, class, node: usize, (start, end), processors| {
-        let (colour, pieces) = (model.colour(task, class), vec![(*offsets.get(node)?, *offsets.get(node + 1)?)]);
+        let colour = model.colour(task, class);
+        let pieces = vec![(*offsets.get(node)?, *offsets.get(node + 1)?)];
         Some(Bar { task, start, end, pieces, processors, colour, reserved_for: None, was_preempted: false })
     };
-    let (all, mut bars) = (spans(model), Vec::new());
+    let all = spans(model);
+    let mut bars = Vec::new();
     let is_running = |span: &Span| {
         model.frame.worker(span.node).is_some_and(|node| node.running.iter().any(|task| task.id == span.task))
     };
@@ -104,7 +112,8 @@ pub fn bars(model: &Model) -> Vec<Bar> {
     }
     bars.order_by_key(|bar| (bar.start, bar.task));
     for reserved in model.reservations() {
-        let (task, start) = (reserved.task, reserved.start.max(view.now));
+        let task = reserved.task;
+        let start = reserved.start.max(view.now);
         let end = predicted_end(task, start, model.nodes.first().map_or(1.0, |node| node.speed));
         let anywhere = vec![(0.0, offsets[offsets.len() - 1])];
         let planned = bar(task.id, task.class, 0, (start, end), reserved.processors);
@@ -130,7 +139,8 @@ fn lay_out(bars: &mut [Bar]) {
     let mut taken: Vec<(f64, f64, Time)> = Vec::new();
     for bar in bars {
         taken.retain(|(.., end)| *end > bar.start);
-        let ((mut low, high), mut gaps) = (bar.pieces[0], Vec::new());
+        let (mut low, high) = bar.pieces[0];
+        let mut gaps = Vec::new();
         for (from, to) in taken.iter().map(|(from, to, _)| (from.min(high), *to)).chain([(high, high)]) {
             gaps.extend((from - low > EPSILON).then_some((low, from)));
             low = low.max(to);
@@ -151,7 +161,8 @@ fn lay_out(bars: &mut [Bar]) {
 
 /// The whole run while its bars have room, and then a stretch that moves with it.
 fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
-    let (view, count) = (&model.frame.view, spans(model).len() as u64);
+    let view = &model.frame.view;
+    let count = spans(model).len() as u64;
     let room = ((width / if model.prefers_schedule() { 30.0 } else { 14.0 }) as u64).max(40);
     if count <= room {
         let last = bars.iter().map(|bar| bar.end).fold(if view.over { Time::ZERO } else { view.now }, Time::max);
@@ -162,10 +173,13 @@ fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
 }
 
 fn draw_axes(pen: &mut SvgBuilder, model: &Model, scale: Scale, left: f64) {
-    let (plot, workers, mut below) = (scale.area, &model.frame.view.workers, 0.0);
+    let plot = scale.area;
+    let workers = &model.frame.view.workers;
+    let mut below = 0.0;
     pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
     for node in workers {
-        let (bottom, top) = (scale.y(below), scale.y(below + node.capacity[0]));
+        let bottom = scale.y(below);
+        let top = scale.y(below + node.capacity[0]);
         below += node.capacity[0];
         pen.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).opacity(0.5));
         if workers.len() == 1 {
@@ -178,13 +192,14 @@ fn draw_axes(pen: &mut SvgBuilder, model: &Model, scale: Scale, left: f64) {
 }
 
 fn draw_piece(pen: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piece: usize) {
-    let ((from, to), now) = (bar.pieces[piece], model.frame.view.now);
+    let (from, to) = bar.pieces[piece];
+    let now = model.frame.view.now;
     let between = |start, end| {
         let area = Area::new(scale.x(start), scale.y(to), scale.x(end) - scale.x(start), scale.y(from) - scale.y(to));
         area.inset((area.width / 6.0).min(0.75), (area.height / 8.0).min(1.0))
     };
-    let (past, future) =
-        (between(bar.start, bar.end.min(now).max(bar.start)), between(bar.start.max(now), bar.end.max(now)));
+    let past = between(bar.start, bar.end.min(now).max(bar.start));
+    let future = between(bar.start.max(now), bar.end.max(now));
     if let Some(name) = &bar.reserved_for {
         pen.rect(future, 3.0, Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"));
         return super::bins::two_lines(pen, future, bar.colour, [name, model.lang.translate(Text::PackingReserved)]);

@@ -38,7 +38,9 @@ fn every_scenario_can_be_read() {
 fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
     let mut seen = 0;
     check::for_each_frame(&mut check::player("packing-worst-fit"), 7, |frame| {
-        let (drawn, session, now) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), frame.session(), frame.view.now);
+        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let session = frame.session();
+        let now = frame.view.now;
         let is_running = |span: &&Span| span.started < frame.view.next && span.end.is_none_or(|end| end > now);
         let running: Vec<_> = session.spans().iter().filter(is_running).collect();
         let blocks = drawn.items_with_prefix("task-");
@@ -70,7 +72,8 @@ fn reservations_are_the_starts_that_follow() {
         assert_eq!(reserved.len(), count, "{key}");
         for bar in reserved {
             let span = session.spans().iter().find(|span| span.task == bar.task).unwrap();
-            assert_eq!((bar.start, Some(bar.end)), (span.start, span.end), "{key}");
+            assert_eq!(bar.start, span.start, "{key}");
+            assert_eq!(Some(bar.end), span.end, "{key}");
             assert!(!bar.pieces.is_empty());
         }
     }

@@ -76,7 +76,8 @@ fn describe_holds(model: &Model, gang: &GangView) -> String {
 
 /// The core's search for what is stuck goes over all tasks, so it is asked only when nothing more may happen.
 fn stuck(model: &Model) -> Option<StageCaption> {
-    let (lang, view) = (model.lang, &model.frame.view);
+    let lang = model.lang;
+    let view = &model.frame.view;
     let is_still = view.over || view.tally.running == 0 && holding_gangs(model).count() > 1;
     let unfinished = is_still.then(|| model.world.progress().unfinished)?.filter(|it| it.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
@@ -98,7 +99,8 @@ fn stuck(model: &Model) -> Option<StageCaption> {
 }
 
 fn result(model: &Model) -> StageCaption {
-    let (lang, view) = (model.lang, &model.frame.view);
+    let lang = model.lang;
+    let view = &model.frame.view;
     let Some(batch) = &view.metrics.batch else { return result_of_tasks(model) };
     let [done, jobs] = [batch.done as usize, batch.jobs.len()].map(|count| count.to_string());
     if model.topic == Topic::Teams {
@@ -114,8 +116,10 @@ fn result(model: &Model) -> StageCaption {
 }
 
 fn result_of_tasks(model: &Model) -> StageCaption {
-    let (lang, view) = (model.lang, &model.frame.view);
-    let (all, busy) = (&view.metrics.all, format_percent(view.metrics.utilisation));
+    let lang = model.lang;
+    let view = &model.frame.view;
+    let all = &view.metrics.all;
+    let busy = format_percent(view.metrics.utilisation);
     let classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
     let listed = |text, value: fn(&Summary) -> String| {
         let each: Vec<_> =
@@ -146,7 +150,9 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
 }
 
 fn preemption(model: &Model) -> Option<StageCaption> {
-    let (frame, lang, trace) = (model.frame, model.lang, model.frame.trace());
+    let frame = model.frame;
+    let lang = model.lang;
+    let trace = model.frame.trace();
     let told = |event: &Event| match &event.kind {
         EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(JobEvent::ShareReclaimed { .. })) => {
             Some(headline(frame, lang, event))
@@ -166,8 +172,10 @@ fn preemption(model: &Model) -> Option<StageCaption> {
 }
 
 fn reservation(model: &Model) -> Option<String> {
-    let (lang, first) = (model.lang, model.reservations().into_iter().next()?);
-    let (name, start) = (truncate_name(&first.name), time_text(first.start));
+    let lang = model.lang;
+    let first = model.reservations().into_iter().next()?;
+    let name = truncate_name(&first.name);
+    let start = time_text(first.start);
     let is_late = |task: &TaskView| task.work.saturating_sub(task.remaining) > task.predicted;
     if first.start <= model.frame.view.now && model.running().any(|(_, task)| is_late(task)) {
         return Some(lang.fill(Text::PackingOverdue, &[&name]));
@@ -190,7 +198,8 @@ fn shares(model: &Model) -> Option<String> {
     if !model.is_multi_tenant() || model.frame.view.tally.running == 0 {
         return None;
     }
-    let (lang, rows) = (model.lang, bars::of(model).rows);
+    let lang = model.lang;
+    let rows = bars::of(model).rows;
     let each =
         rows.iter().take(4).map(|row| format!("{} {}", truncate_name(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
@@ -200,8 +209,8 @@ fn shares(model: &Model) -> Option<String> {
 
 /// A team that waits for less than it is guaranteed, else the innermost one that holds more.
 fn guarantee(model: &Model) -> Option<String> {
-    let (queues, specs) =
-        (&model.frame.view.metrics.batch.as_ref()?.queues, &model.session.scenario().batch.as_ref()?.jobs);
+    let queues = &model.frame.view.metrics.batch.as_ref()?.queues;
+    let specs = &model.session.scenario().batch.as_ref()?.jobs;
     let waits =
         |queue: &BatchQueueView| model.gangs.iter().any(|it| specs[it.job()].queue.as_ref() == Some(&queue.name));
     let starving = queues.iter().find(|queue| queue.share + EPSILON < queue.guaranteed && waits(queue));
@@ -220,7 +229,8 @@ fn guarantee(model: &Model) -> Option<String> {
 }
 
 fn blocked_task(model: &Model) -> Option<String> {
-    let (lang, task) = (model.lang, model.blocked_task()?);
+    let lang = model.lang;
+    let task = model.blocked_task()?;
     let mut needs = format_processors(lang, task.demand[0]);
     if task.demand[1] > 0.0 {
         needs = lang.fill(Text::PackingAmountBoth, &[&needs, &format_trimmed(task.demand[1], 1)]);

@@ -90,7 +90,8 @@ pub struct Decree {
 
 impl Decree {
     pub fn of(frame: &Frame) -> Self {
-        let (trace, mut choices) = (frame.trace(), 0);
+        let trace = frame.trace();
+        let mut choices = 0;
         let is_near = |event: &&Event| {
             choices += usize::from(matches!(paxos_reason(event), Some(Why::Chosen { .. })));
             choices < CHOICES
@@ -186,10 +187,12 @@ impl Decree {
             Why::Adopted { ballot } => {
                 let value = self.value_of(ballot);
                 let attempt = &mut self.attempts[cause?.attempt];
-                (attempt.value, attempt.adopted) = (value, Some(ballot));
+                attempt.value = value;
+                attempt.adopted = Some(ballot);
             }
             Why::Refused { promised, .. } => {
-                let (link, is_fresh) = (cause?, self.chosen().is_some_and(|it| it.chosen_at == Some(event.at)));
+                let link = cause?;
+                let is_fresh = self.chosen().is_some_and(|it| it.chosen_at == Some(event.at));
                 let attempt = &mut self.attempts[link.attempt];
                 // A proposer refuses itself only in phase 2, before its Accept leaves.
                 let phase = if node == attempt.proposer { 1 } else { link.phase };
@@ -216,7 +219,8 @@ impl Decree {
         let same = index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
         let decree = same.map_or(self.first_unlearned[proposer.index()], |attempt| attempt.decree);
         self.first_unlearned[proposer.index()] = decree;
-        let (empty, place) = ([ReplicaSet::EMPTY; 2], self.attempts.len());
+        let empty = [ReplicaSet::EMPTY; 2];
+        let place = self.attempts.len();
         self.attempts.push(Attempt {
             seq: event.seq,
             at: event.at,
@@ -234,7 +238,8 @@ impl Decree {
             index,
         });
         if decree >= self.latest {
-            (self.latest, self.last_event) = (decree, Some(LastEvent::Prepared(place)));
+            self.latest = decree;
+            self.last_event = Some(LastEvent::Prepared(place));
         }
         BallotEvent { seq: event.seq, attempt: place, phase: 0, reported_ballot: None }
     }
@@ -248,7 +253,8 @@ impl Decree {
             "Prepare" | "Accept" if cause.is_none() => own(|_| true)?,
             _ => cause?.attempt,
         };
-        let (attempt, mut reported_ballot) = (self.attempts[place], None);
+        let attempt = self.attempts[place];
+        let mut reported_ballot = None;
         match name {
             "Promise" => {
                 reported_ballot = self.highest(node, 1, attempt.decree);

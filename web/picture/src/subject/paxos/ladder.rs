@@ -88,7 +88,8 @@ fn rungs(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
 }
 
 fn rung(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attempt, row: Area) {
-    let (colour, nodes) = (colour(attempt.proposer), &canvas.frame.view.control);
+    let colour = colour(attempt.proposer);
+    let nodes = &canvas.frame.view.control;
     let is_chosen = attempt.chosen_at.is_some();
     pen.rect(row.inset(0.0, 2.0), 6.0, Style::fill(Colour::Good).fill_opacity(if is_chosen { 0.12 } else { 0.0 }));
     let badge = Area::new(2.0, row.height / 2.0 - 15.0, BADGE - 10.0, 30.0);
@@ -98,7 +99,8 @@ fn rung(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attemp
     for phase in 0..2 {
         for (place, node) in nodes.iter().enumerate() {
             let room = marks.cell(phase, [2, 1], GAP).cell(place, [nodes.len(), 1], 0.0);
-            let ((x, y), radius) = (room.middle(), (0.42 * room.width).min(9.0));
+            let (x, y) = room.middle();
+            let radius = (0.42 * room.width).min(9.0);
             let through = |points: &[(f64, f64)]| -> Vec<_> {
                 points.iter().map(|(across, down)| (x + across * radius, y + down * radius)).collect()
             };

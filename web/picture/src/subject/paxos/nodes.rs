@@ -39,7 +39,8 @@ pub fn fields(card: Area) -> [Area; 2] {
 }
 
 pub fn acceptor(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlView, card: Area) {
-    let (own, is_down) = (Area { x: 0.0, y: 0.0, ..card }, node.health == Health::Crashed);
+    let own = Area { x: 0.0, y: 0.0, ..card };
+    let is_down = node.health == Health::Crashed;
     let draw = |pen: &mut SvgBuilder| {
         let look = Style::fill(if is_down { Colour::BadWash } else { Colour::Panel });
         let edge =
@@ -121,7 +122,8 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
         ];
         return draw_disc_labels(pen, room, &lines[..1], &lines[1..]);
     };
-    let (colour, ballot) = (colour(node.id), attempt.ballot.to_string());
+    let colour = colour(node.id);
+    let ballot = attempt.ballot.to_string();
     let strength = if node.health == Health::Crashed { 0.45 } else { 1.0 };
     pen.circle(
         x,
@@ -149,8 +151,8 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
     let wish = if attempt.adopted.is_some() { Text::PaxosMust } else { Text::PaxosWants };
     let wish = canvas.fill(wish, &[&words::value_label(canvas.frame, canvas.lang, attempt.value)]);
     let title = format!("{} {}", canvas.translate(Text::PaxosProposer), node.name);
-    let ([phase, standing, retry], is_roomy) =
-        (progress(canvas, decree, attempt, node), room.width > 135.0 && radius > 30.0);
+    let [phase, standing, retry] = progress(canvas, decree, attempt, node);
+    let is_roomy = room.width > 135.0 && radius > 30.0;
     let size = if is_roomy { 15.0 } else { 12.0 };
     let title = if text_width(TextStyle::new(size, colour).bold(), &title) + 48.0 > room.width && radius < 20.0 {
         &node.name
@@ -203,7 +205,8 @@ fn draw_disc_labels(pen: &mut SvgBuilder, room: Area, above: &[(TextStyle, &str)
         }
         return;
     }
-    let (step, reach) = (above[0].0.size + 4.0, 1.1 * radius + 3.0);
+    let step = above[0].0.size + 4.0;
+    let reach = 1.1 * radius + 3.0;
     let fitting = ((room.height / 2.0 - reach) / step) as usize;
     for (row, (kind, text)) in above.iter().take(fitting).rev().enumerate() {
         label(pen, (x, y - reach - 5.0 - step * row as f64), kind.middle(), room.width, text);

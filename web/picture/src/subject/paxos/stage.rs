@@ -38,7 +38,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) 
     for (node, card) in canvas.frame.view.control.iter().zip(cards) {
         nodes::acceptor(pen, canvas, decree, node, card);
     }
-    let (mut taken, mut labels) = (Vec::new(), Vec::new());
+    let mut taken = Vec::new();
+    let mut labels = Vec::new();
     for message in
         canvas.frame.view.messages.iter().filter(|it| decree.ballot_event(it.id).is_some()).take(MESSAGES_MAX)
     {
@@ -121,7 +122,8 @@ fn in_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) 
         label(pen, (names.x, field.middle().1 + 4.0), small_style(), names.width, canvas.translate(text));
     }
     let seat = |place| {
-        let (room, shift) = (above.cell(place, [proposers, 1], 4.0), 8.0 * place as f64 - 4.0);
+        let room = above.cell(place, [proposers, 1], 4.0);
+        let shift = 8.0 * place as f64 - 4.0;
         let ends = cards.iter().map(|card| (card.middle().0 + shift, lane.bottom())).collect();
         ProposerLayout { area: room, port: (room.middle().0, lane.y), ends, lane }
     };
@@ -133,11 +135,14 @@ fn in_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) 
 fn links(pen: &mut SvgBuilder, canvas: &Canvas, seat: &ProposerLayout, proposer: ReplicaId) {
     let view = &canvas.frame.view;
     for (node, end) in view.control.iter().zip(&seat.ends) {
-        let (here, there) = (Site::Control(proposer), Site::Control(node.id));
-        let look = match () {
-            () if node.id == proposer => Style::line(colour(proposer), 2.0).dash("1 5").opacity(0.7),
-            () if view.cuts.contains(&(here, there)) => Style::line(Colour::Bad, 1.5).dash("8 8"),
-            () => Style::line(Colour::Link, 1.0).opacity(0.3),
+        let here = Site::Control(proposer);
+        let there = Site::Control(node.id);
+        let look = if node.id == proposer {
+            Style::line(colour(proposer), 2.0).dash("1 5").opacity(0.7)
+        } else if view.cuts.contains(&(here, there)) {
+            Style::line(Colour::Bad, 1.5).dash("8 8")
+        } else {
+            Style::line(Colour::Link, 1.0).opacity(0.3)
         };
         pen.line([seat.port.0, seat.port.1, end.0, end.1], look);
     }
@@ -186,8 +191,9 @@ fn draw_arrow(
 impl Label {
     /// Where the message is, or as near as other labels allow; a dot if there is no room.
     fn draw(&self, pen: &mut SvgBuilder, taken: &mut Vec<Area>) {
-        let (is_roomy, [from, to], lane) =
-            (self.lane.height > 300.0 && self.lane.width > 200.0, self.segment, self.lane);
+        let is_roomy = self.lane.height > 300.0 && self.lane.width > 200.0;
+        let [from, to] = self.segment;
+        let lane = self.lane;
         let kind = TextStyle::new(
             if is_roomy { 14.0 } else { 11.0 },
             if self.is_request { Colour::OnTerm } else { self.colour },
@@ -197,7 +203,8 @@ impl Label {
         let text = self.texts[..2].iter().find(|text| text_width(kind, text) + 12.0 <= room).unwrap_or(&self.texts[1]);
         let note = Some(&self.texts[2])
             .filter(|note| is_roomy && !note.is_empty() && text_width(small_style(), note) < lane.width);
-        let (across, high) = (text_width(kind, text) + 12.0, kind.size + if is_roomy { 12.0 } else { 7.0 });
+        let across = text_width(kind, text) + 12.0;
+        let high = kind.size + if is_roomy { 12.0 } else { 7.0 };
         let whole = (
             note.map_or(across, |note| across.max(text_width(small_style(), note))),
             high + note.map_or(0.0, |_| 17.0),

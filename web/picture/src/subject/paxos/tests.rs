@@ -32,7 +32,8 @@ fn said(player: &mut Player, at: Time) -> String {
 fn outcome(scenario: Scenario) -> (usize, bool) {
     let mut player = Player::new(scenario).unwrap();
     player.seek(Time::NEVER);
-    let (frame, is_known) = (player.frame(), player.view().control_tally.entries > 0);
+    let frame = player.frame();
+    let is_known = player.view().control_tally.entries > 0;
     let decree = Decree::of(&frame);
     assert_eq!(decree.chosen().is_some(), is_known);
     (decree.ballots().count(), is_known)
@@ -46,7 +47,8 @@ fn the_picture_is_sound() {
 #[test]
 fn the_ladder_agrees_with_what_the_acceptors_hold() {
     check::for_each_frame(&mut check::player("paxos-duel"), 23, |frame| {
-        let (decree, drawn) = (Decree::of(frame), Drawn::of(frame, Lang::En, DESKTOP_SIZE));
+        let decree = Decree::of(frame);
+        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
         for node in &frame.view.control {
             for (phase, (_, held)) in node.details.as_ref().unwrap().durable.iter().enumerate() {
                 let agreed = decree.ballots().filter(|attempt| attempt.agreed[phase].contains(node.id));
@@ -99,7 +101,8 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
         let choices = knob(&duel, Lang::En).unwrap().choices;
         for wait in usual.map(|label| choices.iter().find(|it| it.label == label).unwrap()) {
             let (ballots, is_chosen) = outcome(wait.apply_to(&duel).unwrap());
-            assert!(is_chosen && ballots < 13, "seed {seed}, {}: {ballots} ballots", wait.label);
+            assert!(is_chosen, "seed {seed}, {}: {ballots} ballots", wait.label);
+            assert!(ballots < 13, "seed {seed}, {}: {ballots} ballots", wait.label);
         }
     }
 }

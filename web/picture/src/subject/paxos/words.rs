@@ -27,15 +27,16 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             said
         }
         (Some(chosen), _) if frame.view.over => {
-            let (ballot, at) = (chosen.ballot.to_string(), since_start(chosen.chosen_at.unwrap_or_default()));
+            let ballot = chosen.ballot.to_string();
+            let at = since_start(chosen.chosen_at.unwrap_or_default());
             lang.fill(Text::PaxosEndChosen, &[&value_label(frame, lang, chosen.value), &ballot, &at, &count])
         }
         (_, Some(said)) if frame.view.over => said,
         _ if frame.view.over => lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count]),
         _ => event_caption(frame, lang, &decree).unwrap_or_else(|| lang.translate(Text::PaxosSaysIdle).to_owned()),
     };
-    let (all, outbid) =
-        (frame.view.control.len().to_string(), decree.ballots().filter(|it| it.outbid_by.is_some()).count());
+    let all = frame.view.control.len().to_string();
+    let outbid = decree.ballots().filter(|it| it.outbid_by.is_some()).count();
     let unfinished = (frame.view.over && frame.side == StageSide::Shown)
         .then(|| frame.session().world().progress().unfinished)
         .flatten();
@@ -53,8 +54,8 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let decree = Decree::of(frame);
     let mut sentences = Vec::from(verdict(frame, lang, &decree).1.map(|text| text + lang.translate(Text::FullStop)));
     for node in &frame.view.control {
-        let ([promised, accepted], nothing) =
-            (decree.acceptor_ballots(node), || lang.translate(Text::PaxosNothing).to_owned());
+        let [promised, accepted] = decree.acceptor_ballots(node);
+        let nothing = || lang.translate(Text::PaxosNothing).to_owned();
         let accepted = accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, &decree, ballot));
         let promised = promised.map_or_else(nothing, |ballot| ballot.to_string());
         sentences.push(lang.fill(Text::PaxosHolds, &[&node.name, &promised, &accepted]));
@@ -117,7 +118,8 @@ fn learned_count(frame: &Frame, decree: &Decree) -> String {
 
 /// What is chosen, with a note, and the colour of that.
 pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 2]) {
-    let (all, said) = (frame.view.control.len().to_string(), |it: &Attempt| value_label(frame, lang, it.value));
+    let all = frame.view.control.len().to_string();
+    let said = |it: &Attempt| value_label(frame, lang, it.value);
     let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &all]);
     match (decree.chosen(), decree.contradiction(), holder(frame)) {
         (Some(first), Some(second), _) => {
@@ -164,14 +166,16 @@ pub fn outcome_text(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attemp
 }
 
 pub fn describe_attempt(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
-    let (ballot, proposer) = (attempt.ballot.to_string(), frame.replica_name(attempt.proposer));
+    let ballot = attempt.ballot.to_string();
+    let proposer = frame.replica_name(attempt.proposer);
     lang.fill(Text::PaxosRung, &[&ballot, &proposer, &outcome_text(frame, lang, decree, attempt)])
 }
 
 /// The label of a message with its value, the same without, and what else it reports.
 pub fn message_labels(frame: &Frame, lang: Lang, decree: &Decree, link: BallotEvent, name: &str) -> [String; 3] {
     let attempt = &decree.attempts[link.attempt];
-    let (short, own) = (format!("{name} {}", attempt.ballot), value_label(frame, lang, attempt.value));
+    let short = format!("{name} {}", attempt.ballot);
+    let own = value_label(frame, lang, attempt.value);
     let (long, note) = match (name, link.reported_ballot) {
         ("Accept", _) => (format!("{short} {own}"), String::new()),
         ("Chosen", _) => return [format!("{name} {own}"), name.to_owned(), String::new()],

@@ -68,7 +68,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 
 /// The rows, in an area that has so many slots: names before the axis, figures behind it.
 fn table(pen: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area, usize), scale: Scale) {
-    let (strip, now) = (scale.area, scale.x(model.recent_bars.now));
+    let strip = scale.area;
+    let now = scale.x(model.recent_bars.now);
     pen.line([now, area.y, now, area.bottom()], Style::line(Colour::Accent, 1.5).opacity(0.6));
 
     let most = rows.iter().map(|row| row.value.max(row.mark.unwrap_or(0.0))).fold(1e-9, f64::max);
@@ -117,13 +118,14 @@ fn with_footer(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: A
         return above;
     }
     if area.height >= 17.0 * rows as f64 + 18.0 {
-        let more = match () {
-            () if has_deadlines => canvas.translate(Text::QueueLegendDeadlines),
-            () if model.has_io => canvas.translate(Text::QueueLegendIo),
-            () if model.listed.is_some() && canvas.frame.view.predict_policy.key != "exact" => {
-                canvas.translate(Text::QueueLegendEstimates)
-            }
-            () => "",
+        let more = if has_deadlines {
+            canvas.translate(Text::QueueLegendDeadlines)
+        } else if model.has_io {
+            canvas.translate(Text::QueueLegendIo)
+        } else if model.listed.is_some() && canvas.frame.view.predict_policy.key != "exact" {
+            canvas.translate(Text::QueueLegendEstimates)
+        } else {
+            ""
         };
         let legend = format!("{}{more}", canvas.translate(Text::QueueLegend));
         label(pen, (area.x, area.bottom()), TextStyle::new(11.0, Colour::Soft), area.width, &legend);
@@ -134,7 +136,8 @@ fn with_footer(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: A
 
 /// The whole run of few tasks; of a stream, as much before now as can be read.
 fn window(model: &Model, wide: f64) -> (Time, Time) {
-    let (past, until) = (&model.recent_bars, model.frame.view.until);
+    let past = &model.recent_bars;
+    let until = model.frame.view.until;
     if let Some(few) = model.listed {
         return past.window(model.frame, few.end);
     }
@@ -150,7 +153,9 @@ fn window(model: &Model, wide: f64) -> (Time, Time) {
 
 /// Who had the processor when, with the times at the boundaries.
 fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale, levels: usize) {
-    let (strip, past, mut bars) = (scale.area, &model.recent_bars, Bars::default());
+    let strip = scale.area;
+    let past = &model.recent_bars;
+    let mut bars = Bars::default();
     let runs = || past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
     let levels = Some(levels).filter(|levels| *levels > 1 && strip.height >= ROW_MIN * *levels as f64);
     let lane = |bar: &Span| levels.map_or(bar.lane.into(), |levels| model.level_of(bar).min(levels - 1));
@@ -182,7 +187,9 @@ fn history(pen: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
     let end = |detail: &TaskDetail| detail.completed.unwrap_or(model.recent_bars.now);
     let shown = |it: &&TaskDetail| it.status != TaskStatus::Rejected && end(it) >= scale.span.0;
     let tasks = || model.tasks.iter().filter(|it| is_own(it.task.id, it.task.class)).filter(shown);
-    let (y, mut waits, mut reached) = (lane.middle().1, String::new(), Time::ZERO);
+    let y = lane.middle().1;
+    let mut waits = String::new();
+    let mut reached = Time::ZERO;
     for detail in tasks() {
         let [from, to] = [detail.task.arrival, end(detail)].map(|at| number(scale.x(at.max(reached))));
         let _ = write!(waits, "M{from} {}H{to}", number(y));
@@ -214,7 +221,8 @@ fn history(pen: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
 /// How long a task was expected to run, from its start.
 fn estimate(pen: &mut SvgBuilder, detail: &TaskDetail, scale: Scale) {
     if let Some(start) = detail.first_run.filter(|_| detail.task.predicted != detail.task.work) {
-        let (x, end) = (scale.x(start), scale.x(start + detail.task.predicted));
+        let x = scale.x(start);
+        let end = scale.x(start + detail.task.predicted);
         pen.rect(
             Area { x, width: end - x, ..scale.area }.inset(0.0, -1.5),
             3.0,
@@ -226,7 +234,8 @@ fn estimate(pen: &mut SvgBuilder, detail: &TaskDetail, scale: Scale) {
 /// When a task was done, behind its last bar.
 fn tick(pen: &mut SvgBuilder, model: &Model, detail: &TaskDetail, scale: Scale) {
     let Some(at) = detail.completed.filter(|at| *at >= scale.span.0) else { return };
-    let (kind, x) = (TextStyle::new(12.0, Colour::Good), scale.x(at) + 5.0);
+    let kind = TextStyle::new(12.0, Colour::Good);
+    let x = scale.x(at) + 5.0;
     let told = model.lang.fill(Text::QueueDoneAt, &[&duration_label(at.since(Time::ZERO))]);
     let text = if x + text_width(kind, &told) <= scale.area.right() { &told } else { "✓" };
     pen.haloed((x, scale.area.middle().1 + 4.0), kind, Colour::Panel, text);
@@ -234,7 +243,8 @@ fn tick(pen: &mut SvgBuilder, model: &Model, detail: &TaskDetail, scale: Scale) 
 
 /// A wedge at a task's deadline; a cross when the task was not done by then, with a line to its end.
 fn deadline(pen: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Scale) {
-    let (due, lane) = (detail.task.deadline, scale.area);
+    let due = detail.task.deadline;
+    let lane = scale.area;
     let (x, y) = (scale.x(due), lane.y - 2.0);
     if due < scale.span.0 || due > scale.span.1 {
         return;

@@ -14,7 +14,8 @@ use switchyard::scenario::{Scenario, Source};
 const SLICES: &[f64] = &[0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0];
 
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let (queue, predict) = (&scenario.policies.queue, &scenario.policies.predict);
+    let queue = &scenario.policies.queue;
+    let predict = &scenario.policies.predict;
     let tasks = || scenario.workload.iter().flat_map(|source| source.tasks.first());
     let has_estimates =
         scenario.workload.iter().any(|it| it.estimate.is_some()) || tasks().any(|it| it.estimate.is_some());

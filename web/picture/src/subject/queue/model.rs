@@ -54,9 +54,11 @@ pub struct ListedTasks {
 
 impl<'a> Model<'a> {
     pub fn of(frame: &'a Frame, lang: Lang) -> Self {
-        let (session, view) = (frame.session(), &frame.view);
+        let session = frame.session();
+        let view = &frame.view;
         let queues = || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
-        let (order, few) = (QueueOrder::of(view), ListedTasks::of(frame));
+        let order = QueueOrder::of(view);
+        let few = ListedTasks::of(frame);
         let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
         // A view has ties in the order of the discipline's storage, which is their true order only in a line.
         if !order.is_positional() {
@@ -121,7 +123,8 @@ impl<'a> Model<'a> {
 
     /// The device of a task's present I/O, and whether the task still waits for it.
     pub fn device(&self, entry: &Entry) -> Option<(String, bool)> {
-        let (session, task) = (self.frame.session(), entry.task);
+        let session = self.frame.session();
+        let task = entry.task;
         let config = session.config();
         let mut sources = config.scenario.workload.iter().enumerate().filter(|_| self.listed.is_some());
         let (source, index) = sources.find_map(|(source, it)| {
@@ -160,9 +163,11 @@ impl ListedTasks {
             .filter(|_| frame.view.tally.arrived <= FEW_TASKS_MAX as u64)?;
         sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
         let (speed, processors) = frame.worker(NODE).map_or((1.0, 1.0), |it| (it.nominal_speed, it.capacity[0]));
-        let (mut busy_until, mut longest) = (0.0_f64, 0.0_f64);
+        let mut busy_until = 0.0_f64;
+        let mut longest = 0.0_f64;
         for task in &tasks {
-            let (arrival, alone) = (task.arrival.0 as f64, task.work.0 as f64 / speed);
+            let arrival = task.arrival.0 as f64;
+            let alone = task.work.0 as f64 / speed;
             busy_until = busy_until.max(arrival) + alone / processors.max(1.0);
             longest = longest.max(arrival + alone);
         }

@@ -46,7 +46,8 @@ pub fn height(canvas: &Canvas, model: &Model) -> f64 {
 }
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
-    let (is_roomy, is_below) = (!canvas.is_low() && !canvas.is_narrow(), !canvas.is_low() && canvas.is_narrow());
+    let is_roomy = !canvas.is_low() && !canvas.is_narrow();
+    let is_below = !canvas.is_low() && canvas.is_narrow();
     let body = area.split_top(HEADING, 0.0).1;
     let (queue, cpu) = if is_below {
         body.split_top(body.height - CPU_BELOW, 18.0)
@@ -86,7 +87,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 }
 
 fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
-    let (count, policy) = (model.level_rows(canvas.area.height), &canvas.frame.view.queue_policy);
+    let count = model.level_rows(canvas.area.height);
+    let policy = &canvas.frame.view.queue_policy;
     let lane = |level: usize| {
         let is_last = level + 1 == count;
         let title = match model.level_label(level, count) {
@@ -105,7 +107,8 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
         Lane { title, note, entries, hidden, is_io: false }
     };
     let io = || {
-        let (title, note) = ("I/O".to_owned(), canvas.translate(Text::QueueNotReady).to_owned());
+        let title = "I/O".to_owned();
+        let note = canvas.translate(Text::QueueNotReady).to_owned();
         Lane { title, note, entries: model.blocked.iter().collect(), hidden: 0, is_io: true }
     };
     (0..count).map(lane).chain(model.has_io.then(io)).collect()
@@ -113,7 +116,8 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
 
 fn head(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let rule = canvas.translate(model.order.rule);
-    let (whole, front) = (canvas.fill(Text::QueueReady, &[rule]), canvas.translate(Text::QueueFront));
+    let whole = canvas.fill(Text::QueueReady, &[rule]);
+    let front = canvas.translate(Text::QueueFront);
     let spare = area.width - text_width(heading_style(), &whole);
     label(pen, (area.x, area.y + 13.0), heading_style(), area.width, if spare < 0.0 { rule } else { &whole });
     if spare > 50.0 && !canvas.is_narrow() && model.order.measure != Measure::Share {
@@ -127,7 +131,8 @@ fn draw_title(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
     if lane.title.is_empty() {
         return inner;
     }
-    let (wide, y) = (if canvas.is_narrow() { 28.0 } else { 88.0 }, area.middle().1);
+    let wide = if canvas.is_narrow() { 28.0 } else { 88.0 };
+    let y = area.middle().1;
     let has_note = !canvas.is_narrow() && area.height >= 38.0;
     let kind = if canvas.is_narrow() { heading_style() } else { name_style() };
     label(pen, (inner.x, y + if has_note { -2.0 } else { 5.0 }), kind, wide, &lane.title);
@@ -191,7 +196,8 @@ fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (f64, usize
     let widest = if model.listed.is_some() { room } else { 3.0 * least };
     let full = |entry: &&Entry| (per_second * entry.task.work.as_secs_f64()).min(widest).max(least);
     let mut widths: Vec<f64> = lane.entries.iter().take(most).map(full).collect();
-    let (sum, spare): (f64, _) = (widths.iter().sum(), room - least * widths.len() as f64);
+    let sum: f64 = widths.iter().sum();
+    let spare = room - least * widths.len() as f64;
     if sum > room && spare >= 0.0 && widths.len() == lane.entries.len() {
         return widths.iter().map(|wide| least + (wide - least) * spare / (sum - room + spare)).collect();
     }
@@ -215,17 +221,20 @@ fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (f64, usize
 
 /// A task, from the origin.
 fn block(pen: &mut SvgBuilder, model: &Model, task: &TaskView, [wide, high]: [f64; 2]) {
-    let (colour, whole) = (model.colour(task.id, task.class), Area::new(0.0, 0.0, wide, high));
+    let colour = model.colour(task.id, task.class);
+    let whole = Area::new(0.0, 0.0, wide, high);
     if wide <= COMPACT_HEIGHT {
         return pen.rect(whole, 3.0, Style::fill(colour));
     }
-    let (done, left) = (task.work.saturating_sub(task.remaining), duration_label(task.remaining));
+    let done = task.work.saturating_sub(task.remaining);
+    let left = duration_label(task.remaining);
     let (pale, solid) = whole.split_left(wide * done.0 as f64 / task.work.0.max(1) as f64, 0.0);
     let told = model.lang.fill(Text::QueueLeft, &[&task.name, &left]);
     button(pen, ClickAction::Task(task.id), &told, |pen| {
         pen.rect(whole, 5.0, Style::fill(colour).fill_opacity(0.22));
         pen.rect(solid, 5.0, Style::fill(colour));
-        let (kind, both) = (TextStyle::new(12.0, Colour::Text), format!("{} · {left}", task.name));
+        let kind = TextStyle::new(12.0, Colour::Text);
+        let both = format!("{} · {left}", task.name);
         if solid.width >= text_width(name_style(), &task.name) + 4.0 || solid.width > pale.width {
             caption_bar(pen, solid, Colour::OnClass, &[&told, &both, &task.name]);
             centred_label(pen, pale, kind, &[&model.lang.fill(Text::QueueDone, &[&duration_label(done)])]);
@@ -276,7 +285,8 @@ fn processor(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 
 /// By what right the running tasks have the processor.
 fn cpu_note(canvas: &Canvas, model: &Model) -> String {
-    let (order, part) = (model.order, canvas.frame.worker(NODE).map_or(1.0, |worker| worker.part));
+    let order = model.order;
+    let part = canvas.frame.worker(NODE).map_or(1.0, |worker| worker.part);
     match &model.running[..] {
         all @ [_, _, ..] if part < 1.0 => {
             canvas.fill(Text::QueueEachAt, &[&all.len().to_string(), &crate::numbers::format_percent(part)])
@@ -293,7 +303,8 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
 /// How much of its time slice a task has used, at the bottom of an area; returns the height that this took.
 fn slice(pen: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area: Area) -> f64 {
     let Some([whole, left]) = canvas.frame.session().world().time_slice(NODE, task.id) else { return 0.0 };
-    let (used, taken) = (whole.saturating_sub(left), if area.height >= 50.0 { 28.0 } else { 7.0 });
+    let used = whole.saturating_sub(left);
+    let taken = if area.height >= 50.0 { 28.0 } else { 7.0 };
     let meter = Area::new(area.x, area.bottom() - taken + 3.0, area.width, 4.0);
     pen.rect(meter, 2.0, Style::fill(Colour::Line));
     pen.rect(
@@ -316,8 +327,10 @@ fn return_path(pen: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
     else {
         return;
     };
-    let (colour, y) = (model.colour(entry.task.id, entry.task.class), queue.bottom() + RETURN_PATH_SPACE - 11.0);
-    let (from, to) = (cpu.middle().0, queue.x + 40.0);
+    let colour = model.colour(entry.task.id, entry.task.class);
+    let y = queue.bottom() + RETURN_PATH_SPACE - 11.0;
+    let from = cpu.middle().0;
+    let to = queue.x + 40.0;
     let way = [(from, cpu.bottom() + 6.0), (from, y), (to, y), (to, queue.bottom() + 6.0)];
     pen.polyline(&way, Style::line(colour, 1.5).dash("5 4"));
     pen.head((to, y), (to, queue.bottom() + 1.0), colour);

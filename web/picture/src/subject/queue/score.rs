@@ -43,17 +43,22 @@ fn focus(model: &Model) -> Focus {
     let view = &model.frame.view;
     let is_shared = view.queue_policy.key == "processor_sharing"
         || matches!(model.order.measure, Measure::Share | Measure::Pass | Measure::VirtualTime);
-    match () {
-        () if view.predict_policy.key != "exact" => Focus::Estimates,
-        () if model.has_deadlines() => Focus::Deadlines,
-        () if is_shared && model.listed.is_some() => Focus::Shares,
-        () => Focus::Wait,
+    if view.predict_policy.key != "exact" {
+        Focus::Estimates
+    } else if model.has_deadlines() {
+        Focus::Deadlines
+    } else if is_shared && model.listed.is_some() {
+        Focus::Shares
+    } else {
+        Focus::Wait
     }
 }
 
 pub fn metric(model: &Model) -> Metric {
-    let (view, lang) = (&model.frame.view, model.lang);
-    let (metrics, all) = (&view.metrics, &view.metrics.all);
+    let view = &model.frame.view;
+    let lang = model.lang;
+    let metrics = &view.metrics;
+    let all = &view.metrics.all;
     let of_done = |mean: f64| if all.tasks == 0 { "–".to_owned() } else { seconds_label(mean) };
     let mut note = lang.fill(Text::QueueOfDone, &[&all.tasks.to_string()]);
     let (name, value) = match focus(model) {
@@ -74,8 +79,8 @@ pub fn metric(model: &Model) -> Metric {
         }
         _ if model.order.measure == Measure::PerWeight => (Text::QueueWeighted, of_done(all.weighted_turnaround)),
         _ if model.listed.is_some() => {
-            let (sum, count): (Duration, _) =
-                (model.tasks.iter().map(|it| wait_time(model, it)).sum(), model.tasks.len());
+            let sum: Duration = model.tasks.iter().map(|it| wait_time(model, it)).sum();
+            let count = model.tasks.len();
             note = lang.fill(Text::QueueSumOfWaits, &[&duration_label(sum), &count.to_string()]);
             let name = if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar };
             (name, duration_label(Duration(sum.0 / count.max(1) as u64)))
@@ -92,7 +97,8 @@ pub fn metric(model: &Model) -> Metric {
 
 /// The rows of the chart, and the name of their figures.
 pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
-    let (focus, classes) = (focus(model), &model.frame.view.classes);
+    let focus = focus(model);
+    let classes = &model.frame.view.classes;
     let name = match focus {
         Focus::Estimates => Text::QueueEstimateAndLength,
         Focus::Shares => Text::QueueShareAndDue,
@@ -116,7 +122,8 @@ fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
         Focus::Shares => {
             let life = detail.completed.unwrap_or(model.recent_bars.now).since(task.arrival).0.max(1) as f64;
 
-            let (share, due) = (received_micros(model, detail) / life, entitled_micros(model, detail) / life);
+            let share = received_micros(model, detail) / life;
+            let due = entitled_micros(model, detail) / life;
             (format!("{} % / {} %", format_percent(share), format_percent(due)), share, Some(due))
         }
         _ => (duration_label(wait_time(model, detail)), wait_time(model, detail).as_secs_f64(), None),
@@ -125,7 +132,8 @@ fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
 }
 
 fn of_class<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
-    let (name, done) = (model.frame.class_name(model.lang, class), &model.frame.view.classes[class.index()].metrics);
+    let name = model.frame.class_name(model.lang, class);
+    let done = &model.frame.view.classes[class.index()].metrics;
     let last = model.tasks.iter().rfind(|detail| detail.task.class == class && detail.first_run.is_some());
     let (text, value) = match (focus, last) {
         (Focus::Estimates, Some(last)) => return Row { name, task: None, ..of_task(model, focus, last) },
@@ -148,11 +156,13 @@ fn received_micros(model: &Model, detail: &TaskDetail) -> f64 {
 
 /// The microseconds of the processor that a task's weight entitles it to, beside the tasks that were there with it.
 fn entitled_micros(model: &Model, own: &TaskDetail) -> f64 {
-    let (session, now) = (model.frame.session(), model.recent_bars.now);
+    let session = model.frame.session();
+    let now = model.recent_bars.now;
     let is_equal = model.frame.view.queue_policy.key == "processor_sharing";
     let weight = |it: &TaskDetail| session.world().task_weight(it.task.id).filter(|_| !is_equal).map_or(1.0, f64::from);
     let stay = |it: &TaskDetail| it.task.arrival..it.completed.unwrap_or(now);
-    let (mut at, mut sum) = (own.task.arrival, 0.0);
+    let mut at = own.task.arrival;
+    let mut sum = 0.0;
     while at < stay(own).end {
         let changes = model.tasks.iter().flat_map(|it| [stay(it).start, stay(it).end]);
         let next = changes.filter(|change| *change > at).min().unwrap_or(now);

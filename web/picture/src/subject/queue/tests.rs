@@ -36,7 +36,8 @@ fn every_scenario_can_be_read() {
 fn the_blocks_are_the_tasks_that_have_not_ended() {
     for key in ["feedback", "interactive", "processor-sharing", "domino-effect", "aging"] {
         for_each_frame(&mut player(key), 7, |frame| {
-            let (drawn, tally) = (Drawn::of(frame, Lang::En, DESKTOP_SIZE), frame.view.tally);
+            let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+            let tally = frame.view.tally;
             let more: u64 = drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
             assert_eq!(drawn.items_with_prefix("task-").len() as u64 + more, tally.waiting + tally.running, "{key}");
         });
@@ -46,7 +47,8 @@ fn the_blocks_are_the_tasks_that_have_not_ended() {
 #[test]
 fn the_task_at_the_front_runs_next() {
     for key in ["round-robin-quantum", "weighted-jobs", "stride", "completely-fair", "starvation", "aging"] {
-        let (mut player, mut compared) = (player(key), 0);
+        let mut player = player(key);
+        let mut compared = 0;
         player.seek(Time::NEVER);
         let events: Vec<_> = player.frame().trace().iter().cloned().collect();
         let starts = events.iter().filter_map(|event| match event.kind {
@@ -79,7 +81,9 @@ fn levels_and_waits_are_those_of_the_textbook() {
     let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
     let place = |id: &str| drawn.items_with_prefix("task-").into_iter().find(|(own, _)| *own == id).unwrap().1;
     let [b, c, e] = ["1", "2", "4"].map(place);
-    assert!(e.1 < b.1 && b.1 == c.1 && c.0 < b.0);
+    assert!(e.1 < b.1);
+    assert!(b.1 == c.1);
+    assert!(c.0 < b.0);
     let waits: Vec<_> = (0..5).flat_map(|row| drawn.texts_of(&format!("row-{row}"))).collect();
     assert_eq!(waits, ["1 s", "6.5 s", "4.5 s", "4 s", "2.5 s"]);
     assert_eq!(drawn.texts_of("figure")[1], "3.7 s");

@@ -16,7 +16,8 @@ use switchyard::trace::{Event, EventKind, Rule};
 const NAMED_MAX: usize = 6;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let (model, tally) = (Model::of(frame, lang), &frame.view.tally);
+    let model = Model::of(frame, lang);
+    let tally = &frame.view.tally;
     if frame.view.over {
         let [done, all] = [tally.completed, tally.arrived].map(|count| count.to_string());
         let said = lang.fill(
@@ -67,7 +68,8 @@ fn rank(kind: &EventKind) -> u8 {
 }
 
 fn describe_event(model: &Model, event: &Event) -> String {
-    let (frame, lang) = (model.frame, model.lang);
+    let frame = model.frame;
+    let lang = model.lang;
     let name = |task: TaskId| truncate_name(&frame.task_name(task));
     let waited = |task| duration_label(frame.session().world().time_waited(task).unwrap_or_default());
     match event.kind {

@@ -71,9 +71,11 @@ fn attempts(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let (row, below) = area.split_top((area.height - 34.0).clamp(22.0, 52.0), 2.0);
     let count = layer.attempts_max.min((row.width / 24.0) as u32).max(1);
     let step = (row.width / f64::from(count)).min(46.0);
-    let (radius, y) = ((step / 2.0 - 2.0).min(row.height / 2.0).min(14.0), row.middle().1);
+    let radius = (step / 2.0 - 2.0).min(row.height / 2.0).min(14.0);
+    let y = row.middle().1;
     for number in 1..=count {
-        let (x, colour) = (row.x + radius + step * f64::from(number - 1), Colour::class(u16::from(number > 1)));
+        let x = row.x + radius + step * f64::from(number - 1);
+        let colour = Colour::class(u16::from(number > 1));
         if number < count {
             pen.line([x + radius, y, x + step - radius, y], Style::line(Colour::Strong, 1.0));
         }
@@ -134,7 +136,8 @@ pub fn level(pen: &mut SvgBuilder, reading: &Reading, area: Area) {
 /// The three states with their transitions; where it is tight, the present one alone.
 fn breaker(pen: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: Area) {
     let state = |pen: &mut SvgBuilder, own, (along, y): (f64, f64)| {
-        let (word, is_lit) = (canvas.translate(circuit_text(own)), own == circuit);
+        let word = canvas.translate(circuit_text(own));
+        let is_lit = own == circuit;
         let kind = TextStyle::new(12.0, if is_lit { Colour::OnClass } else { Colour::Soft }).bold();
         let wide = text_width(kind, word) + 14.0;
         let pill = Area::new(area.x + along * (area.width - wide), y, wide, 20.0);
@@ -149,7 +152,8 @@ fn breaker(pen: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: Area) 
     }
     let [closed, open] = [(Circuit::Closed, 0.0), (Circuit::Open, 1.0)].map(|(own, x)| state(pen, own, (x, area.y)));
     let half = state(pen, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
-    let (y, low) = (closed.middle().1, closed.bottom() + 2.0);
+    let y = closed.middle().1;
+    let low = closed.bottom() + 2.0;
     arrow(pen, (closed.right() + 3.0, y), (open.x - 3.0, y), Colour::Strong);
     arrow(pen, (open.right() - 12.0, low), (half.right() + 3.0, half.y + 12.0), Colour::Strong);
     arrow(pen, (half.right() - 10.0, half.y - 2.0), (open.x + 4.0, low - 2.0), Colour::Strong);

@@ -46,15 +46,13 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         return;
     }
     let room = if area.height < 140.0 { second } else { card(pen, second) };
-    match () {
-        () if has_alarms(canvas) => alarm_rows(pen, canvas, room),
-        () if layer.timeout.is_none() && model.layers.len() == 1 => {
-            answers(pen, canvas, &layer.classes, layer.hedge, room)
-        }
-        () => {
-            let scale = waiting::chart(pen, canvas, Text::RequestsQueueChart, room);
-            draw_now_line(pen, canvas, scale);
-        }
+    if has_alarms(canvas) {
+        alarm_rows(pen, canvas, room)
+    } else if layer.timeout.is_none() && model.layers.len() == 1 {
+        answers(pen, canvas, &layer.classes, layer.hedge, room)
+    } else {
+        let scale = waiting::chart(pen, canvas, Text::RequestsQueueChart, room);
+        draw_now_line(pen, canvas, scale);
     }
 }
 
@@ -105,7 +103,9 @@ fn draw_now_line(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
 }
 
 fn faults(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
-    let (frame, kind, mut free) = (canvas.frame, TextStyle::new(12.0, Colour::Bad).bold(), f64::MIN);
+    let frame = canvas.frame;
+    let kind = TextStyle::new(12.0, Colour::Bad).bold();
+    let mut free = f64::MIN;
     let faults = past::faults(frame);
     for fault in &faults[faults.len().saturating_sub(24)..] {
         let [from, to] = [fault.from, fault.to.unwrap_or(frame.view.now)].map(|at| scale.x(at));
@@ -171,7 +171,8 @@ pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
 /// An alarm's name, with its state at the right end.
 fn alarm(pen: &mut SvgBuilder, canvas: &Canvas, place: usize, area: Area) {
     let alarm = &alarms(canvas)[place];
-    let ((state, colour), kind) = (alarm_state(alarm), TextStyle::new(12.0, Colour::OnClass).bold());
+    let (state, colour) = alarm_state(alarm);
+    let kind = TextStyle::new(12.0, Colour::OnClass).bold();
     let (name, pill) = area.split_left(area.width - text_width(kind, canvas.translate(state)) - 14.0, 4.0);
     keyed_group(pen, &format!("alarm-{place}"), (0.0, 0.0), |pen| {
         label(pen, (name.x, name.y + 15.0), TextStyle::new(12.0, Colour::Text).bold(), name.width, &alarm.name);
@@ -190,13 +191,16 @@ pub fn alarms_in_line(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 
 fn alarm_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     label(pen, (area.x, area.y + 12.0), heading_style(), area.width, canvas.translate(Text::Alarms));
-    let (session, rows) = (canvas.frame.session(), area.split_top(22.0, 0.0).1);
+    let session = canvas.frame.session();
+    let rows = area.split_top(22.0, 0.0).1;
     let count = alarms(canvas).len().min((rows.height / 54.0) as usize);
     for (place, (view, rule)) in alarms(canvas).iter().zip(&session.scenario().alarms).take(count).enumerate() {
         let row = rows.cell(place, [1, count.max(2)], 0.0);
         alarm(pen, canvas, place, Area { height: 21.0, ..row });
-        let (bound, value) = (rule.above.or(rule.below).unwrap_or(0.0), view.value.unwrap_or(0.0));
-        let (bar, most) = (Area::new(row.x, row.y + 26.0, row.width, 8.0), (2.0 * bound).max(value).max(1e-9));
+        let bound = rule.above.or(rule.below).unwrap_or(0.0);
+        let value = view.value.unwrap_or(0.0);
+        let bar = Area::new(row.x, row.y + 26.0, row.width, 8.0);
+        let most = (2.0 * bound).max(value).max(1e-9);
         pen.rect(bar, 3.0, Style::fill(Colour::Line));
         pen.rect(Area { width: bar.width * value / most, ..bar }, 3.0, Style::fill(alarm_state(view).1));
         let x = bar.x + bar.width * bound / most;

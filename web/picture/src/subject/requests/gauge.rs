@@ -78,7 +78,8 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
         };
         pairs.filter_map(named).take(READINGS_MAX).collect()
     };
-    let (guards, rules) = (&policies.guard.0, &policies.admit.0);
+    let guards = &policies.guard.0;
+    let rules = &policies.admit.0;
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
     let family = lang.translate(Text::RetryFamily);
     let retry = retry.map(|policy| policy_name::<Retry>(lang, policy.entry()));

@@ -35,11 +35,12 @@ const JITTERS: [&str; 4] = ["exponential", "full_jitter", "equal_jitter", "decor
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let policies = &scenario.policies;
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
-    let (is_chain, client) =
-        (scenario.workload.iter().any(|it| it.calls.is_some()), policies.client.unwrap_or_default());
+    let is_chain = scenario.workload.iter().any(|it| it.calls.is_some());
+    let client = policies.client.unwrap_or_default();
     // One policy is written without a list.
     let first = |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
-    let (guards, rules) = (&policies.guard.0, &policies.admit.0);
+    let guards = &policies.guard.0;
+    let rules = &policies.admit.0;
     let is_storm = client.timeout.is_some() && !is_chain && retry.is_some_and(|policy| policy.key() == "fixed");
     (retry.and_then(|policy| jitter(lang, policy)))
         .or_else(|| key_param_knob(lang, &first("guard", guards.len()), guards.first()?))
@@ -70,18 +71,20 @@ fn numeric(label: &str, path: &str, value: &Value, usual: &[f64]) -> Option<Knob
         Value::Real(number) => (number, false),
         _ => return None,
     };
-    Some(Knob::numeric(label, own, usual, |value| match is_time {
-        true => {
+    Some(Knob::numeric(label, own, usual, |value| {
+        if is_time {
             Choice::new(format_seconds(value), path, Duration::from_secs_f64(value).unwrap_or_default().to_string())
+        } else {
+            Choice::new(format_trimmed(value, 3), path, format_trimmed(value, 3))
         }
-        false => Choice::new(format_trimmed(value, 3), path, format_trimmed(value, 3)),
     }))
 }
 
 fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
     JITTERS[1..].contains(&policy.key()).then(|| {
-        let (attempts, base, cap) =
-            (policy.values().integer(0), policy.values().duration(1), policy.values().duration(2));
+        let attempts = policy.values().integer(0);
+        let base = policy.values().duration(1);
+        let cap = policy.values().duration(2);
         Knob::categorical(lang.translate(Text::RetryFamily), policy.key(), &JITTERS, |key| {
             let name = RetryPolicy::new(key).map_or("", |other| policy_name::<Retry>(lang, other.entry()));
             Choice::new(

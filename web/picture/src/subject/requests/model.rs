@@ -93,7 +93,8 @@ pub fn format_per_second(value: f64) -> String {
 
 impl Model {
     pub fn of(frame: &Frame, lang: Lang) -> Self {
-        let (world, trace) = (past::world(frame), frame.trace());
+        let world = past::world(frame);
+        let trace = frame.trace();
         let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
         let at_depth = |depth| sources.iter().copied().filter(|it| it.depth() == depth).collect::<Vec<_>>();
         let groups = (0..).map(at_depth).take_while(|group| !group.is_empty());
@@ -135,13 +136,16 @@ impl Model {
 
 /// Two seconds, or what eight requests take; less where the events of that time are out of reach.
 fn window(frame: &Frame, trace: &Trace, mean: f64) -> (Time, Time) {
-    let (now, horizon) = (frame.view.now, past::window_start(frame, trace));
+    let now = frame.view.now;
+    let horizon = past::window_start(frame, trace);
     let length = if mean < 1.0 { ((8.0 / mean.max(1e-6)) as u64).next_power_of_two() } else { 2 } * SECOND;
     let to = Time(now.0 - now.0 % STEP);
-    match () {
-        () if to == Time::ZERO && horizon == to => (to, Time(STEP)),
-        () if horizon.0 + STEP <= to.0 || horizon == Time::ZERO => (Time(to.0.saturating_sub(length)).max(horizon), to),
-        () => (horizon, now + Duration(1)),
+    if to == Time::ZERO && horizon == to {
+        (to, Time(STEP))
+    } else if horizon.0 + STEP <= to.0 || horizon == Time::ZERO {
+        (Time(to.0.saturating_sub(length)).max(horizon), to)
+    } else {
+        (horizon, now + Duration(1))
     }
 }
 
@@ -251,7 +255,8 @@ impl Counter<'_> {
             (EventKind::Resilience(incident), site) => {
                 let Incident::TaskDropped { task, reason, admit, .. } = **incident else { return None };
                 let class = self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
-                let (layer, is_refused) = (model.layer(class)?, admit.is_some() && site == Site::Gateway);
+                let layer = model.layer(class)?;
+                let is_refused = admit.is_some() && site == Site::Gateway;
                 layer.lost[if is_refused { 1 } else { 2 }].0[reason as usize] += self.rate_per_event;
                 let stream = layer.stream(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
                 layer.streams[stream].refused[1] += if is_refused { self.rate_per_event } else { 0.0 };

@@ -94,7 +94,8 @@ impl<'a> Pipe<'a> {
 
     /// The cards that have room, of what is on. Returns where the guards and admission stand.
     fn cards(&self, pen: &mut SvgBuilder) -> [f64; 2] {
-        let (gauges, mut posts) = (&self.layer.gauges, self.gate_positions());
+        let gauges = &self.layer.gauges;
+        let mut posts = self.gate_positions();
         let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD[0] { self.flows.x } else { self.head.x };
         let mut room = Area { x, width: self.flows.right() - x, ..self.head }.split_top(self.head.height - 6.0, 0.0).0;
         let most = ((room.width / CARD[0]) as usize).max(1);
@@ -114,7 +115,9 @@ impl<'a> Pipe<'a> {
 
     /// Instead of cards: the layer's name, and its first reading or else its attempts.
     fn line(&self, pen: &mut SvgBuilder) -> [f64; 2] {
-        let (layer, canvas, y) = (self.layer, self.canvas, self.head.bottom() - 4.0);
+        let layer = self.layer;
+        let canvas = self.canvas;
+        let y = self.head.bottom() - 4.0;
         let size = if self.head.height >= 24.0 && !canvas.is_narrow() { 15.0 } else { 12.0 };
         let (bold, name) =
             (TextStyle::new(size, Colour::Text).bold(), Font::bold(size).cut(&layer.name, self.flows.width / 2.0));
@@ -164,7 +167,8 @@ impl<'a> Pipe<'a> {
             return pen.line([from, y, to, y], Style::line(colour, 1.0).dash("4 4"));
         }
         pen.rect([from, y - thick / 2.0, to - from + 0.5, thick], 0.0, Style::fill(colour));
-        let (mut path, half) = (String::new(), (thick / 2.0 - 2.0).min(7.0));
+        let mut path = String::new();
+        let half = (thick / 2.0 - 2.0).min(7.0);
         let phase = (self.canvas.frame.view.now.0 % 1_000_000) as f64 / 1e6;
         let places = (0..).map(|step| ((from / 64.0).floor() + f64::from(step) + phase) * 64.0);
         for x in places.take_while(|x| x + half < to).filter(|x| *x > from && half > 2.0) {
@@ -175,7 +179,8 @@ impl<'a> Pipe<'a> {
 
     /// An arrow downwards for what guards and admission refuse and what the server drops.
     fn refusals(&self, pen: &mut SvgBuilder, posts: [f64; 2]) {
-        let (mut free, y) = (self.foot.x, self.foot.y);
+        let mut free = self.foot.x;
+        let y = self.foot.y;
         let depth = if self.foot.height >= 70.0 { 30.0 } else { 22.0 };
         for (place, x) in [posts[0], posts[1], self.queue.right() - 20.0].into_iter().enumerate() {
             let Some(text) = self.loss(&self.layer.lost[place]) else { continue };
@@ -211,10 +216,12 @@ impl<'a> Pipe<'a> {
 
     /// The way back to the clients, with a dot for each request that waits on it; without retries, what fails.
     fn retries(&self, pen: &mut SvgBuilder) {
-        let (layer, canvas) = (self.layer, self.canvas);
+        let layer = self.layer;
+        let canvas = self.canvas;
         let high = if self.foot.height >= 70.0 { 42.0 } else { 24.0 };
         let [left, right] = [self.clients.middle().0.max(self.foot.x + 10.0), self.queue.x + 22.0];
-        let (y, fails) = (self.foot.bottom() - high / 2.0, self.loss(&layer.failed));
+        let y = self.foot.bottom() - high / 2.0;
+        let fails = self.loss(&layer.failed);
         let fails = fails.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
         let bad = TextStyle::new(12.0, Colour::Bad).bold();
         if layer.attempts_max == 1 {
@@ -236,7 +243,8 @@ impl<'a> Pipe<'a> {
 
     /// The words and the dots on a way back of this thickness.
     fn retry_words(&self, pen: &mut SvgBuilder, area: Area, thick: f64, fails: &str) {
-        let ((middle, y), bad) = (area.middle(), TextStyle::new(12.0, Colour::Bad).bold());
+        let (middle, y) = area.middle();
+        let bad = TextStyle::new(12.0, Colour::Bad).bold();
         let kind = TextStyle::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Colour::Text).bold().middle();
         let room = area.width - 16.0;
         let texts = self.retry_texts();
@@ -256,7 +264,9 @@ impl<'a> Pipe<'a> {
 
     /// What goes back, in full and in short.
     fn retry_texts(&self) -> [String; 2] {
-        let (layer, canvas, rate) = (self.layer, self.canvas, format_per_second(self.layer.retried));
+        let layer = self.layer;
+        let canvas = self.canvas;
+        let rate = format_per_second(self.layer.retried);
         let short = match (layer.backing_off, layer.retried > 0.0) {
             (0, false) => return [0; 2].map(|_| canvas.translate(Text::RequestsNoneAgain).to_owned()),
             (0, true) => canvas.fill(Text::RequestsAgain, &[&rate]),
@@ -282,11 +292,14 @@ impl<'a> Pipe<'a> {
 
     /// What leaves the servers: answers in time, and wasted work.
     fn outcome(&self, pen: &mut SvgBuilder) {
-        let (layer, canvas, out) = (self.layer, self.canvas, self.out);
+        let layer = self.layer;
+        let canvas = self.canvas;
+        let out = self.out;
         let both =
             [(Text::RequestsInTime, layer.answered, Colour::Good), (Text::RequestsWasted, layer.wasted, Colour::Soft)];
         for (place, (name, rate, colour)) in both.into_iter().enumerate() {
-            let (y, half) = (out.cell(place, [1, 2], 0.0).middle().1, self.thickness(rate) / 2.0);
+            let y = out.cell(place, [1, 2], 0.0).middle().1;
+            let half = self.thickness(rate) / 2.0;
             let end = out.right() - 11.0;
             self.band(pen, [out.x, end], y, rate, colour);
             if place == 1 && half > 0.0 {
@@ -305,9 +318,12 @@ impl<'a> Pipe<'a> {
 
     /// Above the outcome of the outermost layer.
     fn goodput(&self, pen: &mut SvgBuilder) {
-        let (layer, canvas, out) = (self.layer, self.canvas, self.out);
+        let layer = self.layer;
+        let canvas = self.canvas;
+        let out = self.out;
         let room = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.head };
-        let (name, value) = (canvas.translate(Text::RequestsGoodput), format_per_second(layer.answered));
+        let name = canvas.translate(Text::RequestsGoodput);
+        let value = format_per_second(layer.answered);
         if layer.depth == 0 && !canvas.is_narrow() {
             let note = canvas.fill(Text::RequestsOfAsked, &[&format_per_second(layer.requested)]);
             keyed_group(pen, "goodput", (0.0, 0.0), |pen| match room.height {
@@ -335,7 +351,8 @@ impl<'a> Pipe<'a> {
 
 /// The name and the rate of a flow on a ground of its colour, which a thick flow swallows. The name gives way to the rate.
 fn tag(pen: &mut SvgBuilder, (x, y): (f64, f64), room: f64, colour: Colour, (name, rate): (&str, f64)) {
-    let (kind, rate) = (TextStyle::new(12.0, Colour::OnClass).bold(), format_per_second(rate));
+    let kind = TextStyle::new(12.0, Colour::OnClass).bold();
+    let rate = format_per_second(rate);
     let name = Font::bold(12.0).cut(name, room - 12.0 - text_width(kind, &rate));
     let text = format!("{name} {rate}");
     pen.rect([x, y - 8.5, text_width(kind, &text) + 8.0, 17.0], 5.0, Style::fill(colour));

@@ -63,9 +63,12 @@ pub fn queue(pen: &mut SvgBuilder, layer: &Layer, area: Area) {
     let holds =
         |side: &f64| *side <= inner.height && grid(*side).iter().product::<usize>() >= layer.queue.len().max(30);
     let side = CELLS.into_iter().find(holds).unwrap_or(6.0);
-    let ([columns, rows], wide) = (grid(side), side - (side / 6.0).max(1.5));
+    let [columns, rows] = grid(side);
+    let wide = side - (side / 6.0).max(1.5);
     let top = inner.y + (inner.height - rows as f64 * side + side - wide) / 2.0;
-    let (mut paths, mut slashes, length) = (vec![String::new(); layer.streams.len() + 1], String::new(), number(wide));
+    let mut paths = vec![String::new(); layer.streams.len() + 1];
+    let mut slashes = String::new();
+    let length = number(wide);
     for (place, stream) in layer.queue.iter().step_by(layer.queue.len().div_ceil(columns * rows).max(1)).enumerate() {
         let [x, y] =
             [inner.right() - wide - (place / rows) as f64 * side, top + (place % rows) as f64 * side].map(number);
@@ -86,9 +89,11 @@ pub fn queue(pen: &mut SvgBuilder, layer: &Layer, area: Area) {
 
 /// The numbers of waiting and of abandoned attempts, at the lower edge of an area.
 pub fn queue_words(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
-    let (abandoned, mut y) = (layer.abandoned(), area.bottom() - 4.0);
+    let abandoned = layer.abandoned();
+    let mut y = area.bottom() - 4.0;
     if area.height >= 36.0 {
-        let (swatch, count) = (Area::new(area.x, y - 10.0, 11.0, 11.0), abandoned.to_string());
+        let swatch = Area::new(area.x, y - 10.0, 11.0, 11.0);
+        let count = abandoned.to_string();
         pen.rect(swatch, 0.0, Style::fill(Colour::Strong).fill_opacity(0.4));
         pen.line([swatch.x, swatch.bottom(), swatch.right(), swatch.y], Style::line(Colour::Strong, 1.0));
         let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned].map(|it| canvas.fill(it, &[&count]));
@@ -99,8 +104,8 @@ pub fn queue_words(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: A
         y -= if area.height >= 80.0 { 24.0 } else { 18.0 };
     }
     let text = canvas.fill(Text::RequestsWaiting, &[&layer.queue.len().to_string()]);
-    let (x, note) =
-        (area.x + Font::bold(15.0).width(&text), canvas.fill(Text::RequestsAbandoned, &[&abandoned.to_string()]));
+    let x = area.x + Font::bold(15.0).width(&text);
+    let note = canvas.fill(Text::RequestsAbandoned, &[&abandoned.to_string()]);
     if area.height < 36.0 && abandoned > 0 && x + text_width(small_style(), &note) <= area.right() {
         pen.text(x, y, small_style(), &note);
     }
@@ -128,7 +133,8 @@ pub fn fault_label(worker: &WorkerView) -> Option<Text> {
 /// One server with its rate, or a tile for each of several; of many, those in trouble first.
 pub fn servers(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let all = || layer.nodes.iter().filter_map(|node| canvas.frame.worker(*node));
-    let (count, columns) = (layer.nodes.len(), if layer.nodes.len() > 2 { 2 } else { 1 });
+    let count = layer.nodes.len();
+    let columns = if layer.nodes.len() > 2 { 2 } else { 1 };
     let rows = count.div_ceil(columns).min((area.height / 18.0) as usize).clamp(1, 3);
     let shown = if count > columns * rows { columns * rows - 1 } else { count };
     let is_first = |worker: &&WorkerView| shown == count || fault_label(worker).is_some();
@@ -144,7 +150,8 @@ pub fn servers(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area)
 }
 
 fn server(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerView, area: Area) {
-    let (fault_label, is_busy) = (fault_label(worker), !worker.running.is_empty());
+    let fault_label = fault_label(worker);
+    let is_busy = !worker.running.is_empty();
     let look = match fault_label {
         Some(_) => Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5).dash("5 3"),
         None if is_busy => Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5),

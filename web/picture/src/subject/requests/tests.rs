@@ -80,7 +80,8 @@ fn rates_are_the_growth_of_the_counts() {
         for millis in [13_000, 8_500, 6_000] {
             let before = at(&mut player, millis - 2_000).view.metrics.clients().unwrap().layers.clone();
             let frame = at(&mut player, millis);
-            let (model, after) = (Model::of(&frame, Lang::En), &frame.view.metrics.clients().unwrap().layers);
+            let model = Model::of(&frame, Lang::En);
+            let after = &frame.view.metrics.clients().unwrap().layers;
             for ((layer, old), new) in model.layers.iter().zip(&before).zip(after) {
                 let grown = [
                     new.requests - old.requests,
@@ -101,7 +102,8 @@ fn rates_are_the_growth_of_the_counts() {
 
 #[test]
 fn the_breaker_is_told_as_it_is() {
-    let (mut player, mut open) = (player("breaker-or-outage"), 0);
+    let mut player = player("breaker-or-outage");
+    let mut open = 0;
     for millis in (1..15).rev().map(|second| second * 1_000) {
         let frame = at(&mut player, millis);
         let is_open = frame.view.metrics.clients().unwrap().each[0].circuit == Some(Circuit::Open);
@@ -115,7 +117,8 @@ fn the_breaker_is_told_as_it_is() {
 #[test]
 fn a_budget_that_refuses_is_empty() {
     for key in ["retry-budget", "retries-in-flight", "retry-throttling"] {
-        let (mut player, mut refusals) = (player(key), 0);
+        let mut player = player(key);
+        let mut refusals = 0;
         player.seek(Time::NEVER);
         let end = player.frame();
         let failures = &end.view.metrics.clients().unwrap().failures;
@@ -140,7 +143,8 @@ fn a_fault_beyond_the_reach_is_remembered() {
 #[test]
 fn work_on_forgotten_tasks_counts_as_served() {
     let model = Model::of(&at(&mut player("metastable"), 40_000), Lang::En);
-    assert!(model.layers[0].served > 80.0 && model.layers[0].served == model.layers[0].wasted);
+    assert!(model.layers[0].served > 80.0);
+    assert!(model.layers[0].served == model.layers[0].wasted);
 }
 
 #[test]

@@ -148,7 +148,8 @@ impl CaptionContext<'_> {
     fn fault(&self) -> Option<StageCaption> {
         let (worker, state) = self.frame.view.workers.iter().find_map(|it| Some((it, fault_label(it)?)))?;
         let layer = self.model.layers.iter().find(|layer| layer.nodes.contains(&worker.id))?;
-        let (name, state) = (truncate_name(&worker.name), self.lang.translate(state));
+        let name = truncate_name(&worker.name);
+        let state = self.lang.translate(state);
         let said = match layer.backing_off {
             0 => self.fill(Text::RequestsSayFault, &[&name, &state, &layer.queue.len()]),
             count => self.fill(Text::RequestsSayFaultBackoff, &[&name, &state, &count]),
@@ -176,7 +177,8 @@ impl CaptionContext<'_> {
     }
 
     fn retries(&self) -> Option<StageCaption> {
-        let (layer, rate) = (self.layer, format_per_second(self.layer.retried));
+        let layer = self.layer;
+        let rate = format_per_second(self.layer.retried);
         let said = match (layer.hedge, layer.backing_off) {
             (None, count @ 1..) => self.fill(Text::RequestsSayBackoff, &[&count, &rate]),
             _ if layer.retried == 0.0 => return None,
@@ -187,13 +189,14 @@ impl CaptionContext<'_> {
     }
 
     fn rates(&self) -> StageCaption {
-        let (layer, figures) = (self.layer, self.figures);
-        let said = match () {
-            () if figures.requests == 0 => self.lang.translate(Text::RequestsNoneYet).to_owned(),
-            () if layer.requested + layer.answered == 0.0 => {
-                self.fill(Text::RequestsSayQuiet, &[&format_duration(self.model.window)])
-            }
-            () => self.goodput(),
+        let layer = self.layer;
+        let figures = self.figures;
+        let said = if figures.requests == 0 {
+            self.lang.translate(Text::RequestsNoneYet).to_owned()
+        } else if layer.requested + layer.answered == 0.0 {
+            self.fill(Text::RequestsSayQuiet, &[&format_duration(self.model.window)])
+        } else {
+            self.goodput()
         };
         let detail = match layer.failed.most_frequent() {
             Some(reason) => self.fill(

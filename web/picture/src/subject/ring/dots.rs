@@ -66,7 +66,8 @@ impl Grid {
 
     /// The middle of a cell of the grid that stands at the left of an area, halfway down.
     pub fn at(&self, area: Area, place: usize) -> (f64, f64) {
-        let (column, row) = ((place % self.columns) as f64, (place / self.columns) as f64);
+        let column = (place % self.columns) as f64;
+        let row = (place / self.columns) as f64;
         (area.x + self.pitch * (column + 0.5), area.middle().1 + self.pitch * (row + 0.5 - self.rows as f64 / 2.0))
     }
 

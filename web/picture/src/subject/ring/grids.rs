@@ -18,9 +18,10 @@ const TILES_MAX: usize = 24;
 /// What stands for the ring where a method has none.
 pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
     let (colour, [value, what, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
-    let (big, kind) = match area.width < 400.0 {
-        true => (TextStyle::new(30.0, colour).bold(), TextStyle::new(12.0, Colour::Text)),
-        false => (TextStyle::new(48.0, colour).bold(), TextStyle::new(16.0, Colour::Text)),
+    let (big, kind) = if area.width < 400.0 {
+        (TextStyle::new(30.0, colour).bold(), TextStyle::new(12.0, Colour::Text))
+    } else {
+        (TextStyle::new(48.0, colour).bold(), TextStyle::new(16.0, Colour::Text))
     };
     keyed_group(pen, "figure", (area.x, area.y + big.size * 0.9), |pen| pen.text(0.0, 0.0, big, &value));
     let (x, y) =
@@ -40,7 +41,8 @@ pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &R
         return tiles(pen, canvas, owners, last, rest);
     }
     let (field, foot) = rest.split_top(rest.height - 18.0, 0.0);
-    let (grid, mut dots) = (Grid::new(field, owners.items.len(), 60.0), Dots::default());
+    let grid = Grid::new(field, owners.items.len(), 60.0);
+    let mut dots = Dots::default();
     let field = field.inset((field.width - grid.width()) / 2.0, 0.0);
     owners.items.iter().enumerate().for_each(|(place, draw_item)| dots.add_item(grid.at(field, place), draw_item));
     dots.draw(pen, grid.pitch);
@@ -87,8 +89,8 @@ fn tiles(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last: Option<&R
             8.0,
             if draw_item.has_moved() { look.edge(MOVED, 3.0) } else { look.edge(colour(draw_item.to), 1.0) },
         );
-        let (to, size) =
-            (canvas.frame.node_name(draw_item.to), (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0));
+        let to = canvas.frame.node_name(draw_item.to);
+        let size = (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0);
         let moved = if draw_item.has_moved() {
             format!("{} → {to}", canvas.frame.node_name(draw_item.from))
         } else {
@@ -116,13 +118,15 @@ pub fn draw_comparison(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
     for (side, (method, moves, share)) in both.into_iter().enumerate() {
         let half = area.inset(0.0, 3.0).cell(side, if area.width > 440.0 { [2, 1] } else { [1, 2] }, 12.0);
         let (field, words) = half.split_left(half.width - 128.0, 10.0);
-        let (grid, mut dots) = (Grid::new(field, moves.len(), 40.0), Dots::default());
+        let grid = Grid::new(field, moves.len(), 40.0);
+        let mut dots = Dots::default();
         for (place, moves) in moves.iter().enumerate() {
             let (colour, size) = if *moves { (MOVED, 86) } else { (Colour::Strong, 36) };
             dots.add(grid.at(field, place), colour, size);
         }
         dots.draw(pen, grid.pitch);
-        let (x, y) = (field.x + grid.width() + 10.0, words.middle().1);
+        let x = field.x + grid.width() + 10.0;
+        let y = words.middle().1;
         let lines =
             Font::bold(12.0).wrap(method.name(canvas.lang), words.width, if words.height > 90.0 { 3 } else { 1 });
         for (line, text) in (0..).zip(lines.iter().rev()) {

@@ -63,7 +63,8 @@ fn nodes(frame: &Frame) -> Vec<NodeState> {
 
 /// The nodes without what happened at the last moment at which one joined, left, or was given up.
 fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
-    let (trace, mut moment) = (frame.trace(), None);
+    let trace = frame.trace();
+    let mut moment = None;
     let past = frame.timeline.marks().iter().rev().filter(|notable| notable.seq < frame.view.next);
     for event in past.filter_map(|notable| trace.get(notable.seq)) {
         let (node, removed, up) = match event.kind {
@@ -75,7 +76,10 @@ fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<N
             _ => continue,
         };
         let state = nodes.get_mut(node.index())?;
-        (state.removed, state.up, state.eligible, moment) = (removed, up, up, Some(event.at));
+        state.removed = removed;
+        state.up = up;
+        state.eligible = up;
+        moment = Some(event.at);
     }
     Some(nodes)
 }
@@ -112,7 +116,8 @@ impl OwnersQuery {
 
 /// The node of each of the first keys.
 fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId> {
-    let (mut balancer, rng) = (policy.build(), &mut Rng::at(0, [0, 0]));
+    let mut balancer = policy.build();
+    let rng = &mut Rng::at(0, [0, 0]);
     let mut cx =
         Context { now: Time::ZERO, rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
     let request = |number| Request {

@@ -23,12 +23,14 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let workers = visible_workers(canvas.frame, COLUMNS_MAX, |_| false);
     let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
     let most = workers.iter().map(|worker| load(worker)).chain(bounds.iter().flatten().map(|it| it + 1)).max();
-    let (floor, most) = (area.bottom() - 16.0, most.unwrap_or(0).max(4));
+    let floor = area.bottom() - 16.0;
+    let most = most.unwrap_or(0).max(4);
     let each = (area.height - 20.0)
         / if most <= TASKS_MAX { most.next_multiple_of(2) as f64 } else { ticks::axis_max(most as f64) };
     for (place, worker) in workers.iter().enumerate() {
         let column = area.cell(place, [workers.len(), 1], 0.0);
-        let (x, wide) = (column.middle().0, (column.width * 0.8).min(80.0));
+        let x = column.middle().0;
+        let wide = (column.width * 0.8).min(80.0);
         pen.line([x - wide / 2.0, floor, x + wide / 2.0, floor], Style::line(colour(worker.id), 3.0));
         let digits = worker.name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
         let foot = Area::new(column.x, floor + 3.0, column.width, 13.0);
@@ -43,7 +45,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     if let Some(bound) = bounds.iter().flatten().max() {
         // A node may hold more than the bound, which falls as tasks end.
         let above = workers.iter().rev().take(3).map(|worker| load(worker)).fold(*bound, usize::max);
-        let (kind, y) = (TextStyle::new(11.0, Colour::Bad).bold().end(), floor - 7.0 - each * above as f64);
+        let kind = TextStyle::new(11.0, Colour::Bad).bold().end();
+        let y = floor - 7.0 - each * above as f64;
         if y > area.y + 6.0 {
             pen.text(area.right(), y, kind, &canvas.fill(Text::RingBound, &[&bound.to_string()]));
         }
@@ -58,7 +61,8 @@ fn load(worker: &WorkerView) -> usize {
 fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usize> {
     let Method::Balancer(policy) = &owners.method else { return None };
     let members = || owners.members[1].iter().filter_map(|node| canvas.frame.worker(*node));
-    let (tasks, weight) = (members().map(load).sum::<usize>() + 1, members().map(|it| u64::from(it.weight)).sum());
+    let tasks = members().map(load).sum::<usize>() + 1;
+    let weight = members().map(|it| u64::from(it.weight)).sum();
     // A bound far above all tasks together bounds nothing, and would flatten the columns.
     task_limit(policy, tasks as u64, worker.weight, weight)
         .map(|bound| bound as usize)

@@ -22,7 +22,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let workers = visible_workers(canvas.frame, most, |worker| changed.contains(&worker.id));
     let area = head(pen, canvas, owners, area, workers.len());
     let names = workers.iter().map(|worker| Font::bold(11.0).width(&worker.name)).fold(0.0, f64::max);
-    let (left, is_tight) = ((names + 12.0).clamp(26.0, area.width * 0.3), area.width < 240.0);
+    let left = (names + 12.0).clamp(26.0, area.width * 0.3);
+    let is_tight = area.width < 240.0;
     let right = if owners.has_changed() && !is_tight { 76.0 } else { 30.0 };
     let ways = if owners.has_changed() { (area.width * 0.13).round() } else { 0.0 };
     let row = |place| area.cell(place, [1, workers.len()], 0.0);
@@ -31,12 +32,14 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     };
     let touched = |node| owners.items.iter().filter(move |draw_item| draw_item.from == node || draw_item.to == node);
     let longest = workers.iter().map(|worker| touched(worker.id).count()).max().unwrap_or(0);
-    let (grid, mut dots) = (Grid::new(field(0).inset(0.0, field(0).height * 0.08), longest, 26.0), Dots::default());
+    let grid = Grid::new(field(0).inset(0.0, field(0).height * 0.08), longest, 26.0);
+    let mut dots = Dots::default();
     for (place, worker) in workers.iter().enumerate() {
         if changed.contains(&worker.id) {
             pen.rect(row(place).inset(-4.0, 0.5), 6.0, Style::fill(MOVED).fill_opacity(0.1));
         }
-        let (own, node) = (|| touched(worker.id).filter(|draw_item| draw_item.to == worker.id), worker.id);
+        let own = || touched(worker.id).filter(|draw_item| draw_item.to == worker.id);
+        let node = worker.id;
         let kept = own().filter(|draw_item| !draw_item.has_moved());
         let all =
             kept.chain(own().filter(|draw_item| draw_item.has_moved())).chain(touched(node).filter(|it| it.to != node));
@@ -54,11 +57,14 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
 
 fn head(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area, rows: usize) -> Area {
     let hidden = owners.members[1].len().saturating_sub(rows);
-    let note = match () {
-        () if hidden > 0 => canvas.fill(Text::PictureMore, &[&hidden.to_string()]),
-        () if owners.items.len() < owners.total => canvas.fill(Text::RingSample, &[&owners.items.len().to_string()]),
-        () if owners.has_changed() => canvas.translate(Text::RingBeforeAfter).to_owned(),
-        () => String::new(),
+    let note = if hidden > 0 {
+        canvas.fill(Text::PictureMore, &[&hidden.to_string()])
+    } else if owners.items.len() < owners.total {
+        canvas.fill(Text::RingSample, &[&owners.items.len().to_string()])
+    } else if owners.has_changed() {
+        canvas.translate(Text::RingBeforeAfter).to_owned()
+    } else {
+        String::new()
     };
     let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
     title_row(pen, area, kind, &canvas.fill(Text::RingRows, &[canvas.translate(owners.noun)]), &note)
@@ -73,7 +79,8 @@ fn draw_row_labels(
     row: Area,
     [left, right]: [f64; 2],
 ) {
-    let ([before, after], absent) = (owners.counts(worker.id), unavailable_reason(canvas.frame, worker));
+    let [before, after] = owners.counts(worker.id);
+    let absent = unavailable_reason(canvas.frame, worker);
     keyed_group(pen, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |pen| {
         button(pen, ClickAction::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |pen| {
             let has_state = absent.is_some() && row.height >= 38.0;
@@ -94,7 +101,8 @@ fn draw_row_labels(
                 pen.text(0.0, 17.0, TextStyle::new(11.0, Colour::Bad), canvas.translate(state));
             }
         });
-        let (kind, after) = (TextStyle::new(row.height.min(14.0) - 1.0, Colour::Text).bold().end(), after.to_string());
+        let kind = TextStyle::new(row.height.min(14.0) - 1.0, Colour::Text).bold().end();
+        let after = after.to_string();
         pen.text(row.width, 4.5, kind, &after);
         if right > 40.0 {
             pen.text(row.width - 30.0, 4.5, small_style().end(), &format!("{before} →"));
@@ -111,7 +119,8 @@ fn flows(
     y: &dyn Fn(NodeId) -> Option<f64>,
 ) {
     let bow = |from, to| {
-        let (start, end) = (y(from)?, y(to)?);
+        let start = y(from)?;
+        let end = y(to)?;
         let out = area.x + area.width * (0.55 + 0.8 * (end - start).abs() / area.height);
         Some([(area.x, start), (out, start), (out, end), (area.x + 7.0, end)])
     };

@@ -10,9 +10,11 @@ use switchyard::partition::{Layout, Partitioner};
 const HASHES_MAX: usize = 12_000;
 
 pub fn owners(frame: &Frame) -> Option<Owners> {
-    let (data, seed) = (frame.session().scenario().data.clone()?, frame.session().scenario().seed);
+    let data = frame.session().scenario().data.clone()?;
+    let seed = frame.session().scenario().seed;
     with_world(frame, |world| {
-        let (sharding, replicas) = (world.sharding()?, usize::from(data.replicas));
+        let sharding = world.sharding()?;
+        let replicas = usize::from(data.replicas);
         let layouts = [sharding.previous().unwrap_or(sharding.layout()), sharding.layout()];
         let members = layouts.map(|layout| layout.members().to_vec());
         let count =

@@ -57,7 +57,8 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
     for (seconds, figure, row) in [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])] {
         player.seek(Time(seconds * SECOND));
         let drawn = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
-        assert_eq!((drawn.texts_of("figure"), &drawn.texts_of("node-1")[..]), (vec![figure], row));
+        assert_eq!(drawn.texts_of("figure"), vec![figure]);
+        assert_eq!(&drawn.texts_of("node-1")[..], row);
         let moved = drawn.texts.iter().filter(|text| text.0.starts_with("B → ")).count();
         let caption = (PICTURE.caption)(&player.frame(), Lang::En);
         assert_eq!(
@@ -71,7 +72,9 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
 fn shards_arrive_as_the_trace_tells() {
     let mut under_way = 0;
     for_each_frame(&mut player("shard-join"), 8, |frame| {
-        let (mut planned, mut begun, mut arrived) = (0, 0, 0);
+        let mut planned = 0;
+        let mut begun = 0;
+        let mut arrived = 0;
         for event in frame.trace().until(frame.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
             match **incident {
@@ -83,7 +86,8 @@ fn shards_arrive_as_the_trace_tells() {
         }
         let owners = super::owners_of(frame).unwrap();
         let missing = owners.items.iter().filter(|draw_item| draw_item.state == State::Missing).count();
-        assert_eq!((missing, owners.transfers.len()), (planned - arrived, begun - arrived));
+        assert_eq!(missing, planned - arrived);
+        assert_eq!(owners.transfers.len(), begun - arrived);
         let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
         assert_eq!((PICTURE.caption)(frame, Lang::En).detail.contains(&format!("to move: {missing}.")), missing > 0);

@@ -33,7 +33,8 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
     wheel.arcs(pen, wheel.radius, band, &|step| Some(colour(*after.get(step)?)));
     let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED);
     wheel.arcs(pen, wheel.radius + band, band * 0.7, &changed);
-    let (mut dots, pitch) = (Dots::default(), band * if owners.items.len() > 120 { 0.55 } else { 0.8 });
+    let mut dots = Dots::default();
+    let pitch = band * if owners.items.len() > 120 { 0.55 } else { 0.8 };
     let lanes = if owners.items.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
     for (place, draw_item) in owners.items.iter().enumerate() {
         dots.add_item(
@@ -92,7 +93,9 @@ impl Wheel {
 
     /// Steps of one colour are one path. No arc is longer than a quarter, as SVG has none that closes.
     fn arcs(self, pen: &mut SvgBuilder, radius: f64, thickness: f64, colour_at: &dyn Fn(usize) -> Option<Colour>) {
-        let (mut paths, mut start, written): (Vec<(Colour, String)>, _, _) = (Vec::new(), 0, number(radius));
+        let mut paths: Vec<(Colour, String)> = Vec::new();
+        let mut start = 0;
+        let written = number(radius);
         for end in (1..=STEPS).filter(|end| end % (STEPS / 4) == 0 || colour_at(*end) != colour_at(end - 1)) {
             if let Some(colour) = colour_at(start) {
                 let place = paths.iter().position(|path| path.0 == colour).unwrap_or_else(|| {
@@ -111,8 +114,10 @@ impl Wheel {
     /// The number that matters, within a free radius.
     fn middle(self, pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, free: f64) {
         let (colour, [value, what, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
-        let (size, is_large) = ((free * 0.3).clamp(20.0, 56.0), free >= 120.0);
-        let (x, y) = (self.middle.0, self.middle.1 - if is_large { free * 0.36 } else { 4.0 });
+        let size = (free * 0.3).clamp(20.0, 56.0);
+        let is_large = free >= 120.0;
+        let x = self.middle.0;
+        let y = self.middle.1 - if is_large { free * 0.36 } else { 4.0 };
         let kind = TextStyle::new(if is_large { 15.0 } else { 11.0 }, Colour::Text).middle();
         keyed_group(pen, "figure", (x, y), |pen| {
             pen.text(0.0, 0.0, TextStyle::new(size, colour).bold().middle(), &value)
@@ -132,9 +137,10 @@ impl Wheel {
 /// The points before and after a thing, unrolled and evenly spaced.
 fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, draw_item: &RingItem, area: Area) {
     let points = &owners.points[1];
-    let (next, count) =
-        (points.partition_point(|point| point.0 < draw_item.position), if area.width < 240.0 { 3 } else { 4 });
-    let (each, y) = (area.width / count as f64, area.y + 40.0);
+    let next = points.partition_point(|point| point.0 < draw_item.position);
+    let count = if area.width < 240.0 { 3 } else { 4 };
+    let each = area.width / count as f64;
+    let y = area.y + 40.0;
     for place in (0..count).rev() {
         let node = points[(next + points.len() - 1 + place) % points.len()].1;
         let x = area.x + each * (place as f64 + 0.5);

@@ -15,11 +15,12 @@ use switchyard_diagram::svg::Colour;
 
 /// The number that the picture is about: its colour, then itself, what it counts, and a note.
 pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &RecentPicks) -> (Colour, [String; 3]) {
-    let (noun, share) =
-        (lang.translate(owners.noun), |share| lang.fill(Text::BalancePercent, &[&format_percent(share)]));
-    let method = match owners.has_ring() {
-        true => fill_text(lang, Text::RingPoints, &[&owners.points[1].len()]),
-        false => owners.method.name(lang).to_owned(),
+    let noun = lang.translate(owners.noun);
+    let share = |share| lang.fill(Text::BalancePercent, &[&format_percent(share)]);
+    let method = if owners.has_ring() {
+        fill_text(lang, Text::RingPoints, &[&owners.points[1].len()])
+    } else {
+        owners.method.name(lang).to_owned()
     };
     if owners.has_changed() {
         let even = lang.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
@@ -90,9 +91,10 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         }
         _ => fill(Text::RingOwners, &[&owners.total, &lang.translate(owners.noun), &owners.members[1].len()]),
     };
-    let detail = match owners.is_bounded() && !recent.picks.is_empty() {
-        true => fill(Text::RingBounded, &[&overflow_count(frame, &recent), &recent.picks.len()]),
-        false => copying.unwrap_or_else(|| spread(frame, lang, owners)),
+    let detail = if owners.is_bounded() && !recent.picks.is_empty() {
+        fill(Text::RingBounded, &[&overflow_count(frame, &recent), &recent.picks.len()])
+    } else {
+        copying.unwrap_or_else(|| spread(frame, lang, owners))
     };
     StageCaption { text: said, detail }
 }
@@ -127,7 +129,8 @@ fn spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
 }
 
 fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
-    let (tally, data) = (&frame.view.tally, data(frame));
+    let tally = &frame.view.tally;
+    let data = data(frame);
     let said = match data {
         Some(data) => {
             fill_text(lang, Text::RingEndData, &[&format_percent(data.moved_share), &data.lost, &data.failed_reads])

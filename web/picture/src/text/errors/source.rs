@@ -68,7 +68,9 @@ const PANICS: [&str; 8] =
 /// The texts in quotes outside of comments, tests, panics and citations.
 fn texts(source: &str) -> Vec<String> {
     let source = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
-    let (mut found, mut open, mut at) = (Vec::new(), Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut open = Vec::new();
+    let mut at = 0;
     while let Some(letter) = source[at..].chars().next() {
         let rest = &source[at..];
         at += match letter {
@@ -101,7 +103,8 @@ fn texts(source: &str) -> Vec<String> {
 
 /// The text that begins here with its quotation mark, and how long it is in the source.
 fn parse_literal(source: &str) -> (String, usize) {
-    let (mut text, mut letters) = (String::new(), source.char_indices().skip(1).peekable());
+    let mut text = String::new();
+    let mut letters = source.char_indices().skip(1).peekable();
     while let Some((place, letter)) = letters.next() {
         match letter {
             '"' => return (text, place + 1),
@@ -134,10 +137,7 @@ fn shape(template: &str) -> String {
 fn files(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("the core lies beside the page") {
         let path = entry.expect("a listed file").path();
-        match path.is_dir() {
-            true => files(&path, found),
-            false => found.push(path),
-        }
+        if path.is_dir() { files(&path, found) } else { found.push(path) }
     }
 }
 
@@ -159,7 +159,8 @@ fn every_message_of_the_core_speaks_chinese() {
     all.extend(
         ["src/embed.rs", "../src/state/saved/file.rs"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).join(name)),
     );
-    let (mut missing, mut seen) = (BTreeSet::new(), 0);
+    let mut missing = BTreeSet::new();
+    let mut seen = 0;
     for path in all {
         let name = path.to_string_lossy().replace('\\', "/");
         let name = name.rsplit("/core/").next().unwrap_or_default().replacen("/src/", "/", 1);

@@ -55,7 +55,8 @@ fn check<F: Slot>(gaps: &mut Gaps) {
         let tests = leaf.split_once("#[cfg(test)]").map_or("", |(_, tests)| tests);
         gaps.require(tests.contains("#[test]") && tests.contains("assert"), key, "it has no case of its own");
         gaps.require(is_one_sentence(summary), key, "its summary is not one sentence");
-        let (name, line) = (policy_name::<F>(Lang::Zh, entry), policy_summary::<F>(Lang::Zh, entry));
+        let name = policy_name::<F>(Lang::Zh, entry);
+        let line = policy_summary::<F>(Lang::Zh, entry);
         gaps.require(!name.is_empty() && line.ends_with('。'), key, "it has no Chinese");
         let titled = |name: &&str| scenario_title(Lang::Zh, name).is_some();
         let names = SCENARIOS.iter().map(|(name, _)| *name).filter(titled);
@@ -85,5 +86,6 @@ fn every_policy_is_explained() {
 fn gaps_are_noticed() {
     assert_eq!(docs("//! One.\n//! Two.\nuse x;\n//! Three.\n"), "One. Two.");
     assert!(is_one_sentence("Gives each task to the next node in turn: needs to know nothing."));
-    assert!(!is_one_sentence("Gives each task to the next node. Needs to know nothing.") && !is_one_sentence("Turns."));
+    assert!(!is_one_sentence("Gives each task to the next node. Needs to know nothing."));
+    assert!(!is_one_sentence("Turns."));
 }

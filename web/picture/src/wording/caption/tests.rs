@@ -25,7 +25,8 @@ network: {{latency: {{fixed: 10ms}}}}
 #[test]
 fn a_refused_vote_is_told_with_its_reason() {
     let story = told_at("logs: {n2: [1, 1], n3: [1, 1]}\nscript: [{at: 10ms, timeout: n1}]", 25);
-    assert!(story.text == "n1 asks for votes." && story.detail.contains("log is behind"), "{story:?}");
+    assert!(story.text == "n1 asks for votes.", "{story:?}");
+    assert!(story.detail.contains("log is behind"), "{story:?}");
 }
 
 #[test]
@@ -40,7 +41,8 @@ fn a_timer_that_is_run_out_under_a_live_leader_is_not_blamed_on_silence() {
     let script = "script: [{at: 10ms, timeout: n1}, {at: 9s, timeout: n3}]";
     assert_eq!(told_at(script, 9_005).text, "n3 asks for votes.");
     let lost = told_at(script, 9_200);
-    assert!(lost.text == "n3 asked for votes and was not elected." && lost.detail.contains("refuses"), "{lost:?}");
+    assert!(lost.text == "n3 asked for votes and was not elected.", "{lost:?}");
+    assert!(lost.detail.contains("refuses"), "{lost:?}");
     assert_eq!(told_at(script, 15_000).text, "n1 leads in term 1.");
 }
 
@@ -137,7 +139,8 @@ fn moments(scenario: &Scenario) -> Vec<Time> {
 
 #[test]
 fn no_caption_of_a_cluster_contradicts_the_state_and_each_ending_is_its_own() {
-    let (mut faults, mut endings) = (Vec::new(), Vec::new());
+    let mut faults = Vec::new();
+    let mut endings = Vec::new();
     for (key, _) in builtin::TITLES {
         let scenario = builtin::scenario(key).unwrap();
         if PictureKind::of(&scenario) != PictureKind::Cluster {
@@ -157,5 +160,6 @@ fn no_caption_of_a_cluster_contradicts_the_state_and_each_ending_is_its_own() {
             endings.push(ending);
         }
     }
-    assert!(faults.is_empty() && endings.len() > 20, "{}", faults.join("\n"));
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(endings.len() > 20, "{}", faults.join("\n"));
 }

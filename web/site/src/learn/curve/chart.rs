@@ -45,8 +45,8 @@ impl Chart<'_> {
     /// As SVG.
     pub fn draw(&self, width: u32, lang: Lang) -> String {
         let points = || self.series.iter().flat_map(|series| &series.points);
-        let (xs, ys) =
-            (self.x.ticks(points().map(|point| point.0)), self.y.ticks(points().map(|point| point.1).chain([0.0])));
+        let xs = self.x.ticks(points().map(|point| point.0));
+        let ys = self.y.ticks(points().map(|point| point.1).chain([0.0]));
         let series: Vec<_> = (0..self.series.len()).map(|index| self.line(index)).collect();
         let span = (xs[0].0, xs[xs.len() - 1].0);
         let chart =
@@ -59,7 +59,8 @@ impl Chart<'_> {
     }
 
     fn line(&self, index: usize) -> line::Series<'_, f64> {
-        let (series, colour) = (&self.series[index], Colour::class(index as u16));
+        let series = &self.series[index];
+        let colour = Colour::class(index as u16);
         let style = match index.checked_sub(self.series.iter().filter(|series| series.is_measured).count()) {
             Some(formula) => Style::line(colour, 2.0).dash(DASHES[formula % DASHES.len()]),
             None => Style::line(colour, 1.5).opacity(0.45),

@@ -53,7 +53,8 @@ impl Case {
             Some("participants") => commit::run(&text)?,
             _ => return Self::of_laboratory(&text, source),
         };
-        let (judged, headline) = (judge(recording, "")?, Some(headline));
+        let judged = judge(recording, "")?;
+        let headline = Some(headline);
         Ok(Self { judged, view: View::Messages, facts, headline, consistency: String::new(), link: None })
     }
 
@@ -145,7 +146,8 @@ impl Case {
         // The legend would call the events that a figure of clocks compares successes.
         let legend = if self.link.is_some() { legend } else { String::new() };
         let stops: String = stops.iter().map(|stop| format!("<li>{}</li>", escaped(&stop.sentence))).collect();
-        let (title, legend) = (lang.pick("The picture in words", "图的文字版"), escaped(&legend));
+        let title = lang.pick("The picture in words", "图的文字版");
+        let legend = escaped(&legend);
         format!("<details class=\"transcript\"><summary>{title}</summary><p>{legend}</p><ol>{stops}</ol></details>")
     }
 }

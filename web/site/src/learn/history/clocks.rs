@@ -65,7 +65,8 @@ impl Event<'_> {
     }
 
     fn label(&self, clock: Clock) -> String {
-        let (Self { name, physical_ms, lamport, .. }, vector) = (self, self.entries());
+        let Self { name, physical_ms, lamport, .. } = self;
+        let vector = self.entries();
         match clock {
             Clock::Hidden => (*name).to_owned(),
             Clock::Physical => format!("{name}: {physical_ms} ms"),
@@ -120,7 +121,8 @@ fn stamp_events<'a>(written: &'a ClocksSpec, messages: &[(usize, Option<usize>)]
     for (place, (name, process)) in written.events.iter().enumerate() {
         let lane = written.processes.iter().position(|(known, _)| known == process).context("no such process")?;
         let received = messages.iter().filter(|(_, received)| *received == Some(place)).map(|(sent, _)| &events[*sent]);
-        let (mut lamport, mut vector) = (0, vec![0; written.processes.len()]);
+        let mut lamport = 0;
+        let mut vector = vec![0; written.processes.len()];
         for cause in received.chain(events.iter().rfind(|event| event.lane == lane)) {
             lamport = cause.lamport.max(lamport);
             vector.iter_mut().zip(&cause.vector).for_each(|(own, heard)| *own = (*own).max(*heard));
@@ -146,15 +148,12 @@ fn facts(events: &[Event<'_>], clock: Clock) -> Facts {
 fn headline([one, other]: [&Event<'_>; 2], clock: Clock) -> Text {
     let (first, second) = if other.is_before(one) { (other, one) } else { (one, other) };
     let (a, b) = (first.name, second.name);
-    match first.is_before(second) {
-        true if clock == Clock::Physical && first.physical_ms > second.physical_ms => {
-            text!(
-                "{a} happens before {b}, yet {b} has the earlier timestamp.",
-                "{a} 先发生于 {b}，{b} 的时间戳却更早。"
-            )
-        }
-        true => text!("{a} happens before {b}.", "{a} 先发生于 {b}。"),
-        false => text!("{a} and {b} are concurrent.", "{a} 与 {b} 并发。"),
+    if !first.is_before(second) {
+        text!("{a} and {b} are concurrent.", "{a} 与 {b} 并发。")
+    } else if clock == Clock::Physical && first.physical_ms > second.physical_ms {
+        text!("{a} happens before {b}, yet {b} has the earlier timestamp.", "{a} 先发生于 {b}，{b} 的时间戳却更早。")
+    } else {
+        text!("{a} happens before {b}.", "{a} 先发生于 {b}。")
     }
 }
 
@@ -169,7 +168,9 @@ mod tests {
         let (recording, facts, headline) = run(text).unwrap();
         let labels: Vec<_> = recording.marks.iter().map(|mark| &mark.text.en).collect();
         assert_eq!(labels, ["a: 1 (1,0)", "b: 2 (2,0)", "c: 1 (0,1)", "d: 3 (2,2)", "e: 3 (3,0)"]);
-        assert!(facts["a before d"] && facts["c lower e"] && !facts["c before e"]);
+        assert!(facts["a before d"]);
+        assert!(facts["c lower e"]);
+        assert!(!facts["c before e"]);
         assert_eq!(headline.en, "c and e are concurrent.");
         for (clock, carried) in [("lamport", "t = 2"), ("vector", "V = (2,0)")] {
             assert_eq!(run(&text.replace("both", clock)).unwrap().0.messages[0].label, carried);

@@ -37,7 +37,8 @@ type Disks = Vec<Option<Record>>;
 /// The model keeps its states to itself, so their disks are told from the steps that lead to them.
 fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
     let record = |decision| if decision == Decision::Commit { Record::Commit } else { Record::Abort };
-    let (mut seen, mut open) = (BTreeMap::new(), vec![(model.start(), vec![None; model.lanes().len()])]);
+    let mut seen = BTreeMap::new();
+    let mut open = vec![(model.start(), vec![None; model.lanes().len()])];
     while let Some((state, disks)) = open.pop() {
         if seen.insert(state, disks.clone()).is_some() {
             continue;
@@ -45,7 +46,8 @@ fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
         for step in &steps {
-            let (lane, mut disks) = (model.tell(&state, step).lane, disks.clone());
+            let lane = model.tell(&state, step).lane;
+            let mut disks = disks.clone();
             disks[lane] = match *step {
                 Step::Prepare(_) => Some(Record::Prepared),
                 Step::Refuse(_) => Some(Record::Abort),
@@ -66,14 +68,17 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     let CommitSpec { participants, steps, hasty, explore } = from_text(text).map_err(|error| anyhow!("{error}"))?;
     let model = TwoPhaseCommit { managers: participants, hasty, ..TwoPhaseCommit::default() };
     let Protocol { nodes, recording, .. } = Protocol::run(model.lanes(), hasty, &steps)?;
-    let (all, disks): (_, Disks) = (reachable(&model), nodes.iter().map(|node| node.disk).collect());
+    let all = reachable(&model);
+    let disks: Disks = nodes.iter().map(|node| node.disk).collect();
     ensure!(all.values().any(|other| *other == disks), "the model has no state {disks:?}");
 
     let is_alike = |other: &&Disks| nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk);
     let [commit, abort] = [Record::Commit, Record::Abort]
         .map(|decision| all.values().filter(is_alike).any(|other| other[COORDINATOR] == Some(decision)));
-    let (states, broken) = (all.len(), all.values().filter(|other| !is_atomic(other)).count());
-    let (messages, is_locked) = (recording.messages.len(), nodes.iter().any(|node| node.lock_span.is_some()));
+    let states = all.len();
+    let broken = all.values().filter(|other| !is_atomic(other)).count();
+    let messages = recording.messages.len();
+    let is_locked = nodes.iter().any(|node| node.lock_span.is_some());
     let verdicts = [
         ("blocked", commit && abort),
         ("can commit", commit && !abort),
@@ -134,7 +139,10 @@ mod tests {
         assert_eq!(labels, ["Prepare", "Yes", "Commit", "Ack"].map(|label| [label; 3]).concat());
         let told = recording.messages[6].arrived.unwrap();
         assert_eq!(recording.spans.iter().map(|it| (it.from, it.to)).collect::<Vec<_>>(), [(1, told); 3]);
-        assert!(facts["12 messages"] && facts["RM3 committed"] && facts["safe"] && !facts["locks held"]);
+        assert!(facts["12 messages"]);
+        assert!(facts["RM3 committed"]);
+        assert!(facts["safe"]);
+        assert!(!facts["locks held"]);
     }
 
     #[test]
@@ -148,7 +156,8 @@ mod tests {
         ];
         for (steps, expected) in cases {
             let (_, facts, _) = ran(2, false, steps).unwrap();
-            assert!(facts[expected] && facts["locks held"], "{steps}: {facts:?}");
+            assert!(facts[expected], "{steps}: {facts:?}");
+            assert!(facts["locks held"], "{steps}: {facts:?}");
         }
     }
 
@@ -163,7 +172,8 @@ mod tests {
                 let (_, facts, _) = ran(2, false, &format!("{before}, crash {node}, restart {node}, {after}")).unwrap();
                 let outcome = if moment >= commits_from { "committed" } else { "aborted" };
                 let are_alike = facts[&format!("RM1 {outcome}")] && facts[&format!("RM2 {outcome}")];
-                assert!(are_alike && !facts["locks held"], "{node} at {moment}: {facts:?}");
+                assert!(are_alike, "{node} at {moment}: {facts:?}");
+                assert!(!facts["locks held"], "{node} at {moment}: {facts:?}");
             }
         }
     }

@@ -92,13 +92,15 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
         format!("<fieldset class=\"knob\"><legend>{}</legend>{}</fieldset>", said(say), options.collect::<String>())
     };
     let goal = |(goal, is_met): (&Goal, &bool)| {
-        let (class, sign, name) = match is_met {
-            true => ("met", '✓', lang.pick("met", "已达成")),
-            false => ("unmet", '✗', lang.pick("not met", "未达成")),
+        let (class, sign, name) = if *is_met {
+            ("met", '✓', lang.pick("met", "已达成"))
+        } else {
+            ("unmet", '✗', lang.pick("not met", "未达成"))
         };
         format!("<li><b class=\"{class}\" role=\"img\" aria-label=\"{name}\">{sign}</b> {}</li>", said(&goal.say))
     };
-    let (mut goals, mut pictures) = (String::new(), String::new());
+    let mut goals = String::new();
+    let mut pictures = String::new();
     for (number, Attempt { chosen, case, met }) in attempts.iter().enumerate() {
         let places: Vec<_> = chosen.iter().map(u8::to_string).collect();
         let marks = format!("data-chosen=\"{}\"{}", places.join(","), if number == 0 { "" } else { " hidden" });

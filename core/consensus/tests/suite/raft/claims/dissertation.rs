@@ -45,7 +45,8 @@ fn pre_vote_changes_no_persistent_state() {
     assert_eq!(cluster.ids().map(|id| cluster.disk(id).clone()).collect::<Vec<_>>(), before);
     cluster.time_out(id(0));
     cluster.settle();
-    assert_eq!((cluster.role(id(0)), cluster.term(id(0))), (Role::Leader, 4));
+    assert_eq!(cluster.role(id(0)), Role::Leader);
+    assert_eq!(cluster.term(id(0)), 4);
 }
 
 /// 6.2: "a leader steps down if an election timeout elapses without a successful round of heartbeats to a majority".
@@ -77,7 +78,8 @@ fn stickiness_no_vote_while_a_leader_is_heard() {
     cluster.elect(id(0));
     cluster.time_out(id(2));
     cluster.settle();
-    assert_eq!((cluster.term(id(1)), cluster.role(id(0))), (1, Role::Leader));
+    assert_eq!(cluster.term(id(1)), 1);
+    assert_eq!(cluster.role(id(0)), Role::Leader);
     assert!(cluster.notes.iter().any(|(_, why)| matches!(why, Why::Voted { rule: VoteRule::LeaderAlive, .. })));
     // Once the leader is silent for the shortest timeout, votes are given again.
     cluster.fire(id(1), Timer::Stickiness);
@@ -97,7 +99,8 @@ fn transfer_the_target_is_brought_up_to_date_and_leads() {
     assert!(!cluster.network.iter().any(|envelope| matches!(envelope.message, Message::TimeoutNow { .. })));
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
-    assert_eq!((cluster.leader(), cluster.term(id(2))), (Some(id(2)), 2));
+    assert_eq!(cluster.leader(), Some(id(2)));
+    assert_eq!(cluster.term(id(2)), 2);
 }
 
 /// 3.10: meanwhile the leader takes no proposals; "if [...] not complete after about an election timeout, the prior
@@ -148,7 +151,8 @@ fn lease_the_leader_answers_alone_while_it_lasts() {
     let read = cluster.read(id(0));
     assert_eq!(cluster.answer(read), None);
     cluster.settle();
-    assert!(cluster.answer(read).is_some() && cluster.view(id(0)).lease);
+    assert!(cluster.answer(read).is_some());
+    assert!(cluster.view(id(0)).lease);
 }
 
 /// 6.4.1: the clock assumption, broken. The leader's clock stands still, so that its lease never ends, and it answers a
@@ -227,7 +231,8 @@ fn pipelining_is_bounded() {
         let envelope = cluster.network.remove(0);
         cluster.deliver(envelope);
     }
-    assert_eq!((most, cluster.commit(id(0))), (3, 21));
+    assert_eq!(most, 3);
+    assert_eq!(cluster.commit(id(0)), 21);
 }
 
 /// Messages that overtake one another cost a round, nothing else.
@@ -241,7 +246,8 @@ fn pipelining_survives_reordering() {
     }
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
-    assert_eq!((cluster.commit(id(0)), cluster.log(id(1)).len()), (7, 7));
+    assert_eq!(cluster.commit(id(0)), 7);
+    assert_eq!(cluster.log(id(1)).len(), 7);
 }
 
 /// 10.2.2: commands that come together are one batch: one write, one message a follower, one answer.
@@ -255,7 +261,8 @@ fn batching_commands_that_come_together_travel_together() {
     let proposed = cluster.answer(RequestId(77));
     assert!(matches!(proposed, Some(Response::Proposed { index: Index(2), .. })), "{proposed:?}");
     cluster.settle();
-    assert_eq!((cluster.commit(id(0)), cluster.machine(id(0)).done.len()), (10, 9));
+    assert_eq!(cluster.commit(id(0)), 10);
+    assert_eq!(cluster.machine(id(0)).done.len(), 9);
     // The same, each with its own answer.
     let proposal =
         |serial| Proposal { id: RequestId(80 + u64::from(serial)), stamp: Cluster::stamp(1, serial), command: serial };

@@ -39,10 +39,12 @@ fn a_deposed_leader_follows() {
     cluster.elect(id(0));
     cluster.time_out(id(1));
     cluster.settle_among(&[1, 2]);
-    assert_eq!((cluster.role(id(0)), cluster.role(id(1))), (Role::Leader, Role::Leader));
+    assert_eq!(cluster.role(id(0)), Role::Leader);
+    assert_eq!(cluster.role(id(1)), Role::Leader);
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
-    assert_eq!((cluster.role(id(0)), cluster.term(id(0))), (Role::Follower, 2));
+    assert_eq!(cluster.role(id(0)), Role::Follower);
+    assert_eq!(cluster.term(id(0)), 2);
 }
 
 /// "If a server receives a request with a stale term number, it rejects the request."
@@ -79,5 +81,6 @@ fn the_answer_to_a_stale_append_is_not_taken_for_one_to_a_new_one() {
     cluster.lose_everything();
     cluster.deliver(late);
     cluster.settle();
-    assert_eq!((cluster.role(id(0)), cluster.answer(read)), (Role::Leader, None));
+    assert_eq!(cluster.role(id(0)), Role::Leader);
+    assert_eq!(cluster.answer(read), None);
 }

@@ -37,7 +37,9 @@ fn a_candidate_increments_its_term_votes_for_itself_and_asks_all() {
     let mut cluster = Cluster::new(5, Params::paper());
     cluster.time_out(id(2));
     let view = cluster.view(id(2));
-    assert_eq!((view.role, view.current_term.0, view.voted_for), (Role::Candidate, 1, Some(id(2))));
+    assert_eq!(view.role, Role::Candidate);
+    assert_eq!(view.current_term.0, 1);
+    assert_eq!(view.voted_for, Some(id(2)));
     assert_eq!(view.votes.granted, set(&[2]));
     assert_eq!(cluster.network.iter().map(|envelope| envelope.to).collect::<Vec<_>>(), [id(0), id(1), id(3), id(4)]);
 }
@@ -80,7 +82,8 @@ fn a_vote_survives_a_crash() {
     cluster.restart(id(2));
     cluster.time_out(id(1));
     cluster.settle_among(&[1, 2]);
-    assert_eq!((cluster.view(id(2)).voted_for, cluster.role(id(1))), (Some(id(0)), Role::Candidate));
+    assert_eq!(cluster.view(id(2)).voted_for, Some(id(0)));
+    assert_eq!(cluster.role(id(1)), Role::Candidate);
 }
 
 /// Figure 2: storage is updated before responding to RPCs.
@@ -119,7 +122,9 @@ fn a_candidate_recognizes_a_leader_of_its_term() {
     cluster.time_out(id(1));
     cluster.settle_if(|envelope| envelope.from != id(1));
     let view = cluster.view(id(1));
-    assert_eq!((view.role, view.leader, view.voted_for), (Role::Follower, Some(id(0)), Some(id(1))));
+    assert_eq!(view.role, Role::Follower);
+    assert_eq!(view.leader, Some(id(0)));
+    assert_eq!(view.voted_for, Some(id(1)));
 }
 
 /// "If the term in the RPC is smaller than the candidate's current term, then the candidate rejects the RPC and
@@ -132,7 +137,8 @@ fn a_candidate_rejects_a_leader_of_an_earlier_term() {
     cluster.lose_everything();
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle_if(|envelope| envelope.to == id(1));
-    assert_eq!((cluster.role(id(1)), cluster.term(id(1))), (Role::Candidate, 2));
+    assert_eq!(cluster.role(id(1)), Role::Candidate);
+    assert_eq!(cluster.term(id(1)), 2);
 }
 
 /// "If many followers become candidates at the same time, votes could be split so that no candidate obtains a
@@ -148,7 +154,8 @@ fn a_split_vote_elects_nobody_and_is_followed_by_another_election() {
     assert!(cluster.ids().all(|id| cluster.term(id) == 1));
     cluster.time_out(id(0));
     cluster.settle();
-    assert_eq!((cluster.leader(), cluster.term(id(0))), (Some(id(0)), 2));
+    assert_eq!(cluster.leader(), Some(id(0)));
+    assert_eq!(cluster.term(id(0)), 2);
 }
 
 /// "Election timeouts are chosen randomly from a fixed interval (e.g., 150-300ms). [...] Each candidate restarts its
@@ -168,8 +175,10 @@ fn election_timeouts_are_drawn_from_an_interval_and_drawn_again_for_each_electio
 fn a_leader_has_no_election_timer() {
     let mut cluster = Cluster::new(1, Params::paper());
     cluster.time_out(id(0));
-    assert_eq!((cluster.role(id(0)), cluster.timer(id(0), Timer::Election)), (Role::Leader, None));
+    assert_eq!(cluster.role(id(0)), Role::Leader);
+    assert_eq!(cluster.timer(id(0), Timer::Election), None);
     cluster.fire(id(0), Timer::Election);
-    assert_eq!((cluster.role(id(0)), cluster.term(id(0))), (Role::Leader, 1));
+    assert_eq!(cluster.role(id(0)), Role::Leader);
+    assert_eq!(cluster.term(id(0)), 1);
     assert!(!matches!(cluster.network.first().map(|e| &e.message), Some(Raft::RequestVote { .. })));
 }

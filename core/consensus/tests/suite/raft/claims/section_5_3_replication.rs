@@ -12,7 +12,8 @@ fn a_command_is_appended_sent_on_and_applied_once_a_majority_has_it() {
     cluster.elect(id(0));
     cluster.propose(id(0), 7);
     assert_eq!(cluster.network.len(), 4);
-    assert_eq!((cluster.log(id(0)).len(), cluster.commit(id(0))), (2, 1));
+    assert_eq!(cluster.log(id(0)).len(), 2);
+    assert_eq!(cluster.commit(id(0)), 1);
     cluster.settle_among(&[0, 1]);
     assert!(cluster.machine(id(0)).done.is_empty());
     cluster.fire(id(0), Timer::Heartbeat);
@@ -28,7 +29,8 @@ fn followers_learn_of_commits_with_the_next_append() {
     cluster.elect(id(0));
     cluster.propose(id(0), 7);
     cluster.settle();
-    assert_eq!((cluster.commit(id(0)), cluster.commit(id(1))), (2, 1));
+    assert_eq!(cluster.commit(id(0)), 2);
+    assert_eq!(cluster.commit(id(1)), 1);
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
     assert_eq!(cluster.commit(id(1)), 2);
@@ -59,7 +61,8 @@ fn a_commit_takes_what_is_before_with_it() {
     let mut cluster = Cluster::with_disks(vec![disk(2, &[1, 2, 2]), disk(2, &[1]), disk(2, &[1])], Params::paper());
     cluster.time_out(id(0));
     cluster.settle();
-    assert_eq!((cluster.log(id(0)), cluster.commit(id(0))), (vec![1, 2, 2, 3], 4));
+    assert_eq!(cluster.log(id(0)), vec![1, 2, 2, 3]);
+    assert_eq!(cluster.commit(id(0)), 4);
 }
 
 /// "If the follower does not find an entry in its log with the same index and term, then it refuses the new entries."
@@ -99,7 +102,9 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
         cluster.settle();
         // (a), (b), (e) and (f) are enough for a majority; (c) and (d) have better logs and refuse.
         let refused = cluster.notes.iter().filter(|(_, why)| matches!(why, Why::Voted { granted: false, .. })).count();
-        assert_eq!((cluster.role(id(0)), cluster.term(id(0)), refused), (Role::Leader, 8, 2));
+        assert_eq!(cluster.role(id(0)), Role::Leader);
+        assert_eq!(cluster.term(id(0)), 8);
+        assert_eq!(refused, 2);
         for follower in cluster.ids() {
             assert_eq!(cluster.log(follower), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8], "{follower}");
         }

@@ -67,7 +67,8 @@ fn figure_8() -> Cluster {
         };
         !of_term_4 && [id(0), id(1), id(2)].contains(&envelope.to)
     });
-    assert_eq!((cluster.log(id(1)), cluster.log(id(2))), (vec![1, 2], vec![1, 2]));
+    assert_eq!(cluster.log(id(1)), vec![1, 2]);
+    assert_eq!(cluster.log(id(2)), vec![1, 2]);
     cluster
 }
 
@@ -97,7 +98,8 @@ fn figure_8_d_it_can_still_be_overwritten() {
     cluster.fire(id(4), Timer::Heartbeat);
     cluster.settle();
     let overwritten = cluster.log(id(2));
-    assert_eq!((overwritten[..2].to_vec(), cluster.commit(id(2))), (vec![1, 3], 3));
+    assert_eq!(overwritten[..2].to_vec(), vec![1, 3]);
+    assert_eq!(cluster.commit(id(2)), 3);
 }
 
 /// Figure 8 (e): with an entry of the leader's own term on a majority everything before it is committed, and S5 cannot

@@ -38,7 +38,8 @@ fn a_follower_that_stored_and_did_not_answer_is_asked_again() {
     cluster.restart(id(1));
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
-    assert_eq!((cluster.commit(id(0)), cluster.log(id(1))), (2, vec![1, 1]));
+    assert_eq!(cluster.commit(id(0)), 2);
+    assert_eq!(cluster.log(id(1)), vec![1, 1]);
 }
 
 /// Figure 2: what is volatile is gone, what is persistent stays.
@@ -52,11 +53,13 @@ fn a_crash_keeps_term_vote_and_log_and_nothing_else() {
     cluster.crash(id(0), 0);
     cluster.restart(id(0));
     let after = cluster.view(id(0));
-    assert_eq!(
-        (after.current_term, after.voted_for, &after.log_terms),
-        (before.current_term, before.voted_for, &before.log_terms)
-    );
-    assert_eq!((after.role, after.leader, after.commit_index.0, after.last_applied.0), (Role::Follower, None, 0, 0));
+    assert_eq!(after.current_term, before.current_term);
+    assert_eq!(after.voted_for, before.voted_for);
+    assert_eq!(&after.log_terms, &before.log_terms);
+    assert_eq!(after.role, Role::Follower);
+    assert_eq!(after.leader, None);
+    assert_eq!(after.commit_index.0, 0);
+    assert_eq!(after.last_applied.0, 0);
 }
 
 /// What was written and not yet durable is lost, and was never acknowledged.

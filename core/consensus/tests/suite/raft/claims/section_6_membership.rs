@@ -40,7 +40,8 @@ fn a_configuration_counts_from_when_it_is_in_the_log() {
     let mut cluster = grown(2, Params::paper());
     cluster.change(id(0), joint(&[2, 3, 4]));
     let view = cluster.view(id(0));
-    assert!(view.membership.is_joint() && view.membership_index > view.commit_index);
+    assert!(view.membership.is_joint());
+    assert!(view.membership_index > view.commit_index);
     assert_eq!(view.peers.iter().map(|peer| peer.id).collect::<ReplicaSet>(), set(&[1, 2, 3, 4]));
 }
 
@@ -85,7 +86,8 @@ fn the_leader_goes_on_to_the_new_configuration() {
     heartbeat(&mut cluster, id(0));
     for replica in cluster.ids() {
         let view = cluster.view(replica);
-        assert_eq!((view.membership.voters, view.membership.is_joint()), (set(&[0, 1, 2, 3, 4]), false));
+        assert_eq!(view.membership.voters, set(&[0, 1, 2, 3, 4]));
+        assert!(!view.membership.is_joint());
         assert_eq!(cluster.machine(replica), cluster.machine(id(0)));
     }
 }
@@ -130,9 +132,11 @@ fn a_leader_outside_the_new_configuration_leads_until_it_is_committed() {
     let before = cluster.commit(id(0));
     // Of the two voters left one is not a majority, though with the leader it would be two of three.
     cluster.settle_among(&[0, 1]);
-    assert_eq!((cluster.commit(id(0)), cluster.role(id(0))), (before, Role::Leader));
+    assert_eq!(cluster.commit(id(0)), before);
+    assert_eq!(cluster.role(id(0)), Role::Leader);
     heartbeat(&mut cluster, id(0));
-    assert_eq!((cluster.commit(id(0)), cluster.role(id(0))), (before + 1, Role::Follower));
+    assert_eq!(cluster.commit(id(0)), before + 1);
+    assert_eq!(cluster.role(id(0)), Role::Follower);
     cluster.time_out(id(0));
     assert_eq!(cluster.role(id(0)), Role::Follower);
     cluster.time_out(id(1));
@@ -206,7 +210,8 @@ fn a_server_outside_its_latest_configuration_still_campaigns_until_that_is_commi
     cluster.settle();
     heartbeat(&mut cluster, id(0));
     // It led until C-new was committed, and is of no more use.
-    assert_eq!((cluster.leader(), cluster.commit(id(3))), (None, 4));
+    assert_eq!(cluster.leader(), None);
+    assert_eq!(cluster.commit(id(3)), 4);
     cluster.time_out(id(0));
     assert_eq!(cluster.role(id(0)), Role::Follower);
 }
@@ -223,7 +228,8 @@ fn a_configuration_that_is_overwritten_is_reverted() {
     heartbeat(&mut cluster, id(1));
     heartbeat(&mut cluster, id(1));
     let view = cluster.view(id(0));
-    assert_eq!((view.membership.voters, view.membership.is_joint()), (set(&[0, 1, 2]), false));
+    assert_eq!(view.membership.voters, set(&[0, 1, 2]));
+    assert!(!view.membership.is_joint());
     assert!(cluster.notes.iter().any(|(_, why)| matches!(why, Why::MembershipReverted { .. })));
 }
 

@@ -30,7 +30,8 @@ fn a_snapshot_takes_the_place_of_the_log() {
     for replica in [id(0), id(1)] {
         let view = cluster.view(replica);
         assert_eq!(view.snapshot, Some((Index(20), Term(1))));
-        assert_eq!((view.first_index, view.last_index), (Index(21), Index(26)));
+        assert_eq!(view.first_index, Index(21));
+        assert_eq!(view.last_index, Index(26));
     }
 }
 
@@ -39,7 +40,8 @@ fn a_snapshot_takes_the_place_of_the_log() {
 #[test]
 fn an_empty_log_after_a_snapshot_still_knows_its_last_entry() {
     let mut cluster = busy(9, snapshots(10));
-    assert_eq!((cluster.log(id(0)).len(), cluster.view(id(0)).last_index), (0, Index(10)));
+    assert_eq!(cluster.log(id(0)).len(), 0);
+    assert_eq!(cluster.view(id(0)).last_index, Index(10));
     cluster.propose(id(0), 9);
     cluster.settle();
     assert_eq!(cluster.log(id(1)), [1]);
@@ -111,7 +113,8 @@ fn entries_after_the_snapshot_are_retained() {
         // The state is of another cluster: only the log is looked at.
         other.deliver(crate::raft::cluster::Envelope { from: id(0), to: id(1), message: snapshot.clone() });
         let view = other.view(id(1));
-        assert_eq!((view.snapshot, view.commit_index), (Some((Index(10), Term(1))), Index(10)));
+        assert_eq!(view.snapshot, Some((Index(10), Term(1))));
+        assert_eq!(view.commit_index, Index(10));
         assert_eq!(other.log(id(1)).len(), kept, "{log:?}");
     }
     cluster.settle();
@@ -146,7 +149,8 @@ fn a_restart_goes_on_from_the_snapshot() {
     cluster.crash(id(1), 0);
     cluster.restart(id(1));
     let view = cluster.view(id(1));
-    assert_eq!((view.commit_index, view.last_applied), (Index(20), Index(20)));
+    assert_eq!(view.commit_index, Index(20));
+    assert_eq!(view.last_applied, Index(20));
     assert_eq!(cluster.machine(id(1)).applied, Index(20));
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();

@@ -11,10 +11,12 @@ fn a_leader_decides_once_an_entry_of_its_term_is_committed() {
     let mut cluster = Cluster::with_disks(vec![disk(1, &[1]), disk(1, &[1]), disk(1, &[1])], Params::paper());
     cluster.time_out(id(0));
     cluster.settle_if(|envelope| !matches!(envelope.message, Message::AppendEntries { .. }));
-    assert_eq!((cluster.role(id(0)), cluster.decides.len()), (Role::Leader, 0));
+    assert_eq!(cluster.role(id(0)), Role::Leader);
+    assert_eq!(cluster.decides.len(), 0);
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
-    assert_eq!((cluster.decides.clone(), cluster.commit(id(0))), (vec![(id(0), Term(2))], 2));
+    assert_eq!(cluster.decides.clone(), vec![(id(0), Term(2))]);
+    assert_eq!(cluster.commit(id(0)), 2);
 }
 
 /// "If the client's first choice is not the leader, that server will reject the client's request and supply information
@@ -55,7 +57,8 @@ fn a_new_leader_commits_an_empty_entry() {
     let mut cluster = Cluster::with_disks(disks, Params::paper());
     cluster.time_out(id(0));
     cluster.settle();
-    assert_eq!((cluster.log(id(0)), cluster.commit(id(0))), (vec![1, 1, 2], 3));
+    assert_eq!(cluster.log(id(0)), vec![1, 1, 2]);
+    assert_eq!(cluster.commit(id(0)), 3);
 }
 
 /// "A leader must check whether it has been deposed before processing a read-only request": it exchanges heartbeat
@@ -100,7 +103,8 @@ fn a_deposed_leader_answers_no_read() {
     cluster.settle_among(&[1, 2]);
     cluster.propose(id(1), 5);
     cluster.settle_among(&[1, 2]);
-    assert_eq!((cluster.role(id(0)), cluster.commit(id(1))), (Role::Leader, 3));
+    assert_eq!(cluster.role(id(0)), Role::Leader);
+    assert_eq!(cluster.commit(id(1)), 3);
     let read = cluster.read(id(0));
     assert_eq!(cluster.answer(read), None);
     cluster.settle();
@@ -130,7 +134,8 @@ fn a_follower_reads_at_the_leaders_index() {
     cluster.propose(id(0), 3);
     cluster.settle();
     // The follower has the entry and does not know that it is committed.
-    assert_eq!((cluster.commit(id(0)), cluster.commit(id(2))), (2, 1));
+    assert_eq!(cluster.commit(id(0)), 2);
+    assert_eq!(cluster.commit(id(2)), 1);
     let read = cluster.read(id(2));
     cluster.settle();
     assert_eq!(cluster.answer(read), Some(Response::ReadAt { id: read, index: Index(2) }));

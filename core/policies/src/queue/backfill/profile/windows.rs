@@ -94,16 +94,19 @@ impl Search<'_> {
     fn up_to(&self, last: StepIndex, mut bounds: Option<&mut [Duration]>) -> Option<Time> {
         let blocks = &self.profile.blocks[..=last.block];
         // The search has come to `next`; `longest` is of the windows that touch its block before it.
-        let (mut next, mut longest) = (StepIndex { block: 0, step: 0 }, Duration::ZERO);
+        let mut next = StepIndex { block: 0, step: 0 };
+        let mut longest = Duration::ZERO;
         loop {
             let passed = match &bounds {
                 Some(bounds) => bounds.get(next.block..blocks.len())?.iter().position(|bound| *bound >= self.length),
                 None => blocks.get(next.block..)?.iter().position(|block| fits(&block.range().max, self.need)),
             }?;
             if passed > 0 {
-                (next, longest) = (StepIndex { block: next.block + passed, step: 0 }, Duration::ZERO);
+                next = StepIndex { block: next.block + passed, step: 0 };
+                longest = Duration::ZERO;
             }
-            let (block, mut carried) = (next.block, Duration::ZERO);
+            let block = next.block;
+            let mut carried = Duration::ZERO;
             while next.block == block {
                 let Some(passed) = blocks[block].steps[next.step..].iter().position(|step| self.fits(step)) else {
                     next = StepIndex { block: block + 1, step: 0 };
@@ -116,7 +119,8 @@ impl Search<'_> {
                 let start = self.start_of(next);
                 let Some(end) = self.end_of(next, start) else { return Some(start) };
                 let length = self.profile.step(end).at.since(start);
-                (next, longest) = (end, longest.max(length));
+                next = end;
+                longest = longest.max(length);
                 carried = if end.block > block { length } else { Duration::ZERO };
             }
             if let Some(bounds) = &mut bounds {
@@ -140,7 +144,8 @@ impl Search<'_> {
 
     /// When the window around a step begins.
     fn start_of(&self, place: StepIndex) -> Time {
-        let (blocks, mut start) = (&self.profile.blocks, self.profile.step(place).at);
+        let blocks = &self.profile.blocks;
+        let mut start = self.profile.step(place).at;
         let earlier = blocks[..place.block].iter().rev().map(|block| &block.steps[..]);
         for steps in std::iter::once(&blocks[place.block].steps[..place.step]).chain(earlier) {
             for step in steps.iter().rev() {
@@ -216,7 +221,8 @@ mod tests {
             let found = course.earliest_start(&need, Duration(length), Time(latest), Time(own));
             assert_eq!(found, expected, "seed {seed}, turn {turn}");
         }
-        assert!(most_blocks > 30 && course.blocks.len() < most_blocks / 2, "blocks are split and merged");
+        assert!(most_blocks > 30, "blocks are split and merged");
+        assert!(course.blocks.len() < most_blocks / 2, "blocks are split and merged");
     }
 
     #[test]

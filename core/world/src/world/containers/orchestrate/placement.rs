@@ -69,7 +69,8 @@ impl<'a> RoundBuilder<'a> {
         taints.order_by(Ord::cmp);
         taints.dedup();
         let round = PlacementRound { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
-        let (templates, containers) = (BTreeMap::new(), BTreeMap::new());
+        let templates = BTreeMap::new();
+        let containers = BTreeMap::new();
         let mut spots = Self { world, round, taints, templates, containers };
         let held = &dispatcher.orchestrator.held;
         for (state, member) in there() {

@@ -48,18 +48,12 @@ impl World {
         let daemons = self.services.daemon_nodes.iter();
         census.daemons =
             daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(there).collect())).gather();
-        let changes = match census.containers.is_down() {
-            true => stops(&census),
-            false => replica_changes(&census),
-        };
+        let changes = if census.containers.is_down() { stops(&census) } else { replica_changes(&census) };
         if !changes.is_empty() {
             return ReconcilePlan::of(changes);
         }
         let (changes, blocked) = self.drains(control, &census);
-        let mut plan = match changes.is_empty() {
-            true => self.placements(control, &census),
-            false => ReconcilePlan::of(changes),
-        };
+        let mut plan = if changes.is_empty() { self.placements(control, &census) } else { ReconcilePlan::of(changes) };
         if plan.steps.is_empty() {
             plan.steps = ReconcilePlan::of(self.milestones(control, &census)).steps;
         }
@@ -70,7 +64,8 @@ impl World {
     /// Containers that are moved off nodes that are drained, as far as budgets allow, and those that may not be.
     fn drains(&self, control: ReplicaId, census: &ContainerCensus) -> (Vec<ContainerCommand>, Vec<ProtectedView>) {
         let ledger = &self.control_nodes[control.index()].ledger;
-        let (mut changes, mut blocked) = (Vec::new(), Vec::new());
+        let mut changes = Vec::new();
+        let mut blocked = Vec::new();
         let movable = census.by_service.iter().enumerate().filter(|(place, _)| !census.setup[*place].is_daemon());
         for (place, containers) in movable {
             let spec = &census.setup[place].spec;
@@ -109,7 +104,8 @@ impl World {
         let mut spots = RoundBuilder::of(self, control, census, &[]);
         // While victims terminate, no container of lower priority takes their room.
         let leaving = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
-        let (mut victims, mut bar) = (Vec::new(), i32::MIN);
+        let mut victims = Vec::new();
+        let mut bar = i32::MIN;
         for (container, record) in waiting {
             let service = record.service;
             let kin = (service, if census.setup[service.index()].is_daemon() { record.replica } else { 0 });
@@ -147,7 +143,8 @@ impl World {
     /// The services of the containers on these nodes that the scheduler would find no other node for, one for each container.
     pub(in crate::world) fn unplaced_services(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
         let census = ContainerCensus::of(self.control_nodes[control.index()].ledger.containers(), &self.setup.services);
-        let (mut spots, mut unplaced_services) = (RoundBuilder::of(self, control, &census, nodes), Vec::new());
+        let mut spots = RoundBuilder::of(self, control, &census, nodes);
+        let mut unplaced_services = Vec::new();
         for (_, record) in census.containers.iter() {
             let moves = record.is_wanted() && !census.setup[record.service.index()].is_daemon();
             if moves
@@ -165,9 +162,12 @@ impl World {
         let mut changes = Vec::new();
         for (place, record) in census.containers.services().iter().enumerate() {
             let version = record.version;
-            let settled = census.count(place, |container| match census.setup[place].is_job() {
-                true => container.status == ContainerStatus::Completed,
-                false => container.is_ready() && container.version == version,
+            let settled = census.count(place, |container| {
+                if census.setup[place].is_job() {
+                    container.status == ContainerStatus::Completed
+                } else {
+                    container.is_ready() && container.version == version
+                }
             });
             let all = census.by_service[place].len();
             let done = settled >= record.replicas && all == usize::from(record.replicas) && settled > 0;

@@ -46,7 +46,8 @@ impl<'a> Draft<'_, 'a> {
 
     fn create(&mut self, replica: u16) {
         let version = self.census.containers.services()[self.service].version;
-        let (container, service) = (ContainerId(*self.next), ServiceId(self.service as u16));
+        let container = ContainerId(*self.next);
+        let service = ServiceId(self.service as u16);
         *self.next += 1;
         self.changes.push(ContainerCommand::Create { container, service, replica, version });
     }
@@ -72,10 +73,12 @@ impl<'a> Draft<'_, 'a> {
     /// So many of them, those first that are missed least: that wait, that are not ready, that came last.
     fn stop_some(&mut self, mut among: Vec<Listed<'a>>, count: usize, reason: StopReason) {
         let missed = |(container, record): &Listed| {
-            let class = match () {
-                () if record.node.is_none() => 0,
-                () if !record.is_ready() => 1,
-                () => 2,
+            let class = if record.node.is_none() {
+                0
+            } else if !record.is_ready() {
+                1
+            } else {
+                2
             };
             (class, u32::MAX - container.0)
         };
@@ -149,7 +152,8 @@ impl<'a> Draft<'_, 'a> {
     /// One on each node that takes it, called after the number of the node. Old ones go first, a few at a time.
     fn daemon(&mut self) {
         let nodes = self.census.daemons.get(&self.service).map_or(&[][..], Vec::as_slice);
-        let (desired, service) = (nodes.len() as u16, ServiceId(self.service as u16));
+        let desired = nodes.len() as u16;
+        let service = ServiceId(self.service as u16);
         if self.census.desired(self.service) != desired {
             self.changes.push(ContainerCommand::Fit { service, replicas: desired });
         }

@@ -54,7 +54,8 @@ impl World {
             }
             run.shift_checks(later);
             run.since = now;
-            let (phase, due) = (hosted.phase, later(hosted.due));
+            let phase = hosted.phase;
+            let due = later(hosted.due);
             match phase {
                 Phase::Running => self.arm_container(node, container),
                 phase => self.set_phase(node, container, phase, due),

@@ -56,7 +56,8 @@ pub(in crate::world) struct Check {
 
 impl Default for Check {
     fn default() -> Self {
-        let (next, timeout_at) = (Time::NEVER, Time::NEVER);
+        let next = Time::NEVER;
+        let timeout_at = Time::NEVER;
         Self {
             next,
             timeout_at,
@@ -91,7 +92,8 @@ impl Check {
 impl ContainerRun {
     /// Sets the first checks of a container that was just started.
     pub(super) fn begin_checks(&mut self, spec: &ServiceSpec) {
-        let (now, running) = (self.started, Duration::ZERO);
+        let now = self.started;
+        let running = Duration::ZERO;
         self.is_starting = self.serves_at > now && READINESS_GATES.iter().all(|kind| kind.of(spec).is_none());
         if let Some(startup) = &spec.startup {
             return self.checks[Kind::Startup as usize].begin(startup, running, now);
@@ -110,7 +112,9 @@ impl ContainerRun {
     /// Every check has passed before: the container was there when the run began.
     pub(super) fn pass_checks(&mut self) {
         for check in &mut self.checks {
-            (check.has_passed, check.is_passing, check.last_pass_at) = (true, true, self.started);
+            check.has_passed = true;
+            check.is_passing = true;
+            check.last_pass_at = self.started;
         }
     }
 
@@ -128,10 +132,12 @@ impl ContainerRun {
     pub(super) fn status(&self, spec: &ServiceSpec) -> ContainerStatus {
         let holds = |kind: Kind| kind.of(spec).is_none() || self.checks[kind as usize].is_passing;
         let broken = |health: &Health| self.checks[Kind::Health as usize].failures >= health.retries;
-        match () {
-            () if spec.health.as_ref().is_some_and(broken) => ContainerStatus::Unhealthy,
-            () if !self.is_starting && READINESS_GATES.into_iter().all(holds) => ContainerStatus::Ready,
-            () => ContainerStatus::Started,
+        if spec.health.as_ref().is_some_and(broken) {
+            ContainerStatus::Unhealthy
+        } else if !self.is_starting && READINESS_GATES.into_iter().all(holds) {
+            ContainerStatus::Ready
+        } else {
+            ContainerStatus::Started
         }
     }
 
@@ -185,9 +191,10 @@ impl World {
             return false;
         }
         check.timeout_at = Time::NEVER;
-        match !run.hung && run.serves_at <= now {
-            true => self.on_check_passed(node, container, (kind, &health), sink),
-            false => self.on_check_failed(node, container, (kind, &health), sink),
+        if !run.hung && run.serves_at <= now {
+            self.on_check_passed(node, container, (kind, &health), sink)
+        } else {
+            self.on_check_failed(node, container, (kind, &health), sink)
         }
     }
 
@@ -209,7 +216,8 @@ impl World {
         let check = &mut hosted.run.checks[kind as usize];
         check.failures = 0;
         check.passes += 1;
-        (check.has_passed, check.last_pass_at) = (true, now);
+        check.has_passed = true;
+        check.last_pass_at = now;
         check.is_passing |= check.passes >= health.successes;
         check.next = if check.is_passing { Time::NEVER } else { now + health.interval };
         if kind == Kind::Startup && check.is_passing {
@@ -241,7 +249,8 @@ impl World {
             return true;
         };
         let setup = &self.setup.services[hosted.service.index()];
-        let (before, stop) = (hosted.run.status(&setup.spec), setup.spec.stop);
+        let before = hosted.run.status(&setup.spec);
+        let stop = setup.spec.stop;
         let running = now.since(hosted.run.started);
         let check = &mut hosted.run.checks[kind as usize];
         check.next = now + check.next_delay(health, running);

@@ -45,7 +45,8 @@ impl World {
     pub(super) fn launch(&mut self, node: NodeId, container: ContainerId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let found = self.workers[node.index()].agent.hosted.iter().find(|hosted| hosted.id == container);
         let Some(hosted) = found else { return };
-        let (service, restarts) = (hosted.service, hosted.restarts);
+        let service = hosted.service;
+        let restarts = hosted.restarts;
         let mut run = self.new_run(hosted);
         let spec = &self.setup.services[service.index()].spec;
         run.begin_checks(spec);
@@ -65,9 +66,10 @@ impl World {
         let worker = &self.workers[node.index()];
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
         let run = &hosted.run;
-        let end = match self.setup.services[hosted.service.index()].is_job() {
-            true => run.since + worker.own_server.time_for(run.remaining),
-            false => Time::NEVER,
+        let end = if self.setup.services[hosted.service.index()].is_job() {
+            run.since + worker.own_server.time_for(run.remaining)
+        } else {
+            Time::NEVER
         };
         let fails = if run.hung { Time::NEVER } else { run.fails_at };
         let serves = if run.is_starting { run.serves_at } else { Time::NEVER };
@@ -80,7 +82,9 @@ impl World {
         let now = self.now;
         let worker = &self.workers[node.index()];
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
-        let (service, version, run) = (hosted.service, hosted.version, hosted.run);
+        let service = hosted.service;
+        let version = hosted.version;
+        let run = hosted.run;
         let is_job = self.setup.services[service.index()].is_job();
         if is_job && run.since + worker.own_server.time_for(run.remaining) <= now {
             return self.on_container_exit(node, container, Exit::Completed, sink);
@@ -118,7 +122,9 @@ impl World {
         let kind = EventKind::ContainerExited { container, node, exit };
         let cause = self.emit(sink, Site::Worker(node), None, kind);
         let Some(hosted) = self.hosted_container(node, container) else { return };
-        let (service, restarts, run) = (hosted.service, hosted.restarts, hosted.run);
+        let service = hosted.service;
+        let restarts = hosted.restarts;
+        let run = hosted.run;
         let ServiceSetup { spec, restart, .. } = &self.setup.services[service.index()];
         let policy = spec.restart.clone();
         let gives_up = *restart == RestartPolicy::Never || policy.retries.is_some_and(|retries| restarts >= retries);
