@@ -76,7 +76,7 @@ impl Sampler {
     }
 
     /// One draw: the nearest microsecond, at most [`LONGEST`].
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn sample(&self, rng: &mut Rng) -> Duration {
         match self.0 {
             Shape::Fixed(length) => length,

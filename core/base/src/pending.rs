@@ -143,7 +143,7 @@ impl<T: Copy> EventQueue<T> {
 
     /// The same as [`EventQueue::push`], and faster when the entries of a lane come nearly in the order in which they are due.
     #[doc(hidden)]
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push_in(&mut self, lane: Lane, at: Time, item: T) {
         let entry = Entry { at: at.0, order: self.next_order(lane.rank()) | NO_SLOT, item };
         // It has the rank of the others and is newer, so times alone decide.
@@ -175,7 +175,7 @@ impl<T: Copy> EventQueue<T> {
     }
 
     /// Adds something that may be cancelled. At most 16 million such may be pending at once.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
         let slot = self.free.pop().unwrap_or_else(|| {
             self.owners.push(SlotOwner::default());
@@ -191,7 +191,7 @@ impl<T: Copy> EventQueue<T> {
     /// The same as [`EventQueue::cancel`] and [`EventQueue::set`] with the rank and item that `id` was set with. A timeout that is put off
     /// again and again stays where it is in the heap, until it surfaces there.
     #[doc(hidden)]
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
         let Some(queued) = self.owner(id).filter(|holder| holder.queued_at <= at.0).map(|holder| holder.queued_order)
         else {
@@ -210,7 +210,7 @@ impl<T: Copy> EventQueue<T> {
     }
 
     /// Takes something back; true when it was still pending.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn cancel(&mut self, id: TimerId) -> bool {
         let Some(queued) = self.owner(id).map(|holder| holder.queued_order) else { return false };
         self.free_slot(id.0);

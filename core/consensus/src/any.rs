@@ -224,7 +224,7 @@ macro_rules! protocols {
         /// The handlers of [`Protocol`], for a [`Host`].
         #[doc(hidden)]
         impl<C: Value, S: Value> AnyReplica<C, S> {
-            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            #[cfg_attr(inline_hot_paths, inline(always))]
             pub fn host_message(host: impl Host<Self>, from: ReplicaId, message: AnyMessage<C, S>) {
                 match message {
                     $(AnyMessage::$Name(message) => {
@@ -242,7 +242,7 @@ macro_rules! protocols {
             }
 
             /// `params` names the protocol.
-            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            #[cfg_attr(inline_hot_paths, inline(always))]
             pub fn host_request(host: impl Host<Self>, params: &AnyParams, request: Request<C, S>) {
                 match params {
                     $(AnyParams::$Name(_) => {
@@ -254,7 +254,7 @@ macro_rules! protocols {
 
         impl<C: Value, S: Value> AnyMessage<C, S> {
             /// What kind of message it is.
-            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            #[cfg_attr(inline_hot_paths, inline(always))]
             pub fn name(&self) -> MessageName {
                 match self {
                     $(Self::$Name(message) => MessageName { protocol: Place::$Name as u8, kind: message.kind() }),+
@@ -388,7 +388,7 @@ macro_rules! protocols {
                 }
             }
 
-            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            #[cfg_attr(inline_hot_paths, inline(always))]
             fn status(&self) -> Status {
                 match self {
                     $(Self::$Name(hosted) => hosted.replica.status()),+
@@ -458,7 +458,7 @@ macro_rules! protocols {
                 }
             }
 
-            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            #[cfg_attr(inline_hot_paths, inline(always))]
             fn write(storage: &mut AnyStorage<C, S>, write: AnyWrite<C, S>) {
                 match write {
                     $(AnyWrite::$Name(write) => {

@@ -171,7 +171,7 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// The same for a write that is made in its place in the outbox, and only if it is kept.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn persist_with(&mut self, write: impl FnOnce() -> P::Write) {
         if self.keeps_all {
             self.put(|| Effect::Persist(write()));
@@ -185,7 +185,7 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Sends a message that is made in its place in the outbox: cheaper than one that is moved there.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn send_with(&mut self, to: ReplicaId, message: impl FnOnce() -> P::Message) {
         self.put(|| Effect::Send { to, message: message() });
     }
@@ -249,7 +249,7 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Makes room first, so that the effect is built in its place and not copied there.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn put(&mut self, effect: impl FnOnce() -> Effect<P>) {
         // After a loop the compiler knows that there is room, and drops the check in `push`.
         while self.effects.len() == self.effects.capacity() {

@@ -126,7 +126,7 @@ impl<C> Log<C> {
     }
 
     /// The entry at `index`.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
         match self.runs.last() {
             Some((first, Run::Own(entries))) if *first <= index => entries.get((index.0 - first.0) as usize),
@@ -212,7 +212,7 @@ impl<C> Log<C> {
     }
 
     /// The run that holds `index`.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn run_of(&self, index: Index) -> Option<usize> {
         if index <= self.base_index || index > self.last_index {
             return None;
@@ -231,7 +231,7 @@ impl<C> Log<C> {
 impl<C: Clone> Log<C> {
     /// Appends entries after `previous`, cutting whatever stood there; true when the memberships in the log are others now.
     /// `previous` is in the log or its base.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn append(&mut self, previous: Index, entries: Entries<C>) -> bool {
         // Most calls add one command of the last term. Inlined, it moves from its message to its place without a copy between.
         if previous == self.last_index

@@ -236,7 +236,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         self.storage.log.term_at(index)
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn entry(&self, index: Index) -> Option<&Entry<C>> {
         self.storage.log.get(index)
     }
@@ -324,7 +324,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Stores entries after `previous`; the members may be others then.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn persist_entries(&mut self, previous: Index, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
         out.persist_with(|| Write::Append { previous, entries: entries.clone() });
         if self.storage.log.append(previous, entries) {

@@ -90,7 +90,7 @@ impl Ledger {
     }
 
     /// Applies the command of a client that stands at `index` in the log, unless it was applied before.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn record(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
         match self.sessions.admit(stamp) {
             Admission::Fresh => {}
@@ -200,7 +200,7 @@ impl Ledger {
     }
 
     /// True when a command was recorded before, so that it changes nothing and may be acknowledged.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn knows(&self, command: &Command) -> bool {
         match *command {
             Command::Submit { task, .. } => self.records.is_forgotten(task) || self.get(task).is_some(),
@@ -232,7 +232,7 @@ impl Ledger {
     }
 
     /// The current attempt number, when a report carries one that can never be current again.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fences(&self, command: &Command) -> Option<u32> {
         let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) = *command else {
             return None;
@@ -299,7 +299,7 @@ impl Ledger {
         self.records.iter().filter(move |(_, record)| held(record))
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn submit(&mut self, task: TaskId, work: Duration) -> Outcome {
         let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
         // Tasks can be recorded in another order than they were numbered, because messages overtake each other.

@@ -451,7 +451,7 @@ impl World {
         self.steps - start
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn step_until(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
         let next = self.event_queue.peek();
         if next != Some(self.now) && self.must_decide() {

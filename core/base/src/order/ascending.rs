@@ -73,7 +73,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.slots[first..].iter().filter_map(entry)
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn insert(&mut self, key: K, value: V) {
         self.len += 1;
         match self.slots.last() {
@@ -128,7 +128,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     /// Where a key stands, or would stand.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn index(&self, key: K) -> Result<usize, usize> {
         match &self.slots[..] {
             [(first, _), ..] if *first == key => Ok(0),

@@ -51,7 +51,7 @@ impl<T> SliceQueue<T> {
         (self.popped_count < self.items.len()).then(|| &self.items[self.items.len() - 1])
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push(&mut self, item: T) {
         // After a loop the compiler knows that there is room, and drops the check in `push`.
         while self.items.len() == self.items.capacity() {

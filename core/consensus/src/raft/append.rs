@@ -6,7 +6,7 @@ use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Raft<C, S> {
     /// The sender leads this term.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn follow(&mut self, from: ReplicaId, out: &mut RaftOutbox<C, S>) {
         if self.role != Role::Follower || self.leader != Some(from) {
             self.become_follower(self.storage.current_term, Some(from), FollowReason::LeaderFound, out);

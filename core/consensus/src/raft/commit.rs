@@ -42,7 +42,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// A quorum has everything up to `index`.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn commit_reached(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         if index <= self.commit_index {
             return;
@@ -63,7 +63,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Commits up to `index`, and applies.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn commit(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let before = std::mem::replace(&mut self.commit_index, index);
         self.apply(index.min(self.storage.log.last_index()), out);
@@ -80,7 +80,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Applies what is committed up to `last`, a run of the log at a time.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn apply(&mut self, last: Index, out: &mut RaftOutbox<C, S>) {
         if !out.is_whole() {
             self.last_applied = last;

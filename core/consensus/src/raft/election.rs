@@ -16,7 +16,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.membership.votes(self.id) || was_voter()
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn set_election_timer(&self, out: &mut RaftOutbox<C, S>) {
         if self.may_campaign() {
             out.set_timer(Timer::Election, self.params.election_timeout_min, self.params.election_timeout_max);
@@ -24,7 +24,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// A leader of this term was heard: waiting begins anew.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn on_leader_heard(&mut self, out: &mut RaftOutbox<C, S>) {
         if out.is_whole() {
             self.set_election_timer(out);

@@ -114,7 +114,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Appends entries of its own term, and sends them on.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn append_as_leader(&mut self, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
         let previous = self.last_entry();
         self.persist_entries(previous.index, entries.clone(), out);
@@ -132,7 +132,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Sends what was just appended after `previous` to all peers as it is, when that is what every one of them lacks and
     /// all of it may be sent; false when some peer needs something else.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn send_fresh(&mut self, previous: LastEntry, entries: &Entries<C>, out: &mut RaftOutbox<C, S>) -> bool {
         let params = &self.params;
         let count = entries.len() as u64;

@@ -3,7 +3,7 @@
 use super::{Candidate, Event, Fingerprint};
 
 /// False where the size of the code matters more than its speed: on a page.
-const INLINES: bool = cfg!(any(not(target_arch = "wasm32"), fast_wasm));
+const INLINES: bool = cfg!(inline_hot_paths);
 
 /// Where events go.
 pub trait Sink {
@@ -87,7 +87,7 @@ impl<'a> AnySink<'a> {
     }
 
     /// The fingerprint, where nothing else takes the events.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fingerprint(&mut self) -> Option<&mut Fingerprint> {
         match &mut self.target {
             Target::Fingerprint(fingerprint) if INLINES => Some(fingerprint),

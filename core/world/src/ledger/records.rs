@@ -67,7 +67,7 @@ impl Records {
         self.recent.get_mut(index as usize)
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push(&mut self, record: Record) {
         if self.recent.len() > RECENT_MAX {
             self.share();
@@ -76,7 +76,7 @@ impl Records {
     }
 
     /// Forgets the oldest records as long as more than `kept` are left and they are so.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn forget_while(&mut self, kept: usize, is: fn(&Record) -> bool) {
         if self.forgotten != self.recent_start && !self.forget_shared_while(kept, is) {
             return;

@@ -7,7 +7,7 @@ use switchyard_trace::trace::{AnySink, Event, EventKind, Site};
 
 impl World {
     /// Tells what happened, and returns the event's number as the cause of what follows; `None` when the sink is off.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit(
         &mut self,
         sink: &mut AnySink<'_>,
@@ -19,7 +19,7 @@ impl World {
     }
 
     /// The same for an event that every task or message has. It is faster, and several times as much code.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit_routine(
         &mut self,
         sink: &mut AnySink<'_>,
@@ -37,7 +37,7 @@ impl World {
     }
 
     /// The same for the decision of a protocol, which makes notes only for a sink that is on.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: &AnyNote) -> Seq {
         let Some(fingerprint) = sink.fingerprint() else { return self.emit_whole(sink, site, cause, (*note).into()) };
         fingerprint.hash_head(self.next_seq, self.now, site, cause);
@@ -46,14 +46,14 @@ impl World {
         self.count_event()
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn emit_whole(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
         sink.emit(Event { seq: self.next_seq, at: self.now, site, cause, kind }, &self.candidates);
         self.count_event()
     }
 
     /// An event was emitted; returns its number.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn count_event(&mut self) -> Seq {
         let seq = self.next_seq;
         self.next_seq.0 += 1;

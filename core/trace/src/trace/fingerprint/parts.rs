@@ -24,7 +24,7 @@ macro_rules! fold {
 #[doc(hidden)]
 impl Fingerprint {
     /// The fields of an event before its kind.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_head(&mut self, seq: Seq, at: Time, site: Site, cause: Option<Seq>) {
         fold!(self: seq, at);
         self.hash_site(site);
@@ -32,7 +32,7 @@ impl Fingerprint {
     }
 
     /// Any kind. Those that every task or message has are inlined.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_kind(&mut self, kind: EventKind) {
         let tag = discriminant(&kind);
         match kind {
@@ -65,7 +65,7 @@ impl Fingerprint {
     }
 
     /// The kind that tells of a protocol's decision, without its box.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_note(&mut self, note: &AnyNote) {
         match note {
             AnyNote::Raft(why) => fold!(self: CONSENSUS, why),
@@ -73,14 +73,14 @@ impl Fingerprint {
         }
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_candidates(&mut self, candidates: &[Candidate]) {
         if !candidates.is_empty() {
             *self = self.with_each(candidates);
         }
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn hash_site(&mut self, site: Site) {
         let tag = discriminant(&site);
         match site {
@@ -91,7 +91,7 @@ impl Fingerprint {
         }
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn hash_message_kind(&mut self, what: MessageKind) {
         match what {
             MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => *self = self.with(what),

@@ -89,7 +89,7 @@ impl World {
     }
 
     /// If an entry is applied for the first time anywhere: why it was proposed.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn observe(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
         let plane = self.replicated_plane.as_mut().filter(|plane| index > plane.last_applied)?;
         plane.last_applied = index;

@@ -39,7 +39,7 @@ impl World {
     }
 
     /// Notes that a leader is asked for a command; true when it is congested and has proposed that in this term already.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn is_repetition(&mut self, control: ReplicaId, command: &Command) -> bool {
         let (task, attempt) = match *command {
             Command::Submit { task, .. } => (task, 0),

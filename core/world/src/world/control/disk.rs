@@ -56,7 +56,7 @@ impl Disk {
     }
 
     /// Takes a write, and says that it is durable.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn write(&mut self, write: Write) {
         if let Some(lie) = &mut self.unsynced {
             lie.buffer_write(&write);

@@ -65,7 +65,7 @@ impl ControlNode {
 
 impl World {
     /// A replica handles the message of a peer.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn step_on_message(
         &mut self,
         [from, control]: [ReplicaId; 2],

@@ -73,7 +73,7 @@ impl Replica {
 
 impl World {
     /// True when nothing more gets into the inbox there.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn is_inbox_full(&self, site: Site) -> bool {
         match site {
             Site::Control(control) => {
@@ -95,13 +95,13 @@ impl World {
         self.process_inbox(control);
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn reads_at_once(&self, control: ReplicaId) -> bool {
         self.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once())
     }
 
     /// [`World::receive`] for the message of a worker or the gateway. Messages are too large to be wrapped only to be unwrapped.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn receive_envelope(
         &mut self,
         control: ReplicaId,
@@ -116,7 +116,7 @@ impl World {
     }
 
     /// The same for the message of a peer.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn receive_packet(
         &mut self,
         control: ReplicaId,

@@ -68,7 +68,7 @@ impl World {
     }
 
     /// A node that serves and does not lead any more, or leads in another term, stops serving.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn check_leadership(
         &mut self,
         control: ReplicaId,

@@ -181,7 +181,7 @@ impl Replica {
     }
 
     /// True while it leads in this term, as far as it knows.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn leads_in(&self, term: Term) -> bool {
         self.process.as_ref().is_some_and(|process| {
             let status = process.status();

@@ -209,7 +209,7 @@ impl World {
     }
 
     /// The gateway received a task: have it recorded.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn on_submit(
         &mut self,
         control: ReplicaId,
@@ -311,7 +311,7 @@ impl World {
     }
 
     /// Tells the client that its task is done.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.replicated_plane.is_none()
             && !(self.resilience.is_some() && self.pass_reply(task, cause, sink))

@@ -35,7 +35,7 @@ pub(in crate::world) enum PacketContent {
 }
 
 impl PacketContent {
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn kind(&self) -> MessageKind {
         match self {
             Self::Protocol(message) => MessageKind::between_replicas(message.name()),
@@ -95,7 +95,7 @@ struct Route {
 
 impl World {
     /// Callers know the protocol, so that little is left of [`Content::kind`] when this is inlined.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send_packet(
         &mut self,
         from: ReplicaId,
@@ -147,7 +147,7 @@ impl World {
     }
 
     /// Counts one more packet on `link_index`, schedules its arrival, and returns the slot for it.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn schedule_packet(&mut self, link_index: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
         let slots = &mut self.replicated_plane.as_mut()?.packets.slots;
         self.network.link(link_index).in_flight_count += 1;

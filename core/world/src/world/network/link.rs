@@ -132,7 +132,7 @@ impl Network {
     }
 
     /// The message in a slot, with its link.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn message_and_link(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
         let flight = self.in_flight.get(slot)?;
         let link = &mut self.links[flight.link_index as usize];
@@ -140,14 +140,14 @@ impl Network {
     }
 
     /// The slot for one more message on `link_index`.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn vacant_slot(&mut self, link_index: u32) -> VacantSlot<'_, InFlight> {
         self.link(link_index).in_flight_count += 1;
         self.in_flight.vacant_slot()
     }
 
     /// A message is on its way no more.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn remove_message(&mut self, slot: u32) {
         if let Some(flight) = self.in_flight.remove(slot) {
             self.link(flight.link_index).in_flight_count -= 1;
@@ -160,7 +160,7 @@ impl Network {
     }
 
     /// True when a message arrives the moment it is sent.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_instant(&self, from: Site, to: Site) -> bool {
         self.latency.is_none() && (self.links.is_empty() && self.is_fault_free() || self.is_open(from, to))
     }
@@ -181,7 +181,7 @@ impl Network {
     }
 
     /// The number of the way between these ends.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn link_index(&mut self, ends: LinkKey) -> u32 {
         self.indices.get(ends).unwrap_or_else(|| self.add_link(ends))
     }
@@ -208,7 +208,7 @@ impl Network {
     }
 
     /// How long a message takes: the first draw for it from the network's random stream.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn draw_transit(&mut self, ends: LinkKey, now: Time) -> Duration {
         if let Some(mut rng) = self.common_rng(ends, now) {
             self.impairment_rng = Rng::stream(rng.bits(), "impaired");
@@ -218,7 +218,7 @@ impl Network {
     }
 
     /// The latency of a message, drawn from the caller's random stream; `None` when messages take no time.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn sample_latency(&self, rng: &mut Rng) -> Option<Duration> {
         self.latency.as_ref().map(|latency| latency.sample(rng))
     }

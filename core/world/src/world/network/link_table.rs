@@ -21,7 +21,7 @@ pub(in crate::world) struct LinkKey {
 }
 
 impl LinkKey {
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn of(from: Site, to: Site) -> Self {
         let is_outbound = matches!(from, Site::Gateway | Site::Control(_));
         let (hub, other, direction) = if is_outbound { (from, to, 0) } else { (to, from, INBOUND) };
@@ -53,7 +53,7 @@ impl LinkKey {
     }
 }
 
-#[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+#[cfg_attr(inline_hot_paths, inline(always))]
 fn kind_and_id(site: Site) -> (u32, u32) {
     match site {
         Site::Client(class) => (0, class.0.into()),

@@ -25,7 +25,7 @@ pub(in crate::world) struct VacantSlot<'a, T> {
 
 impl<T> VacantSlot<'_, T> {
     /// Returns the slot.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fill(self, value: T) -> u32 {
         *self.entry = Slot::Taken(value);
         self.slot
@@ -36,7 +36,7 @@ impl<T> Slots<T> {
     pub const EMPTY: Self = Self { slots: Vec::new(), free: 0 };
 
     /// Takes a slot. A value that is built after this call is written to its place without a copy.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn vacant_slot(&mut self) -> VacantSlot<'_, T> {
         let slot = self.free;
         if slot as usize == self.slots.len() {
@@ -59,7 +59,7 @@ impl<T> Slots<T> {
     }
 
     /// Frees a slot, and returns its value.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn remove(&mut self, slot: u32) -> Option<T> {
         self.get(slot)?;
         let next = std::mem::replace(&mut self.free, slot);

@@ -37,7 +37,7 @@ struct Impairment {
 
 impl World {
     /// Sends a message. Callers know its receiver, so that of the way there little is left when it is inlined.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send(
         &mut self,
         from: Site,
@@ -150,13 +150,13 @@ impl World {
         self.emit(sink, envelope.from, sent, EventKind::MessageDropped { message, what, reason: DropReason::Full });
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn emit_sent(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) -> Option<Seq> {
         let Envelope { from, to, ref body, cause } = *envelope;
         self.emit_routine(sink, from, cause, EventKind::MessageSent { to, due, what: body.kind(), task: body.task() })
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn schedule_message(&mut self, slot: u32, due: Time, is_idle: bool) {
         self.periodic_timers += usize::from(is_idle);
         self.event_queue.push_in(Lane::Transit, due, Timer::Deliver(slot));
@@ -273,7 +273,7 @@ impl World {
     }
 
     /// Hands a message to its receiver, under the control plane `none`. Only there can it arrive at once.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn deliver(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let cause = envelope.cause;
         match envelope.to {
@@ -294,7 +294,7 @@ impl World {
         }
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn deliver_replicated(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, cause } = *envelope;
         match (to, from) {
@@ -313,7 +313,7 @@ impl World {
     }
 
     /// The part of a message's latency that the regions of its ends add.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn region_latency(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
         match self.setup.region_latencies[..] {
             [within] => within,

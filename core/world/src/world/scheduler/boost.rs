@@ -11,7 +11,7 @@ use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
     /// A task came to a server: the next boost of its queue will touch it.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn schedule_boost(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
         if server.boost_timer == TimerId::NONE
@@ -23,7 +23,7 @@ impl World {
     }
 
     /// A task left a server: when it was the last, its boost is cancelled.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn cancel_boost(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
         if server.boost_timer != TimerId::NONE && !server.has_tasks() {
@@ -32,7 +32,7 @@ impl World {
     }
 
     /// A task is done: when it was the last, the central queue's boost is cancelled.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn cancel_central_boost(&mut self, control: ReplicaId) {
         let node = &mut self.control_nodes[control.index()];
         if node.dispatcher.boost_timer != TimerId::NONE && node.ledger.open().next().is_none() {

@@ -173,7 +173,7 @@ impl Dispatcher {
     }
 
     /// Marks the nodes that can be chosen for a task; true when there is one.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn mark_eligible(&mut self, demand: &Resources) -> bool {
         let rule = self.eligibility(demand);
         if self.no_capacity_for.is_some_and(|less| rule.need.fits(&less)) {
@@ -224,7 +224,7 @@ impl Dispatcher {
     }
 
     /// Counts a task among those given to a node; returns what it takes of it.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn reserve(&mut self, item: &Item, node: NodeId, now: Time) -> Resources {
         let need = self.need(&item.demand);
         let state = self.nodes.load_mut(node);
@@ -243,7 +243,7 @@ impl Dispatcher {
 
 impl World {
     /// A task was recorded.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn dispatch_submitted(
         &mut self,
         control: ReplicaId,
@@ -261,7 +261,7 @@ impl World {
     }
 
     /// A task that is recorded may run.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn dispatch_ready(
         &mut self,
         control: ReplicaId,
@@ -348,7 +348,7 @@ impl World {
     }
 
     /// Says what the work of a task is taken for, when it is dispatched for the first time.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn predict(&mut self, control: ReplicaId, task: TaskId) {
         let Some(task) = self.tasks.get_mut(task).filter(|task| !task.is_predicted) else { return };
         task.is_predicted = true;
@@ -357,7 +357,7 @@ impl World {
     }
 
     /// A task is done, and how much work it was is known.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn train_predictor(&mut self, control: ReplicaId, task: TaskId) {
         let Some(task) = self.tasks.get(task) else { return };
         self.control_nodes[control.index()]
@@ -367,7 +367,7 @@ impl World {
     }
 
     /// A task as the ledger and its client know it.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn queue_item(&self, control: ReplicaId, id: TaskId) -> Option<Item> {
         let task = self.tasks.get(id)?;
         let record = self.control_nodes[control.index()].ledger.get(id)?;
@@ -407,7 +407,7 @@ impl World {
     }
 
     /// Lets the balancer choose among the eligible nodes, reserves the place, and has the choice recorded.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn assign(
         &mut self,
         control: ReplicaId,
@@ -505,7 +505,7 @@ impl World {
         self.send_order(control, item, node, cause, sink);
     }
 
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn send_order(&mut self, control: ReplicaId, item: Item, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let term = self.serving_term(control);
         self.send(Site::Control(control), Site::Worker(node), MessageBody::Order { term, item }, cause, sink);
@@ -555,7 +555,7 @@ impl World {
     }
 
     /// How long ago a task was given to its node, as far as the dispatcher knows.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn response_time(&self, task: TaskId) -> Option<Duration> {
         self.tasks.get(task).map(|task| self.now.since(task.dispatched_at))
     }

@@ -12,7 +12,7 @@ use switchyard_trace::trace::{AnySink, Exit};
 
 impl World {
     /// Puts a task into the queue of a server.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn enqueue_local(&mut self, id: ServerId, mut item: Item, reason: EnqueueReason) {
         self.note_burst(&mut item);
         let lacks_capacity = id.slot == 0 && self.lacks_capacity(&self.workers[id.node.index()], &item);

@@ -142,7 +142,7 @@ impl Server {
     }
 
     /// A task runs from now on.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn add_running(&mut self, running: Running) {
         self.running.push(running);
         if self.processor_share.is_some() {
@@ -174,7 +174,7 @@ impl Server {
     }
 
     /// Takes out a task that stops.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn remove_running(&mut self, place: usize, now: Time) -> Running {
         if self.processor_share.is_none() { self.running.swap_remove(place) } else { self.remove_shared(place, now) }
     }

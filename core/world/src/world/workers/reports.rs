@@ -139,7 +139,7 @@ fn attempt_of(body: &MessageBody) -> Option<(TaskId, u32)> {
 
 impl World {
     /// A worker has something to say that must not be lost.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send_report(
         &mut self,
         node: NodeId,

@@ -33,7 +33,7 @@ impl World {
     }
 
     /// Starts tasks in the order of the server's queue, until the first has no room.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn start_queued(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
         loop {
             let now = self.now;
@@ -123,7 +123,7 @@ impl World {
     }
 
     /// A task that has its processors starts.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn begin_run(
         &mut self,
         id: ServerId,
@@ -155,7 +155,7 @@ impl World {
     }
 
     /// Sets the timer of a running task: to its end or its next I/O, or to the end of its slice if that comes first.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn arm_run_timer(&mut self, id: ServerId, place: usize) {
         let server = &self.workers[id];
         let running = &server.running[place];
@@ -240,7 +240,7 @@ impl World {
     }
 
     /// A task that holds nothing of its server any more is done.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn report_finished(
         &mut self,
         id: ServerId,

@@ -172,7 +172,7 @@ impl Server {
     }
 
     /// What is really left of a running task now.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
         match &self.processor_share {
             Some(share) if running.is_sharing() => self.shared_remaining(share, running, now),
@@ -198,7 +198,7 @@ impl Server {
     }
 
     /// What a running task looks like now.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn current_item(&self, running: &Running, now: Time) -> Item {
         let left = self.remaining(running, now);
         let did = running.item.left.get().saturating_sub(left);

@@ -1,0 +1,6 @@
+//! Sets `cfg(inline_hot_paths)` everywhere but in the pages, where code size matters more than speed.
+
+fn main() {
+    cfg_aliases::cfg_aliases! { inline_hot_paths: { any(not(target_arch = "wasm32"), fast_wasm) } }
+    println!("cargo::rerun-if-changed=build.rs");
+}
