@@ -16,15 +16,15 @@ use switchyard_base::failure::Failure;
 use switchyard_scenario::{Bounds, Scenario};
 use switchyard_trace::predicate::{ExpectationTarget, Facts, Predicate, released_name};
 
-/// A claim and what became of it.
+/// An expectation together with the value that the run produced for it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Claim {
-    /// The figure's name.
+    /// The name of the metric, or the text of the condition.
     pub name: String,
-    /// What it must lie between.
+    /// The bounds within which the value must lie.
     pub bounds: Bounds,
-    /// What it is; `None` when the run has no such figure.
+    /// The measured value, or `None` if the run has no value for this name.
     pub value: Option<f64>,
 }
 
@@ -38,7 +38,7 @@ impl Claim {
     }
 }
 
-/// `leaders elected: 3, expected 3`.
+/// Formats the claim as in `leaders elected: 3, expected 3`.
 impl fmt::Display for Claim {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Bounds { min, max } = self.bounds;
@@ -68,7 +68,7 @@ impl fmt::Display for Claim {
     }
 }
 
-/// Checks every expectation of `scenario` at the moment of `view` and `facts`, usually the end of the run.
+/// Checks every expectation of `scenario` against `view` and `facts`, which usually describe the end of the run.
 pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
     let claim = |(name, bounds): (&String, &Bounds)| Claim {
         name: name.clone(),
@@ -78,58 +78,57 @@ pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim>
     scenario.expect.iter().map(claim).collect()
 }
 
-/// As [`value`], but `None` for a statistic without samples.
+/// Returns the [`value`] of a metric or condition, or `None` for a statistic without samples.
 #[doc(hidden)]
 pub fn measured(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     value(view, facts, name).filter(|_| !has_no_samples(view, &released_name(name)))
 }
 
-/// Returns the [`figure`] with the released name `key`, or `None` for a statistic without samples.
-pub(crate) fn sampled_figure(view: &View, key: &str) -> Option<f64> {
+/// Returns the value of the metric whose released (serialised) name is `key`, or `None` for a statistic without samples.
+/*>>sampled_metric*/ pub(crate) fn sampled_figure(view: &View, key: &str) -> Option<f64> {
     figure(view, key).filter(|_| !has_no_samples(view, key))
 }
 
-/// True for a statistic whose population is empty. Views have 0 there, which would meet any upper bound.
+/// Returns whether `key` names a statistic whose population is empty. A view reports 0 for such a statistic, which would meet any upper bound.
 fn has_no_samples(view: &View, key: &str) -> bool {
-    let beside = |count: &str| Some(format!("{}.{count}", key.rsplit_once('.')?.0));
-    let is_statistic = ["mean", "p50", "p90", "p95", "p99", "max"].iter().any(|it| key.ends_with(&format!(".{it}")));
+    let sibling_key = |count: &str| Some(format!("{}.{count}", key.rsplit_once('.')?.0));
+    let is_statistic = ["mean", "p50", "p90", "p95", "p99", "max"].iter().any(|suffix| key.ends_with(&format!(".{suffix}")));
     let has_value = |value: f64| figure(view, key) == Some(value);
     let population = match key {
         "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
-        "detector.time_to_detect" => beside("detected"),
-        "detector.time_to_suspect" if has_value(0.0) => beside("detected"),
-        "probe.messages" | "probe.disk_writes" | "probe.round_trips" if has_value(0.0) => beside("answered"),
-        "clients.amplification" => beside("requests"),
+        "detector.time_to_detect" => sibling_key("detected"),
+        "detector.time_to_suspect" if has_value(0.0) => sibling_key("detected"),
+        "probe.messages" | "probe.disk_writes" | "probe.round_trips" if has_value(0.0) => sibling_key("answered"),
+        "clients.amplification" => sibling_key("requests"),
         // Unlike the count of answers, the goodput leaves out the warm-up.
-        "clients.success" if has_value(1.0) => beside("goodput"),
+        "clients.success" if has_value(1.0) => sibling_key("goodput"),
         _ if key.starts_with("clients.latency.") => Some("clients.goodput".to_owned()),
-        // A system that has been asked and has never answered has not shown that it is up.
+        // A system that has received requests and never answered one has not shown that it is up.
         "clients.outage" | "clients.calm" => {
             let clients = view.metrics.clients();
             return clients
                 .is_some_and(|clients| clients.requests > 0 && clients.answered == 0 && clients.outage == 0.0);
         }
-        _ if key.ends_with(".weighted_turnaround") || key.ends_with(".fairness") => beside("tasks"),
+        _ if key.ends_with(".weighted_turnaround") || key.ends_with(".fairness") => sibling_key("tasks"),
         _ if is_statistic => key.rsplitn(3, '.').last().map(|group| format!("{group}.tasks")),
         _ => None,
     };
     population.is_some_and(|count| figure(view, &count) == Some(0.0))
 }
 
-/// The value of what an expectation names: a metric or a condition.
+/// Returns the value of the metric or condition that an expectation names.
 pub fn value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     figure(view, name).or_else(|| ExpectationTarget::parse(name).ok()?.value(facts))
 }
 
-/// The unit of a metric; `None` for anything else that an expectation may name.
+/// Returns the unit of a metric, or `None` for anything else that an expectation may name.
 #[doc(hidden)]
 pub fn unit(name: &str) -> Option<Unit> {
     metrics::describe(&released_name(name)).map(|(_, unit)| unit)
 }
 
-/// The value of a metric such as `all.turnaround.mean`, `tasks.completed`, `classes.web.wait.p90`,
-/// `workers.w1.utilisation` or `services.web.ready`; `None` when there is none.
-pub fn figure(view: &View, name: &str) -> Option<f64> {
+/// Returns the value of a metric such as `all.turnaround.mean`, `tasks.completed`, `classes.web.wait.p90`, `workers.w1.utilisation` or `services.web.ready`, or `None` if there is no such metric.
+/*>>metric_value*/ pub fn figure(view: &View, name: &str) -> Option<f64> {
     let key = released_name(name);
     let name = key.as_str();
     let (first, rest) = name.split_once('.').unwrap_or((name, ""));
@@ -148,7 +147,7 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
             metric_by_name(rest, view.metrics.batch.as_ref()?.queues.iter().map(|queue| (queue.name.as_str(), queue)))
         }
         "autoscalers" => {
-            metric_by_name(rest, view.metrics.elastic.as_ref()?.autoscalers.iter().map(|it| (it.name.as_str(), it)))
+            metric_by_name(rest, view.metrics.elastic.as_ref()?.autoscalers.iter().map(|autoscaler| (autoscaler.name.as_str(), autoscaler)))
         }
         "alarms" => metric_by_name(
             rest,
@@ -157,11 +156,11 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
         "layers" => {
             let (name, metric) = rest.rsplit_once('.')?;
             let sources =
-                view.metrics.clients()?.layers.iter().filter(|it| view.classes[it.class.index()].name == name);
+                view.metrics.clients()?.layers.iter().filter(|layer| view.classes[layer.class.index()].name == name);
             walk(&sources.copied().reduce(LayerFigures::merged)?, metric)
         }
         "failures" => {
-            let (reason, _) = Failure::ALL.into_iter().find(|known| known.1 == rest)?;
+            let (reason, _) = Failure::ALL.into_iter().find(|entry| entry.1 == rest)?;
             Some(
                 view.metrics
                     .clients()?
@@ -175,20 +174,21 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
     }
 }
 
-/// The metric of the item whose name `path` begins with. Names may have dots in them.
+/// Returns a metric of the item whose name is a prefix of `path`. Names may contain dots.
 fn metric_by_name<'a, T: Serialize + 'a>(
     path: &str,
-    mut things: impl Iterator<Item = (&'a str, &'a T)>,
+    mut items: impl Iterator<Item = (&'a str, &'a T)>,
 ) -> Option<f64> {
-    things.find_map(|(name, thing)| walk(thing, path.strip_prefix(name)?.strip_prefix('.')?))
+    items.find_map(|(name, item)| walk(item, path.strip_prefix(name)?.strip_prefix('.')?))
 }
 
-fn walk(data: &impl Serialize, path: &str) -> Option<f64> {
-    let mut here = &serde_json::to_value(data).ok()?;
+/// Returns the number at the dotted `path` in the JSON form of `data`.
+/*>>number_at_path*/ fn walk(data: &impl Serialize, path: &str) -> Option<f64> {
+    let mut current = &serde_json::to_value(data).ok()?;
     for segment in path.split('.') {
-        here = here.get(segment)?;
+        current = current.get(segment)?;
     }
-    match here {
+    match current {
         Value::Number(number) => number.as_f64(),
         _ => None,
     }

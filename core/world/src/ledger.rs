@@ -4,17 +4,13 @@
 //! them, and a command that no longer makes sense is refused with a reason instead of failing. That is what lets a
 //! replicated control plane put a log in front of it.
 //!
-//! The one idea is the attempt number. Each time a task is given to a node its attempt grows by one; orders and
-//! reports carry it, and whatever carries an older one is refused. So a task of a lost node can be given out anew at
-//! once, although the lost node may still be running it, and is still completed exactly once.
+//! The central idea is the attempt number, a fencing token. Each assignment of a task to a node increments it. Orders to workers and their reports carry the number, and any that carries an older one is refused. So a task of a lost node can be reassigned at once, although the lost node may still be running it, and is still completed exactly once.
 //!
-//! A client that asks a second time, because it heard no answer, is answered as the first time: the ledger keeps the
-//! sessions of clients with what it answered them ([`Ledger::record`]).
+//! A client that repeats a request because it got no reply receives the original reply: the ledger keeps client sessions with their replies ([`Ledger::record`]).
 //!
-//! What is believed of the nodes, what a node declared dead may still be running, and the active policies are kept here
-//! too: the next leader inherits them.
+//! The ledger also holds the believed state of each node, the tasks that a node declared dead may still be running, and the active policies, so that the next leader inherits them.
 //!
-//! The ledger knows nothing of queues or reasons, and forgets tasks that ended long ago.
+//! The ledger contains neither queues nor the reasons for decisions, and drops tasks that ended long ago.
 
 mod command;
 mod container;
@@ -25,9 +21,9 @@ mod shards;
 pub use command::{Command, NodeRecord, Outcome, Record};
 pub use container::{ContainerRecord, Containers, ReportOrder, ServiceRecord};
 
-// The released names.
+// Older names, kept for compatibility.
 pub use self::{ContainerReport as Told, ReportOrder as Standing};
-/// The released name of [`ContainerCommand`].
+/// An older name of [`ContainerCommand`], kept for compatibility.
 pub use container_command::ContainerCommand as Deed;
 pub use container_command::{ContainerCommand, ContainerReport};
 pub use shards::ShardMap;
@@ -41,33 +37,33 @@ use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_consensus::{Admission, Index, SessionId, Sessions, Stamp, Term};
 use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 
-/// How many of the newest tasks stay known after they ended.
+/// The number of most recent tasks whose records are kept even after the tasks have ended.
 pub const RETAINED: usize = 1_024;
 
 /// The replicated state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ledger {
-    /// Of the newest tasks.
+    /// The records of the most recent tasks.
     records: Records,
-    /// By node. Snapshots share it: there are many more of them than changes to nodes.
+    /// The node records, indexed by node. Snapshots share the vector, because they are much more frequent than changes to nodes.
     nodes: Arc<Vec<NodeRecord>>,
-    /// What nodes were running when they were last declared dead: node, task, attempt. They may be running it still.
+    /// The `(node, task, attempt)` of each task that a node was running when it was last declared dead. The node may still be running it.
     orphans: Vec<(NodeId, TaskId, u32)>,
-    /// Of clients, with the place in the log of what they asked for.
+    /// The client sessions, with the log index at which each request was applied.
     sessions: Sessions<Index>,
     containers: Containers,
     shards: ShardMap,
-    /// The choices of policies in force, by their families; `None` for those of the scenario.
+    /// The active policy choice, indexed by `PolicyFamily`. `None` means the scenario's initial policy.
     policies: [Option<u16>; 4],
-    /// Reports count whatever attempt they are of. For the test that shows what the numbers are good for.
+    /// Whether reports are accepted regardless of their attempt number. Used by the test that shows why fencing is needed.
     unfenced: bool,
     /// The highest term in which an applied entry was proposed.
     term: Term,
 }
 
 impl Ledger {
-    /// Takes the fence of attempt numbers down.
-    pub(crate) fn unfence(&mut self) {
+    /// Disables fencing by attempt number.
+    /*>>disable_fencing*/ pub(crate) fn unfence(&mut self) {
         self.unfenced = true;
     }
 
@@ -81,7 +77,7 @@ impl Ledger {
         term < self.term
     }
 
-    /// Keeps so many sessions from here on, with these open.
+    /// Replaces the session table with one that holds up to `capacity` sessions, and opens those in `open`.
     pub fn keep_sessions(&mut self, capacity: usize, open: impl Iterator<Item = SessionId>) {
         self.sessions = Sessions::new(capacity);
         for session in open {
@@ -89,7 +85,7 @@ impl Ledger {
         }
     }
 
-    /// Applies the command of a client that stands at `index` in the log, unless it was applied before.
+    /// Applies the client command at log position `index`, unless it was applied before.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn record(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
         match self.sessions.admit(stamp) {
@@ -104,19 +100,19 @@ impl Ledger {
         outcome
     }
 
-    /// What the sessions say of a client's command; a reply is its first place in the log.
+    /// Checks a client's command against the session table. For a duplicate, the stored reply is the log index at which it was first applied.
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, Index> {
         self.sessions.admit(stamp)
     }
 
-    /// How many sessions are open.
+    /// Returns the number of open sessions.
     pub fn sessions(&self) -> usize {
         self.sessions.len()
     }
 
-    /// What a node was running when it was last declared dead, with the attempt numbers.
-    pub fn strays(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
-        self.orphans.iter().filter(move |stray| stray.0 == node).map(|stray| (stray.1, stray.2))
+    /// Returns the tasks that `node` was running when it was last declared dead, with their attempt numbers.
+    /*>>orphans*/ pub fn strays(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
+        self.orphans.iter().filter(move |(owner, ..)| *owner == node).map(|&(_, task, attempt)| (task, attempt))
     }
 
     /// Applies one command.
@@ -146,9 +142,9 @@ impl Ledger {
             Command::Requeue { task, attempt, reason } => self.requeue(task, attempt, reason),
             Command::Join { node, boot } => {
                 let outcome = self.update_node(node, |record| {
-                    let new = !record.removed && record.boot < boot;
+                    let is_new_boot = !record.removed && record.boot < boot;
                     record.boot = record.boot.max(boot);
-                    new
+                    is_new_boot
                 });
                 if let Outcome::Applied { .. } = outcome {
                     self.containers.restart_bound_containers(node);
@@ -160,9 +156,9 @@ impl Ledger {
             }
             Command::NodeDown { node, .. } => {
                 let outcome = self.update_node(node, |record| {
-                    let changes = record.serves();
-                    record.down |= changes;
-                    changes
+                    let changed = record.serves();
+                    record.down |= changed;
+                    changed
                 });
                 if let Outcome::Applied { .. } = outcome {
                     self.containers.set_lost(node, true);
@@ -171,9 +167,9 @@ impl Ledger {
             }
             Command::NodeUp { node } => {
                 let outcome = self.update_node(node, |record| {
-                    let changes = record.down && !record.removed;
-                    record.down &= !changes;
-                    changes
+                    let changed = record.down && !record.removed;
+                    record.down &= !changed;
+                    changed
                 });
                 if let Outcome::Applied { .. } = outcome {
                     self.containers.set_lost(node, false);
@@ -199,9 +195,9 @@ impl Ledger {
         }
     }
 
-    /// True when a command was recorded before, so that it changes nothing and may be acknowledged.
+    /// Returns whether `command` was recorded before, so that it changes nothing and may be acknowledged.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn knows(&self, command: &Command) -> bool {
+    /*>>is_recorded*/ pub fn knows(&self, command: &Command) -> bool {
         match *command {
             Command::Submit { task, .. } => self.records.is_forgotten(task) || self.get(task).is_some(),
             Command::Finish { task, .. } | Command::Return { task, .. } => {
@@ -216,22 +212,22 @@ impl Ledger {
         }
     }
 
-    /// True for a report that was recorded before under the same attempt number.
-    pub fn repeats(&self, command: &Command) -> bool {
-        let stands = |task, node, attempt, status| {
-            let same = |record: &Record| {
+    /// Returns whether `command` is a worker's report that was recorded before under the same attempt number.
+    /*>>is_duplicate_report*/ pub fn repeats(&self, command: &Command) -> bool {
+        let has_state = |task, node, attempt, status| {
+            let is_match = |record: &Record| {
                 record.status == Some(status) && record.attempt == attempt && record.node == Some(node)
             };
-            self.get(task).is_some_and(same)
+            self.get(task).is_some_and(is_match)
         };
         match *command {
-            Command::Finish { task, node, attempt } => stands(task, node, attempt, TaskStatus::Completed),
-            Command::Return { task, node, attempt, .. } => stands(task, node, attempt, TaskStatus::Waiting),
+            Command::Finish { task, node, attempt } => has_state(task, node, attempt, TaskStatus::Completed),
+            Command::Return { task, node, attempt, .. } => has_state(task, node, attempt, TaskStatus::Waiting),
             _ => false,
         }
     }
 
-    /// The current attempt number, when a report carries one that can never be current again.
+    /// Returns the task's current attempt number if `command` is a report whose attempt can never be current again.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fences(&self, command: &Command) -> Option<u32> {
         let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) = *command else {
@@ -241,42 +237,48 @@ impl Ledger {
             _ if self.unfenced => return None,
             Some(record) => record,
             None if self.is_done(task) => &UNKNOWN,
-            // This copy may be behind: a later one knows the task.
+            // This replica may be lagging, and a more recent one may have the task.
             None => return None,
         };
         let is_current = record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
-        let is_over = attempt < record.attempt || (attempt == record.attempt && !is_current);
-        is_over.then_some(record.attempt)
+        let is_stale = attempt < record.attempt || (attempt == record.attempt && !is_current);
+        is_stale.then_some(record.attempt)
     }
 
-    /// True for a task that was completed, however long ago.
+    /// Returns whether `task` is completed, or ended so long ago that its record was dropped.
     pub fn is_done(&self, task: TaskId) -> bool {
         self.records.is_forgotten(task)
             || self.get(task).is_some_and(|record| record.status == Some(TaskStatus::Completed))
     }
 
-    /// How many bytes it takes to send a copy.
+    /// Returns the simulated size of a snapshot of the ledger, in bytes.
     pub fn bytes(&self) -> u64 {
-        let sessions = self.sessions.len() * 16 + self.sessions.replies() * 12;
-        let tasks = self.records.len() * 32 + self.orphans.len() * 12;
-        (tasks + self.nodes.len() * 8 + sessions + 64) as u64 + self.containers.bytes() + self.shards.bytes()
+        const SESSION_BYTES: usize = 16;
+const REPLY_BYTES: usize = 12;
+const TASK_BYTES: usize = 32;
+const ORPHAN_BYTES: usize = 12;
+const NODE_BYTES: usize = 8;
+const FIXED_BYTES: usize = 64;
+let sessions = self.sessions.len() * SESSION_BYTES + self.sessions.replies() * REPLY_BYTES;
+let tasks = self.records.len() * TASK_BYTES + self.orphans.len() * ORPHAN_BYTES;
+(tasks + self.nodes.len() * NODE_BYTES + sessions + FIXED_BYTES) as u64 + self.containers.bytes() + self.shards.bytes()
     }
 
-    /// What is known of a node.
+    /// Returns the record of `node`, or a default record if the node is unknown.
     #[inline]
     pub fn node(&self, node: NodeId) -> NodeRecord {
         self.nodes.get(node.index()).copied().unwrap_or_default()
     }
 
-    /// The choice of a policy in force; `None` for that of the scenario.
+    /// Returns the active policy choice for `family`, or `None` while the scenario's initial policy applies.
     pub fn policy(&self, family: PolicyFamily) -> Option<u16> {
         self.policies[family as usize]
     }
 
-    /// Every task that is known and not done, oldest first.
+    /// Returns every task that is waiting or assigned, oldest first.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Record)> {
-        let open = |record: &Record| matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned));
-        self.records.iter().filter(move |(_, record)| open(record))
+        let is_open = |record: &Record| matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned));
+        self.records.iter().filter(move |(_, record)| is_open(record))
     }
 
     fn update_node(&mut self, node: NodeId, change: impl FnOnce(&mut NodeRecord) -> bool) -> Outcome {
@@ -287,16 +289,16 @@ impl Ledger {
         if change(&mut nodes[node.index()]) { Outcome::Applied { attempt: 0 } } else { Outcome::Ignored }
     }
 
-    /// What is known of a task; `None` when it was never heard of or ended long ago.
+    /// Returns the record of `task`, or `None` if the task was never recorded or ended long ago.
     #[inline]
     pub fn get(&self, task: TaskId) -> Option<&Record> {
         self.records.get(task).filter(|record| record.status.is_some())
     }
 
-    /// The tasks that are given to `node` and not done, oldest first.
+    /// Returns the unfinished tasks that are assigned to `node`, oldest first.
     pub fn assigned_to(&self, node: NodeId) -> impl Iterator<Item = (TaskId, &Record)> {
-        let held = move |record: &Record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
-        self.records.iter().filter(move |(_, record)| held(record))
+        let is_assigned = move |record: &Record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
+        self.records.iter().filter(move |(_, record)| is_assigned(record))
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -311,13 +313,13 @@ impl Ledger {
             return Outcome::Applied { attempt: 0 };
         }
         let Some(record) = self.records.entry(task).filter(|record| record.status.is_none()) else {
-            return Outcome::Ignored; // a task keeps its number, also where its client's session expired
+            return Outcome::Ignored; // a task keeps its ID even if its client's session has expired
         };
         *record = new;
         Outcome::Applied { attempt: 0 }
     }
 
-    /// A task is taken away from a node, which may go on with it when it is only believed to be lost.
+    /// Takes a task away from its node. A node that is only believed to be lost may keep running it, so it is recorded as an orphan.
     fn requeue(&mut self, task: TaskId, attempt: u32, reason: RequeueReason) -> Outcome {
         let mut held_by = None;
         let outcome = self.update_if_current(task, None, attempt, |record| {
@@ -333,10 +335,10 @@ impl Ledger {
         outcome
     }
 
-    /// A node begins anew: it came back empty, or it is declared dead again.
+    /// Drops the orphans of a node that has restarted or is declared dead again, if `outcome` is `Applied`. Returns `outcome`.
     fn forget_orphans(&mut self, node: NodeId, outcome: Outcome) -> Outcome {
         if let Outcome::Applied { .. } = outcome {
-            self.orphans.retain(|stray| stray.0 != node);
+            self.orphans.retain(|(owner, ..)| *owner != node);
         }
         outcome
     }
@@ -355,7 +357,7 @@ impl Ledger {
         Outcome::Applied { attempt: record.attempt }
     }
 
-    /// Changes a task that is given out, if the attempt number (and the node, where one is named) is the current one.
+    /// Applies `change` to an assigned task if `attempt` (and `node`, if given) matches the current assignment.
     #[inline]
     fn update_if_current(
         &mut self,

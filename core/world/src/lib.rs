@@ -1,7 +1,6 @@
 //! The simulation: one clock, one network, clients, control plane and workers.
 //!
-//! It must not know built-in scenarios, rewinding, or any file format.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on built-in scenarios, rewinding, or any file format. Programs use it through the crate `switchyard`, whose documentation gives an overview. On its own it promises no compatibility.
 
 pub mod swarm;
 pub mod view;

@@ -1,8 +1,6 @@
 //! Progress (liveness): what a run has left undone, since when, and why.
 //!
-//! The liveness property: once the last fault has ended, with a majority up and room for the work, no task waits longer than
-//! [`Unfinished::bound`] for anything but other tasks that run. So a finite workload ends within its work and that bound for each
-//! task. Where being stuck is right, the [`Cause`] names the reason and the property holds.
+//! The liveness property: once the last fault has ended, with a majority up and enough capacity for the work, no task waits longer than [`Unfinished::bound`] for anything but other running tasks. So a finite workload ends within its total work plus that bound for each task. If being stuck is the correct behaviour, the [`Cause`] gives the reason and the property holds.
 //!
 //! ```
 //! # mod switchyard { pub use {switchyard_base::clock, switchyard_world::progress, switchyard_scenario as scenario, switchyard_world::world}; }
@@ -15,25 +13,24 @@
 //! assert_eq!((unfinished.tasks, unfinished.cause, unfinished.broken), (1, Cause::Undetected, false));
 //! ```
 //!
-//! Left out: a task that starves while others keep the workers busy is no violation, and neither does one that is started again
-//! and again; the latter has a cause of its own.
+//! Two cases do not count as violations: a task that starves while others keep the workers busy, and a task that is restarted again and again. The latter is reported as [`Cause::Restarted`].
 
 use crate::view::Stat;
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
 
-/// What a [`crate::view::View`] does not say of how a run gets on.
+/// Liveness and availability metrics of a run that a [`crate::view::View`] does not contain.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct Progress {
-    /// `None` when every task that arrived has ended.
+    /// The unfinished work, or `None` if every task that arrived has ended.
     pub unfinished: Option<Unfinished>,
-    /// Of the tasks that are counted as rejected, those that were withdrawn: copies that lost, attempts that were given up.
+    /// The number of tasks counted as rejected that were in fact cancelled: redundant copies that lost, and abandoned attempts.
     pub cancelled: u64,
     /// Microseconds in which nothing could be committed: there was no leader, or it could not reach a quorum that writes.
     pub unavailable_us: u64,
-    /// Times a primary served again in the same view, after its lease had lapsed or it had restarted.
+    /// The number of times that a primary resumed serving in the same view, after its lease had lapsed or it had restarted.
     pub renewals: u64,
     /// The number of times that a successor took over from a failed leader. The first election is not one of them.
     pub failovers: u64,
@@ -52,27 +49,27 @@ pub struct Progress {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct Unfinished {
-    /// How many there are, without the periodic jobs that are released as the run ends; so it may be 0.
+    /// The number of unfinished tasks. It excludes periodic jobs that are released as the run ends, so it may be 0.
     pub tasks: u64,
-    /// How many of them are stuck; 0 when all are being worked on or wait their turn.
+    /// The number of stuck tasks, or 0 if all tasks are running or waiting their turn.
     pub stuck: u64,
-    /// Since when the first is stuck; when none is, the arrival of the oldest.
+    /// The time at which the first task became stuck or, if none is stuck, the arrival time of the oldest task.
     pub since: Time,
-    /// The main reason.
+    /// The main reason why the tasks are unfinished.
     pub cause: Cause,
     /// The name of the worker or the service that the cause is about, or empty.
     pub subject: String,
-    /// The longest that the scenario's timeouts and delays can keep a task waiting for no reason.
+    /// The longest wait that the scenario's timeouts and delays alone can explain.
     pub bound: Duration,
-    /// True when liveness is violated.
+    /// Whether liveness is violated.
     pub broken: bool,
-    /// All of this in English.
+    /// An English sentence that summarises the other fields.
     pub sentence: String,
 }
 
 macro_rules! causes {
-    ($($name:ident: $words:literal,)+) => {
-        /// Why tasks are unfinished. Of several, the first is told.
+    ($($name:ident: $description:literal,)+) => {
+        /// The reason why tasks are unfinished. If several apply, the first in declaration order is reported.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(rename_all = "snake_case")]
@@ -84,9 +81,9 @@ macro_rules! causes {
             /// Every cause.
             pub const ALL: &'static [Self] = &[$(Self::$name,)+];
 
-            /// A clause in English, where `{0}` stands for [`Unfinished::subject`].
+            /// Returns an English clause that describes the cause, with `{0}` as a placeholder for [`Unfinished::subject`].
             pub fn words(self) -> &'static str {
-                match self { $(Self::$name => $words,)+ }
+                match self { $(Self::$name => $description,)+ }
             }
         }
     };
@@ -121,8 +118,8 @@ causes! {
 }
 
 impl Unfinished {
-    /// The sentence, with [`Unfinished::since`] written as given.
-    pub fn worded(&self, since: &str) -> String {
+    /// Returns the summary sentence, using `since` as the formatted value of [`Unfinished::since`].
+    /*>>describe*/ pub fn worded(&self, since: &str) -> String {
         let Self { tasks, stuck, .. } = *self;
         if tasks == 0 {
             return "All work is done, and the next periodic jobs are released as the run ends.".to_owned();
@@ -134,8 +131,8 @@ impl Unfinished {
             _ => format!("{stuck} of them stuck "),
         };
         let noun = if tasks == 1 { "task is" } else { "tasks are" };
-        let why = self.cause.words();
-        let why = why.split_once("{0}").map_or_else(|| why.to_owned(), |(a, b)| format!("{a}{}{b}", self.subject));
-        format!("{tasks} {noun} unfinished, {state}since {since}: {why}.")
+        let template = self.cause.words();
+        let reason = template.split_once("{0}").map_or_else(|| template.to_owned(), |(before, after)| format!("{before}{}{after}", self.subject));
+        format!("{tasks} {noun} unfinished, {state}since {since}: {reason}.")
     }
 }

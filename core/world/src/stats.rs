@@ -1,8 +1,6 @@
 //! Statistics of a run, gathered online in bounded memory.
 //!
-//! Means are exact. Percentiles are exact for up to [`EXACT`] tasks of a class (nearest rank) and come from a
-//! histogram with buckets of 1/64 of their value beyond. Averages over time integrate step functions exactly, in
-//! integers, and a [`crate::view::Series`] keeps their course in at most [`crate::view::SERIES_BUCKETS`] buckets.
+//! Means are exact. Percentiles are exact for up to [`EXACT`] tasks of a class (nearest rank). Beyond that they come from a histogram with a relative bucket width of 1/64. Time averages integrate step functions exactly, in integers, and a [`crate::view::Series`] keeps their history in at most [`crate::view::SERIES_BUCKETS`] buckets.
 
 mod flow;
 mod usage;
@@ -25,33 +23,40 @@ use switchyard_base::clock::Duration;
 use switchyard_base::order::nearest_rank;
 use switchyard_base::order::sort;
 
-// The released name.
+// An older name, kept for compatibility.
 pub use self::TrendBuilder as Gatherer;
 
-/// How many values of a class are kept one by one before they go into histograms.
+/// The number of samples per class that are kept individually before they are moved into histograms.
 pub const EXACT: usize = 1_024;
 
-/// The width of the first buckets of everything that is kept over time.
+/// The initial bucket width of time series.
 const FIRST_WIDTH: Duration = Duration(10_000);
 
 /// Slowdowns are kept in thousandths.
 const SLOWDOWN_UNIT: f64 = 1_000.0;
 
-/// What is measured of one completed task, microseconds; the slowdown in thousandths.
+/// The measurements of one completed task. Times are in microseconds, and the slowdown is in thousandths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sample {
-    /// From arrival until it first runs.
+    /// The time from the task's arrival until it first runs.
     pub response: u64,
-    /// Turnaround less the time it ran.
+    /// The turnaround time minus the time that the task ran.
     pub wait: u64,
-    /// From arrival until it is recorded as done.
+    /// The time from the task's arrival until it is recorded as completed.
     pub turnaround: u64,
-    /// Turnaround over work.
+    /// The turnaround time divided by the task's work.
     pub slowdown: u64,
 }
 
+// Indices into `Sample::fields`, and into the arrays of `ClassStats` that have one element per field.
+const RESPONSE: usize = 0;
+const WAIT: usize = 1;
+const TURNAROUND: usize = 2;
+const SLOWDOWN: usize = 3;
+const FIELD_COUNT: usize = 4;
+
 impl Sample {
-    /// The sample of a task with this work.
+    /// Creates a sample, computing the slowdown from `turnaround` and `work`.
     #[inline]
     pub fn new(work: Duration, response: Duration, wait: Duration, turnaround: Duration) -> Self {
         // A quotient of two floats is the same on every host, and faster than one of two integers.
@@ -60,20 +65,20 @@ impl Sample {
         Self { response: response.0, wait: wait.0, turnaround: turnaround.0, slowdown }
     }
 
-    fn fields(&self) -> [u64; 4] {
+    fn fields(&self) -> [u64; FIELD_COUNT] {
         [self.response, self.wait, self.turnaround, self.slowdown]
     }
 }
 
-/// What became of deadlines.
+/// Statistics on met and missed deadlines.
 #[derive(Clone, Copy, Debug, Default)]
 struct DeadlineStats {
-    /// Tasks that had one.
+    /// The number of tasks that had a deadline.
     count: u64,
     late: u64,
     /// The largest lateness, microseconds.
     lateness_max: Option<i64>,
-    /// The sum of all that is above 0.
+    /// The sum of all positive lateness values, in microseconds.
     tardiness: u128,
 }
 
@@ -93,7 +98,7 @@ impl DeadlineStats {
     }
 }
 
-/// The mean of lengths of time.
+/// A running mean of durations.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Mean {
     count: u64,
@@ -101,7 +106,7 @@ pub struct Mean {
 }
 
 impl Mean {
-    /// Takes in one length.
+    /// Adds one duration.
     #[inline]
     pub fn record(&mut self, length: Duration) {
         self.count += 1;
@@ -112,42 +117,43 @@ impl Mean {
         self.count == 0
     }
 
-    /// The mean in seconds; 0 of nothing.
+    /// Returns the mean in seconds, or 0 if nothing was recorded.
     pub fn mean(&self) -> f64 {
         self.sum as f64 / self.count.max(1) as f64 / 1e6
     }
 }
 
-/// Returns about how long a queue can become after so many `arrivals` without being overloaded.
+/// Returns the approximate length that a queue can reach after `arrivals` arrivals without being overloaded.
 ///
-/// At a load of exactly 1, arrivals less departures are a random walk whose standard deviation is √(2n).
+/// At a load of exactly 1, arrivals minus departures is a random walk whose standard deviation is √(2n).
 #[doc(hidden)]
 pub fn max_stable_queue(arrivals: f64) -> f64 {
     (2.0 * arrivals).sqrt()
 }
 
-/// Figures of the completed tasks of one class.
+/// Statistics of the completed tasks of one class.
 #[derive(Clone, Debug, Default)]
 pub struct ClassStats {
     tasks: u64,
     deadlines: DeadlineStats,
-    /// Turnarounds, each as often as its task's weight says, and the sum of the weights.
-    weighted: (u128, u64),
-    sums: [u128; 4],
-    max: [u64; 4],
+    /// The sum of the turnaround times, each multiplied by its task's weight.
+    weighted_turnaround_sum: u128,
+weight_sum: u64,
+    sums: [u128; FIELD_COUNT],
+    max: [u64; FIELD_COUNT],
     slowdown_squares: f64,
     /// The newest samples, not yet in the histograms.
     recent: Vec<Sample>,
-    histograms: [Histogram; 4],
+    histograms: [Histogram; FIELD_COUNT],
 }
 
 impl ClassStats {
-    /// Takes in one completed task, with its weight and by how many microseconds it missed its deadline, if it had one.
+    /// Records one completed task. `lateness` is the number of microseconds by which it missed its deadline, if it had one.
     #[inline]
     pub fn record(&mut self, sample: Sample, weight: u32, lateness: Option<i64>) {
         self.tasks += 1;
-        self.weighted.0 += u128::from(sample.turnaround) * u128::from(weight);
-        self.weighted.1 += u64::from(weight);
+        self.weighted_turnaround_sum += u128::from(sample.turnaround) * u128::from(weight);
+        self.weight_sum += u64::from(weight);
         if let Some(lateness) = lateness {
             self.deadlines.record(lateness);
         }
@@ -157,39 +163,40 @@ impl ClassStats {
         self.recent.push(sample);
     }
 
-    /// Moves what was gathered into sums and histograms: seldom, so that the common path is one push.
+    /// Moves the recent samples into the sums and histograms. Batching this keeps the common path to a single push.
     #[cold]
     fn flush(&mut self) {
         let recent = std::mem::take(&mut self.recent);
         for sample in &recent {
             self.add(sample);
         }
-        for (place, histogram) in self.histograms.iter_mut().enumerate() {
-            histogram.extend(recent.iter().map(|sample| sample.fields()[place]), self.max[place]);
+        for (field_index, histogram) in self.histograms.iter_mut().enumerate() {
+            histogram.extend(recent.iter().map(|sample| sample.fields()[field_index]), self.max[field_index]);
         }
         self.recent = recent;
         self.recent.clear();
     }
 
     fn add(&mut self, sample: &Sample) {
-        for (place, value) in sample.fields().into_iter().enumerate() {
-            self.sums[place] += u128::from(value);
-            self.max[place] = self.max[place].max(value);
+        for (field_index, value) in sample.fields().into_iter().enumerate() {
+            self.sums[field_index] += u128::from(value);
+            self.max[field_index] = self.max[field_index].max(value);
         }
         let slowdown = sample.slowdown as f64;
         self.slowdown_squares += slowdown * slowdown;
     }
 
-    /// Adds the figures of another class.
+    /// Adds the statistics of another class.
     pub fn merge(&mut self, other: &Self) {
         self.tasks += other.tasks;
         self.deadlines.merge(&other.deadlines);
-        self.weighted = (self.weighted.0 + other.weighted.0, self.weighted.1 + other.weighted.1);
+        self.weighted_turnaround_sum += other.weighted_turnaround_sum;
+self.weight_sum += other.weight_sum;
         self.slowdown_squares += other.slowdown_squares;
-        for place in 0..4 {
-            self.sums[place] += other.sums[place];
-            self.max[place] = self.max[place].max(other.max[place]);
-            self.histograms[place].merge(&other.histograms[place]);
+        for field_index in 0..FIELD_COUNT {
+            self.sums[field_index] += other.sums[field_index];
+            self.max[field_index] = self.max[field_index].max(other.max[field_index]);
+            self.histograms[field_index].merge(&other.histograms[field_index]);
         }
         for sample in &other.recent {
             if self.recent.len() == EXACT {
@@ -199,32 +206,32 @@ impl ClassStats {
         }
     }
 
-    /// How many tasks were completed.
+    /// Returns the number of completed tasks.
     pub fn tasks(&self) -> u64 {
         self.tasks
     }
 
-    /// How many of them were done after their deadline.
+    /// Returns the number of tasks that were completed after their deadline.
     pub fn late(&self) -> u64 {
         self.deadlines.late
     }
 
-    /// The figures as people read them.
+    /// Returns the statistics for display, with times in seconds.
     pub fn summary(&self) -> Summary {
         self.summary_with(std::iter::empty())
     }
 
-    /// The same, where lateness and tardiness also cover open tasks that are so long past their deadlines.
+    /// Returns a summary whose lateness and tardiness also cover unfinished tasks. `overdue` yields how far each of them is past its deadline.
     pub(crate) fn summary_with(&self, overdue: impl Iterator<Item = Duration>) -> Summary {
-        let mut with_open = self.deadlines;
-        overdue.for_each(|lateness| with_open.record(lateness.0 as i64));
-        self.summarise(with_open)
+        let mut with_overdue = self.deadlines;
+        overdue.for_each(|lateness| with_overdue.record(lateness.0 as i64));
+        self.summarise(with_overdue)
     }
 
-    fn summarise(&self, with_open: DeadlineStats) -> Summary {
+    fn summarise(&self, with_overdue: DeadlineStats) -> Summary {
         let sums = self.with_recent_sums();
-        let [response, wait, turnaround, slowdown] = [0, 1, 2, 3].map(|place| self.stat(&sums, place));
-        let total = sums.sums[3] as f64;
+        let [response, wait, turnaround, slowdown] = [RESPONSE, WAIT, TURNAROUND, SLOWDOWN].map(|field_index| self.stat(&sums, field_index));
+        let total = sums.sums[SLOWDOWN] as f64;
         let fairness =
             if sums.slowdown_squares > 0.0 { total * total / (self.tasks as f64 * sums.slowdown_squares) } else { 0.0 };
         let DeadlineStats { count, late, .. } = self.deadlines;
@@ -237,33 +244,32 @@ impl ClassStats {
             fairness,
             due: count,
             late,
-            max_lateness: with_open.lateness_max.unwrap_or(0) as f64 / 1e6,
-            mean_tardiness: with_open.tardiness as f64 / with_open.count.max(1) as f64 / 1e6,
-            weighted_turnaround: self.weighted.0 as f64 / self.weighted.1.max(1) as f64 / 1e6,
+            max_lateness: with_overdue.lateness_max.unwrap_or(0) as f64 / 1e6,
+            mean_tardiness: with_overdue.tardiness as f64 / with_overdue.count.max(1) as f64 / 1e6,
+            weighted_turnaround: self.weighted_turnaround_sum as f64 / self.weight_sum.max(1) as f64 / 1e6,
         }
     }
 
-    /// Takes in the latency of a request or a write, as a turnaround.
+    /// Records the latency of a request or a write in the turnaround field.
     pub(crate) fn record_latency(&mut self, latency: Duration) {
         self.record(Sample::new(latency, Duration::ZERO, Duration::ZERO, latency), 1, None);
     }
 
-    /// [`Self::statistic`] of those.
-    pub(crate) fn latency(&self, name: &str, infinite: u64) -> Option<f64> {
-        self.statistic("turnaround", name, infinite)
+    /// Returns the [`Self::statistic`] called `name` of the recorded latencies.
+    pub(crate) fn latency(&self, name: &str, infinite_count: u64) -> Option<f64> {
+        self.statistic("turnaround", name, infinite_count)
     }
 
     /// Returns the statistics of the recorded latencies, or `None` if there are none.
     pub(crate) fn latency_stat(&self) -> Option<Stat> {
-        const TURNAROUND: usize = 2;
         (self.tasks > 0).then(|| self.stat(&self.with_recent_sums(), TURNAROUND))
     }
 
-    /// A statistic such as `p999` of a field such as `wait`, with so many more samples that are infinite. `None` without samples.
-    pub(crate) fn statistic(&self, field: &str, name: &str, infinite: u64) -> Option<f64> {
-        let place = ["response", "wait", "turnaround", "slowdown"].iter().position(|known| *known == field)?;
+    /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count` additional samples as infinite. Returns `None` if there are no samples.
+    pub(crate) fn statistic(&self, field: &str, name: &str, infinite_count: u64) -> Option<f64> {
+        let field_index = ["response", "wait", "turnaround", "slowdown"].iter().position(|candidate| *candidate == field)?;
         let sums = self.with_recent_sums();
-        let count = Some(self.tasks + infinite).filter(|count| *count > 0)?;
+        let count = Some(self.tasks + infinite_count).filter(|count| *count > 0)?;
         let rank = match name {
             "mean" | "max" => count,
             "p999" => (count * 999).div_ceil(1_000),
@@ -271,12 +277,12 @@ impl ClassStats {
         };
         Some(match name {
             _ if rank > self.tasks => f64::INFINITY,
-            "mean" => self.stat(&sums, place).mean,
-            _ => self.ranked(&sums, place)(rank),
+            "mean" => self.stat(&sums, field_index).mean,
+            _ => self.ranked(&sums, field_index)(rank),
         })
     }
 
-    /// A copy whose sums and maxima cover the newest samples too.
+    /// Returns a copy whose sums and maxima also cover the recent samples.
     fn with_recent_sums(&self) -> Self {
         let mut sums = self.clone();
         sums.recent = Vec::new();
@@ -284,21 +290,21 @@ impl ClassStats {
         sums
     }
 
-    fn stat(&self, sums: &Self, place: usize) -> Stat {
+    fn stat(&self, sums: &Self, field_index: usize) -> Stat {
         if self.tasks == 0 {
             return Stat::default();
         }
-        let ranked = self.ranked(sums, place);
-        let [p50, p90, p95, p99] = [50, 90, 95, 99].map(|percent| ranked(nearest_rank(self.tasks, percent)));
-        let mean = sums.sums[place] as f64 / self.tasks as f64 / unit_of(place);
-        Stat { mean, p50, p90, p95, p99, max: sums.max[place] as f64 / unit_of(place) }
+        let value_at_rank = self.ranked(sums, field_index);
+        let [p50, p90, p95, p99] = [50, 90, 95, 99].map(|percent| value_at_rank(nearest_rank(self.tasks, percent)));
+        let mean = sums.sums[field_index] as f64 / self.tasks as f64 / unit_of(field_index);
+        Stat { mean, p50, p90, p95, p99, max: sums.max[field_index] as f64 / unit_of(field_index) }
     }
 
-    /// The value of a field at a rank, which counts from 1.
-    fn ranked(&self, sums: &Self, place: usize) -> impl Fn(u64) -> f64 + use<> {
-        let mut recent: Vec<u128> = self.recent.iter().map(|sample| sample.fields()[place].into()).collect();
-        let mut histogram = self.histograms[place].clone();
-        let max = sums.max[place];
+    /// Returns a function that maps a rank, counted from 1, to the field's value at that rank.
+    /*>>rank_lookup*/ fn ranked(&self, sums: &Self, field_index: usize) -> impl Fn(u64) -> f64 + use<> {
+        let mut recent: Vec<u128> = self.recent.iter().map(|sample| sample.fields()[field_index].into()).collect();
+        let mut histogram = self.histograms[field_index].clone();
+        let max = sums.max[field_index];
         if histogram.total == 0 {
             sort(&mut recent);
         } else {
@@ -306,17 +312,17 @@ impl ClassStats {
         }
         move |rank| {
             let exact = recent.get(rank as usize - 1).map(|value| *value as u64);
-            exact.unwrap_or_else(|| histogram.value_at_rank(rank).min(max)) as f64 / unit_of(place)
+            exact.unwrap_or_else(|| histogram.value_at_rank(rank).min(max)) as f64 / unit_of(field_index)
         }
     }
 }
 
-/// What a field of [`Sample::fields`] is divided by to give seconds, or a slowdown.
-fn unit_of(place: usize) -> f64 {
-    if place == 3 { SLOWDOWN_UNIT } else { 1e6 }
+/// Returns the divisor that converts a field of [`Sample::fields`] to seconds, or to a plain ratio for the slowdown.
+fn unit_of(field_index: usize) -> f64 {
+    if field_index == SLOWDOWN { SLOWDOWN_UNIT } else { 1e6 }
 }
 
-/// Jain's fairness index of some amounts: (Σx)² / (n Σx²); 1 when all are equal or all zero.
+/// Returns Jain's fairness index of `amounts`, (Σx)² / (n Σx²), which is 1 when all are equal or all zero.
 pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
     let (count, sum, squares) =
         amounts.fold((0.0, 0.0, 0.0), |(count, sum, squares), x| (count + 1.0, sum + x, squares + x * x));
@@ -335,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn percentiles_of_many_are_within_a_bucket_of_the_truth() {
+    fn histogram_percentiles_are_within_one_bucket_of_the_exact_value() {
         let mut rng = Rng::stream(3, "stats");
         let mut stats = ClassStats::default();
         let mut all = Vec::new();
@@ -348,16 +354,16 @@ mod tests {
         all.sort_unstable();
         let summary = stats.summary();
         for (p, found) in [(50, summary.wait.p50), (90, summary.wait.p90), (99, summary.wait.p99)] {
-            let truth = all[(all.len() * p).div_ceil(100) - 1] as f64 / 1e6;
-            assert!(found >= truth * 0.999, "p{p}: {found} is not {truth}");
-            assert!(found <= truth * (1.0 + 1.0 / 32.0), "p{p}: {found} is not {truth}");
+            let exact = all[(all.len() * p).div_ceil(100) - 1] as f64 / 1e6;
+            assert!(found >= exact * 0.999, "p{p}: {found} is not {exact}");
+            assert!(found <= exact * (1.0 + 1.0 / 32.0), "p{p}: {found} is not {exact}");
         }
         assert_eq!(summary.tasks, 50_500);
         assert!((summary.fairness - 1.0).abs() < 1e-12);
     }
 
     #[test]
-    fn lateness_is_what_is_past_the_deadline() {
+    fn lateness_is_measured_from_the_deadline() {
         let sample = |seconds| {
             let turnaround = Duration::from_secs(seconds);
             Sample::new(turnaround, Duration::ZERO, Duration::ZERO, turnaround)

@@ -1,113 +1,125 @@
 //! Random faults: expands the fault rates of a scenario into the steps of a script.
 //!
-//! The swarm is drawn before the run begins, each kind of fault from a stream of its own, so that another rate of one
-//! kind leaves the others where they are. Every fault ends after a while, and at the end of the swarm everything is
-//! mended, so that what still goes wrong afterwards is not the faults' doing. Only a corrupted entry stays as it is.
+//! All faults are drawn before the run begins. Each kind has its own random stream, so changing the rate of one kind does not move the others. Every fault ends after a while, and everything is repaired at the end of the fault period, so that later failures cannot be blamed on an active fault. Only corrupted log entries are not repaired.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::{All, ChangeWay, DirectedLink, Faults, Impair, Input, Scenario, Slow, Step};
 
-/// The most faults of one kind.
+/// The maximum number of faults of one kind.
 const FAULTS_MAX: usize = 2_000;
 
-/// The faults of a scenario, in the order of their moments; none when it asks for none.
+// A drifting clock runs at one of `CLOCK_RATE_COUNT` evenly spaced rates.
+const MIN_CLOCK_RATE: f64 = 0.8;
+const CLOCK_RATE_STEP: f64 = 0.05;
+const CLOCK_RATE_COUNT: u64 = 10;
+
+const MAX_DISK_SYNC_MS: u64 = 100;
+const MAX_NODE_DELAY_MS: u64 = 50;
+
+/// The maximum number of writes that a lying disk falsely reports as durable.
+const MAX_LOST_WRITES: u64 = 16;
+
+/// The number of entries at the end of a log from which the one to corrupt is chosen.
+const CORRUPTION_WINDOW: u64 = 16;
+
+/// Returns the random faults of `scenario` in chronological order, or nothing if it configures none. `controls` and `workers` are the names of the control and worker nodes.
 pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Vec<Step> {
     scenario.faults.as_ref().map_or_else(Vec::new, |faults| draw_faults(faults, scenario.seed, controls, workers))
 }
 
-/// Out of line: most scenarios ask for no faults.
+/// Draws the faults of every kind. Not inlined, because most scenarios have no random faults.
 #[inline(never)]
 fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) -> Vec<Step> {
-    let mut swarm = Swarm { faults, seed, steps: Vec::new() };
+    let mut builder = Swarm { faults, seed, steps: Vec::new() };
     let rates = &faults.random;
-    let names = |names: &[String], rng: &mut Rng| names[rng.below(names.len() as u64) as usize].clone();
+    let pick_one = |names: &[String], rng: &mut Rng| names[rng.below(names.len() as u64) as usize].clone();
     if !controls.is_empty() {
-        swarm.draw("crash", rates.crash, |rng| {
-            let name = names(controls, rng);
+        builder.draw("crash", rates.crash, |rng| {
+            let name = pick_one(controls, rng);
             (Input::Crash(name.clone()), Some(Input::Restart(name)))
         });
-        swarm.draw("pause", rates.pause, |rng| {
-            let name = names(controls, rng);
+        builder.draw("pause", rates.pause, |rng| {
+            let name = pick_one(controls, rng);
             (Input::Pause(name.clone()), Some(Input::Resume(name)))
         });
-        swarm.draw("drift", rates.drift, |rng| {
-            let node = names(controls, rng);
-            let rate = 0.8 + 0.05 * rng.below(10) as f64;
+        builder.draw("drift", rates.drift, |rng| {
+            let node = pick_one(controls, rng);
+            let rate = MIN_CLOCK_RATE + CLOCK_RATE_STEP * rng.below(CLOCK_RATE_COUNT) as f64;
             (Input::Drift { node: node.clone(), rate }, Some(Input::Drift { node, rate: 1.0 }))
         });
-        swarm.draw("fill_disk", rates.fill_disk, |rng| {
-            let name = names(controls, rng);
+        builder.draw("fill_disk", rates.fill_disk, |rng| {
+            let name = pick_one(controls, rng);
             (Input::FillDisk(name.clone()), Some(Input::FreeDisk(name)))
         });
-        swarm.draw("slow_disk", rates.slow_disk, |rng| {
-            let node = names(controls, rng);
-            let sync = Duration::from_millis(1 + rng.below(100));
+        builder.draw("slow_disk", rates.slow_disk, |rng| {
+            let node = pick_one(controls, rng);
+            let sync = Duration::from_millis(1 + rng.below(MAX_DISK_SYNC_MS));
             (Input::SlowDisk { node: node.clone(), sync }, Some(Input::SlowDisk { node, sync: Duration::ZERO }))
         });
-        swarm.draw("slow", rates.slow, |rng| {
-            let node = names(controls, rng);
-            let delay = Duration::from_millis(1 + rng.below(50));
-            let fast = Slow::control(node.clone(), Duration::ZERO);
-            (Input::Slow(Slow::control(node, delay)), Some(Input::Slow(fast)))
+        builder.draw("slow", rates.slow, |rng| {
+            let node = pick_one(controls, rng);
+            let delay = Duration::from_millis(1 + rng.below(MAX_NODE_DELAY_MS));
+            let no_delay = Slow::control(node.clone(), Duration::ZERO);
+            (Input::Slow(Slow::control(node, delay)), Some(Input::Slow(no_delay)))
         });
-        swarm.draw("lying_disk", rates.lying_disk, |rng| {
-            let node = names(controls, rng);
-            let writes = 1 + rng.below(16) as u32;
+        builder.draw("lying_disk", rates.lying_disk, |rng| {
+            let node = pick_one(controls, rng);
+            let writes = 1 + rng.below(MAX_LOST_WRITES) as u32;
             (Input::LyingDisk { node: node.clone(), writes }, Some(Input::LyingDisk { node, writes: 0 }))
         });
-        swarm.draw("corrupt_disk", rates.corrupt_disk, |rng| {
-            (Input::CorruptDisk { node: names(controls, rng), back: rng.below(16) as u32 }, None)
+        builder.draw("corrupt_disk", rates.corrupt_disk, |rng| {
+            (Input::CorruptDisk { node: pick_one(controls, rng), back: rng.below(CORRUPTION_WINDOW) as u32 }, None)
         });
-        swarm.draw("snapshot", rates.snapshot, |rng| (Input::Snapshot(names(controls, rng)), None));
-        swarm.draw("timeout", rates.timeout, |rng| (Input::Timeout(names(controls, rng)), None));
-        swarm.draw("transfer", rates.transfer, |rng| (Input::Transfer(names(controls, rng)), None));
+        builder.draw("snapshot", rates.snapshot, |rng| (Input::Snapshot(pick_one(controls, rng)), None));
+        builder.draw("timeout", rates.timeout, |rng| (Input::Timeout(pick_one(controls, rng)), None));
+        builder.draw("transfer", rates.transfer, |rng| (Input::Transfer(pick_one(controls, rng)), None));
     }
     if controls.len() > 1 {
-        swarm.draw("partition", rates.partition, |rng| {
+        builder.draw("partition", rates.partition, |rng| {
             (Input::Partition(halves(controls, rng)), Some(Input::Heal(All::All)))
         });
-        swarm.draw("impair", rates.impair, |rng| {
+        builder.draw("impair", rates.impair, |rng| {
             let (from, to) = pick_two(controls, rng);
             let impair = Impair { from, to, loss: 0.2, duplicate: 0.3, delay: Duration::from_millis(80) };
             (Input::Impair(impair), Some(Input::Heal(All::All)))
         });
-        swarm.draw("membership", rates.membership, |rng| {
-            let way = if rng.below(2) == 0 { ChangeWay::Joint } else { ChangeWay::Single };
+        builder.draw("membership", rates.membership, |rng| {
+            let method = if rng.below(2) == 0 { ChangeWay::Joint } else { ChangeWay::Single };
             let first = rng.below(controls.len() as u64) as usize;
             let count = controls.len().div_ceil(2).max(1);
             let voters = controls.iter().cycle().skip(first).take(count).cloned().collect();
-            let back = Input::SetReplicas { voters: controls.to_vec(), way };
-            (Input::SetReplicas { voters, way }, Some(back))
+            let restore_voters = Input::SetReplicas { voters: controls.to_vec(), way: method };
+            (Input::SetReplicas { voters, way: method }, Some(restore_voters))
         });
-        swarm.draw("cut", rates.cut, |rng| {
+        builder.draw("cut", rates.cut, |rng| {
             let (from, to) = pick_two(controls, rng);
-            let way = DirectedLink { from, to };
-            (Input::Cut(way), Some(Input::Heal(All::All)))
+            let link = DirectedLink { from, to };
+            (Input::Cut(link), Some(Input::Heal(All::All)))
         });
     }
     let nodes: Vec<_> = controls.iter().chain(workers).cloned().collect();
     if !nodes.is_empty() {
-        swarm.draw("isolate", rates.isolate, |rng| (Input::Isolate(names(&nodes, rng)), Some(Input::Heal(All::All))));
+        builder.draw("isolate", rates.isolate, |rng| (Input::Isolate(pick_one(&nodes, rng)), Some(Input::Heal(All::All))));
     }
     if !workers.is_empty() {
-        swarm.draw("worker_crash", rates.worker_crash, |rng| {
-            let name = names(workers, rng);
+        builder.draw("worker_crash", rates.worker_crash, |rng| {
+            let name = pick_one(workers, rng);
             (Input::Crash(name.clone()), Some(Input::Restart(name)))
         });
     }
-    swarm.heal_all(controls, workers)
+    builder.heal_all(controls, workers)
 }
 
-/// Two different names.
+/// Picks two different names at random.
 fn pick_two(names: &[String], rng: &mut Rng) -> (String, String) {
     let from = rng.below(names.len() as u64) as usize;
     let to = (from + 1 + rng.below(names.len() as u64 - 1) as usize) % names.len();
     (names[from].clone(), names[to].clone())
 }
 
-/// Two groups, neither of them empty.
-fn halves(names: &[String], rng: &mut Rng) -> Vec<Vec<String>> {
+/// Splits `names` at random into two non-empty groups.
+/*>>random_partition*/ fn halves(names: &[String], rng: &mut Rng) -> Vec<Vec<String>> {
     loop {
         let (left, right): (Vec<_>, Vec<_>) = names.iter().cloned().partition(|_| rng.below(2) == 0);
         if !left.is_empty() && !right.is_empty() {
@@ -116,14 +128,14 @@ fn halves(names: &[String], rng: &mut Rng) -> Vec<Vec<String>> {
     }
 }
 
-struct Swarm<'a> {
+/*>>FaultScriptBuilder*/ struct Swarm<'a> {
     faults: &'a Faults,
     seed: u64,
     steps: Vec<Step>,
 }
 
 impl Swarm<'_> {
-    /// Faults of one kind, `rate` a second, each with what ends it.
+    /// Adds faults of one kind at a mean `rate` per second. `fault` returns the input that injects a fault and, if there is one, the input that ends it.
     fn draw(&mut self, kind: &str, rate: f64, mut fault: impl FnMut(&mut Rng) -> (Input, Option<Input>)) {
         if rate <= 0.0 {
             return;
@@ -135,17 +147,17 @@ impl Swarm<'_> {
             if at >= self.faults.until {
                 return;
             }
-            let (begins, ends) = fault(&mut rng);
-            self.steps.push(Step { at, input: begins });
+            let (injection, recovery) = fault(&mut rng);
+            self.steps.push(Step { at, input: injection });
             let length = exponential(&mut rng) * self.faults.length.0 as f64 / 1e6;
-            if let Some(input) = ends {
+            if let Some(input) = recovery {
                 let at = (at + seconds(length)).min(self.faults.until);
                 self.steps.push(Step { at, input });
             }
         }
     }
 
-    /// Ends with everything mended; what is well already takes no notice.
+    /// Appends steps that repair everything at the end of the fault period, and returns all steps sorted by time. The repairs have no effect on healthy nodes.
     fn heal_all(mut self, controls: &[String], workers: &[String]) -> Vec<Step> {
         let at = self.faults.until;
         self.steps.push(Step { at, input: Input::Heal(All::All) });
@@ -160,8 +172,8 @@ impl Swarm<'_> {
         }
         if self.faults.random.slow > 0.0 {
             for node in controls {
-                let fast = Slow::control(node.clone(), Duration::ZERO);
-                self.steps.push(Step { at, input: Input::Slow(fast) });
+                let no_delay = Slow::control(node.clone(), Duration::ZERO);
+                self.steps.push(Step { at, input: Input::Slow(no_delay) });
             }
         }
         if self.faults.random.lying_disk > 0.0 {
@@ -170,15 +182,15 @@ impl Swarm<'_> {
             }
         }
         if self.faults.random.membership > 0.0 {
-            let back = Input::SetReplicas { voters: controls.to_vec(), way: ChangeWay::Joint };
-            self.steps.push(Step { at, input: back });
+            let restore_voters = Input::SetReplicas { voters: controls.to_vec(), way: ChangeWay::Joint };
+            self.steps.push(Step { at, input: restore_voters });
         }
         switchyard_base::order::sort_by_key(&mut self.steps, |step| (step.at.0, 0));
         self.steps
     }
 }
 
-/// A draw with mean 1.
+/// Samples the exponential distribution with mean 1.
 fn exponential(rng: &mut Rng) -> f64 {
     -libm::log(1.0 - rng.unit())
 }

@@ -1,7 +1,6 @@
-//! The view: a read model of one moment of a run, as plain data.
+//! The view: a snapshot of a run at one point in time, as plain data.
 //!
-//! The page, the command line and the tests read these types; nothing here has behaviour, and nothing of the world
-//! shows through. Colours, words and layout are the reader's business.
+//! The web page, the command line and the tests read these types. They have no behaviour and expose no internals of the simulation. Colours, wording and layout are left to the consumer.
 
 mod batch;
 mod container;
@@ -36,83 +35,83 @@ use switchyard_base::ids::{ClassId, NodeId, RegionId, ReplicaId, Seq, TaskId, Te
 use switchyard_scenario::Binding;
 use switchyard_trace::trace::{MessageKind, Site, Violation};
 
-// The released name.
+// An older name, kept for compatibility.
 pub use self::TaskPhase as Stretch;
 
-/// One moment of a run.
+/// A snapshot of a run at one point in time.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct View {
-    /// Which moment.
+    /// The simulated time of the snapshot.
     pub now: Time,
-    /// The number the next event will have: how much has happened.
+    /// The sequence number of the next event, which is the number of events so far.
     pub next: Seq,
-    /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
+    /// The end time of the run, or [`Time::NEVER`] if the scenario sets none.
     pub until: Time,
-    /// True when nothing is left to happen.
+    /// Whether the run is over, with nothing left to happen.
     pub over: bool,
-    /// When a task is bound to a node.
+    /// The point at which a task is bound to a node: early or late.
     pub binding: Binding,
-    /// The queue discipline in force, with its place in the table.
+    /// The active queue discipline.
     pub queue_policy: PolicyView,
-    /// The balancer in force, with its place in the table.
+    /// The active load balancing policy.
     pub balance_policy: PolicyView,
-    /// The placement rule in force, with its place in the table.
+    /// The active placement policy.
     pub place_policy: PolicyView,
-    /// The predictor in force, with its place in the table.
+    /// The active predictor of task durations.
     pub predict_policy: PolicyView,
-    /// The classes of tasks, by their ids.
+    /// The task classes, indexed by ID.
     pub classes: Vec<ClassView>,
     /// The protocol of the control plane; `None` with the control plane `none`.
     pub protocol: Option<ProtocolView>,
-    /// The nodes of a replicated control plane, by their ids; none with the control plane `none`.
+    /// The nodes of a replicated control plane, indexed by ID. Empty with the control plane `none`.
     pub control: Vec<ControlView>,
-    /// What has become of the replicated control plane, in numbers.
+    /// The counters of the replicated control plane.
     pub control_tally: ControlTally,
-    /// Who leads, as far as the gateway knows; `None` with the control plane `none`.
+    /// The control node that the gateway believes to be the leader; `None` with the control plane `none`.
     pub gateway_leader: Option<ReplicaId>,
-    /// Ways that are cut: from one site to another.
+    /// The directed network links that are cut, as pairs of source and destination.
     pub cuts: Vec<(Site, Site)>,
     /// The first safety violation, if there was one.
     pub broken: Option<Violation>,
-    /// The event that tells of it.
+    /// The event that reported the first safety violation.
     pub broken_at: Option<Seq>,
     /// The central queue; always empty with early binding.
     pub central: QueueView,
-    /// The workers, by their ids; removed ones stay.
+    /// The workers, indexed by ID, including removed ones.
     pub workers: Vec<WorkerView>,
-    /// The services, by their ids.
+    /// The services, indexed by ID.
     pub services: Vec<ServiceView>,
     /// The containers, oldest first.
     pub containers: Vec<ContainerView>,
-    /// All containers, in numbers.
+    /// The container counts across all services.
     pub container_tally: ContainerTally,
     /// Containers that keep nodes from being drained.
     pub protected: Vec<ProtectedView>,
-    /// Messages on their way, oldest first, at most four times [`SHOWN`] of them.
+    /// The messages in flight, oldest first, at most four times [`SHOWN`] of them.
     pub messages: Vec<MessageView>,
-    /// Where tasks stand.
+    /// The task counts by state.
     pub tally: Tally,
-    /// Figures so far.
+    /// The metrics of the run so far.
     pub metrics: Metrics,
 }
 
-/// The most items of one list that a view shows; the list's true length stands beside it.
+/// The maximum number of items that a view includes from one list. The full length is reported separately.
 pub const SHOWN: usize = 64;
 
-/// A policy in force.
+/// An active policy.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PolicyView {
-    /// How scenarios spell it.
+    /// The name of the policy in scenario files.
     pub key: &'static str,
-    /// Its parameters as scenarios spell them: key and value.
+    /// The policy's parameters as pairs of key and value, as written in scenario files.
     pub params: Vec<(&'static str, switchyard_base::policy::Value)>,
 }
 
 impl PolicyView {
     #[doc(hidden)]
-    pub fn of<F: switchyard_base::policy::Family>(policy: &switchyard_base::policy::Policy<F>) -> Self {
+    /*>>from_policy*/ pub fn of<F: switchyard_base::policy::Family>(policy: &switchyard_base::policy::Policy<F>) -> Self {
         Self { key: policy.key(), params: policy.params().map(|(param, value)| (param.key, value.clone())).collect() }
     }
 }
@@ -121,11 +120,11 @@ impl PolicyView {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ClassView {
-    /// Which.
+    /// The ID of the class.
     pub id: ClassId,
-    /// Its name.
+    /// The name of the class.
     pub name: String,
-    /// Figures of its tasks alone.
+    /// The metrics of the tasks in this class.
     pub metrics: Summary,
 }
 
@@ -133,23 +132,23 @@ pub struct ClassView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct QueueView {
-    /// How many wait in all.
+    /// The total number of waiting tasks.
     pub length: usize,
-    /// The most it holds, when that is bounded.
+    /// The capacity of the queue, if it is bounded.
     pub limit: Option<u32>,
-    /// The first of them.
+    /// The tasks at the front of the queue.
     pub tasks: Vec<TaskView>,
-    /// Those that do I/O and come back here, the soonest first, at most [`SHOWN`] of them. They do not count as waiting here.
+    /// The tasks that are blocked on I/O and will return to this queue, soonest first, at most [`SHOWN`] of them. They do not count as waiting in the queue.
     pub blocked: Vec<BlockedView>,
 }
 
-/// A task that does I/O.
+/// A task that is blocked on I/O.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct BlockedView {
-    /// Which.
+    /// The blocked task.
     pub task: TaskView,
-    /// When the I/O is done.
+    /// The time at which the I/O completes.
     pub until: Time,
 }
 
@@ -157,70 +156,70 @@ pub struct BlockedView {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct WorkerView {
-    /// Which.
+    /// The ID of the worker.
     pub id: NodeId,
-    /// Its name.
+    /// The name of the worker.
     pub name: String,
-    /// Where it is.
+    /// The region of the worker.
     pub region: RegionId,
     /// The region's name; empty when the scenario has none.
     pub region_name: String,
-    /// How it is.
+    /// The actual health of the worker.
     pub health: Health,
-    /// True when the detector believes it is down, whether it is or not.
+    /// Whether the failure detector believes, rightly or wrongly, that the worker is down.
     pub suspected: bool,
-    /// True while it is drained, or was, and gets nothing.
+    /// Whether the worker is being drained or has been, and so gets no new work.
     pub cordoned: bool,
-    /// What keeps containers away from it, `key=value` each.
+    /// The taints that keep containers off the worker, each as `key=value`.
     pub taints: Vec<String>,
-    /// Who leads the control plane, as far as it knows; `None` with the control plane `none`.
+    /// The control node that the worker believes to be the leader; `None` with the control plane `none`.
     pub leader: Option<ReplicaId>,
-    /// The highest term it has heard of: it refuses orders of earlier ones.
+    /// The highest term that the worker has seen. It refuses orders from earlier terms.
     pub term: u32,
-    /// Reports that no leader has acknowledged yet.
+    /// The number of the worker's reports that no leader has acknowledged yet.
     pub unacknowledged: u32,
-    /// Results on its disk, in a scenario with `disks.results`.
+    /// The number of task results on the worker's disk, in a scenario with `disks.results`.
     pub results: u32,
-    /// How many of them are corrupted.
+    /// The number of results on the worker's disk that are corrupted.
     pub results_corrupted: u32,
-    /// Its speed now; 1 does one second of work in one second.
+    /// The current speed. At speed 1, the worker does one second of work per second.
     pub speed: f64,
-    /// The speed it was made with.
+    /// The speed with which the worker was created.
     pub nominal_speed: f64,
-    /// The part of its speed at which each task runs: less than 1 when more tasks share its processors than it has.
+    /// The fraction of `speed` at which each task runs. It is below 1 when the worker shares its processors among more tasks than it has processors.
     pub part: f64,
-    /// Relative share of the tasks it should get.
+    /// The relative share of the tasks that the worker should get.
     pub weight: u32,
-    /// What an hour of it costs.
+    /// The price of the worker per hour.
     pub price: f64,
-    /// What it has: processors, memory, disk.
+    /// The worker's total resources: processors, memory, disk.
     pub capacity: [f64; 3],
-    /// What running tasks hold of it.
+    /// The part of `capacity` that running tasks hold.
     pub used: [f64; 3],
-    /// What runs.
+    /// The running tasks.
     pub running: Vec<TaskView>,
-    /// What waits here.
+    /// The worker's local queue.
     pub queue: QueueView,
-    /// The share of its time, since it joined, that it was busy: processors in use over processors.
+    /// The mean fraction of the worker's processors that were in use since it joined.
     pub utilisation: f64,
-    /// Tasks it finished.
+    /// The number of tasks that the worker has finished.
     pub finished: u64,
 }
 
-/// How a node is.
+/// The health of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "NodeHealth"))]
 #[serde(rename_all = "snake_case")]
 pub enum Health {
-    /// It works.
+    /// The node works normally.
     Up,
-    /// It works, slower than it was made to.
+    /// The node works, but below its nominal speed.
     Slow,
-    /// It is frozen.
+    /// The node is frozen.
     Paused,
-    /// It is down.
+    /// The node is down.
     Crashed,
-    /// It was taken out of service.
+    /// The node has been taken out of service.
     Removed,
 }
 
@@ -228,33 +227,33 @@ pub enum Health {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TaskView {
-    /// Which.
+    /// The ID of the task.
     pub id: TaskId,
-    /// Its name.
+    /// The name of the task.
     pub name: String,
-    /// Its class.
+    /// The class of the task.
     pub class: ClassId,
-    /// Its tenant.
+    /// The tenant that owns the task.
     pub tenant: TenantId,
-    /// The smaller number goes first.
+    /// The priority of the task. A smaller number goes first.
     pub priority: i32,
-    /// When it arrived.
+    /// The arrival time.
     pub arrival: Time,
-    /// Its whole work.
+    /// The total work of the task.
     pub work: Duration,
-    /// What is left of it.
+    /// The work that remains to be done.
     pub remaining: Duration,
-    /// What its whole work is taken for by those who decide.
+    /// The predicted total work, which the policies use for their decisions.
     pub predicted: Duration,
-    /// How long it has been where it is: waiting in this queue, or running since it was last put to run.
+    /// The time at which the task entered this queue or, if it is running, last started to run.
     pub since: Time,
-    /// Its deadline; [`Time::NEVER`] when it has none, which is null in JSON.
+    /// The deadline, or [`Time::NEVER`] (null in JSON) if the task has none.
     #[serde(serialize_with = "null_for_never")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Time>"))]
     pub deadline: Time,
-    /// What it needs while it runs: processors, memory, disk.
+    /// The resources that the task needs while it runs: processors, memory, disk.
     pub demand: [f64; 3],
-    /// How many times it was given to a node.
+    /// The number of times that the task has been assigned to a node.
     pub attempt: u32,
 }
 
@@ -266,158 +265,157 @@ fn null_for_never<S: serde::Serializer>(time: &Time, serializer: S) -> Result<S:
     }
 }
 
-/// Everything known of one task: what the inspector shows.
+/// The full details of one task, as shown in the web page's inspector.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TaskDetail {
-    /// What it is.
+    /// The basic attributes of the task.
     pub task: TaskView,
-    /// Its key, if it has one.
+    /// The task's routing key, if it has one.
     pub key: Option<String>,
-    /// Where it stands.
+    /// The status of the task in the ledger.
     pub status: TaskStatus,
-    /// The node it was last given to.
+    /// The node to which the task was last assigned.
     pub node: Option<NodeId>,
-    /// When it was first put to run.
+    /// The time at which the task first started to run.
     pub first_run: Option<Time>,
-    /// When its I/O is done, while it does one.
+    /// The time at which the current I/O completes, if the task is blocked.
     pub blocked: Option<Time>,
-    /// When the ledger recorded it as done.
+    /// The time at which the ledger recorded the task as completed.
     pub completed: Option<Time>,
 }
 
-/// A task that others wait for, or that waits for others: what is so for the whole run.
+/// A task in the dependency graph, with the properties that are fixed for the whole run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct VertexView {
-    /// Its name; empty when it has none.
+    /// The name of the task, or empty if it has none.
     pub name: String,
-    /// Its class.
+    /// The class of the task.
     pub class: ClassId,
-    /// Its work.
+    /// The total work of the task.
     pub work: Duration,
-    /// The places of those it waits for.
+    /// The indices of the vertices that the task depends on.
     pub after: Vec<u32>,
-    /// How many stand in a row before it, at most.
+    /// The length of the longest chain of tasks that precede this one.
     pub level: u32,
-    /// True on the critical path: of all ways through the graph the one with the most work. There is one; of several
-    /// with as much, the one through the lowest places.
+    /// Whether the task is on the critical path, the path through the graph with the most work. Exactly one path is marked: ties go to the path through the lowest indices.
     pub critical: bool,
 }
 
-/// How far such a task is.
+/// The progress of a task in the dependency graph.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct VertexProgress {
-    /// Its number, once it arrived.
+    /// The ID of the task, once it has arrived.
     pub task: Option<TaskId>,
-    /// Where it stands, once it is recorded.
+    /// The status of the task, once the ledger has recorded it.
     pub status: Option<TaskStatus>,
-    /// True while it runs.
+    /// Whether the task is running.
     pub running: bool,
-    /// True when it waits for none of the others any more.
+    /// Whether the task no longer waits for any dependency.
     pub free: bool,
-    /// The node that it was last given to.
+    /// The node to which the task was last assigned.
     pub node: Option<NodeId>,
 }
 
-/// Where a task stands in the ledger.
+/// The status of a task in the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum TaskStatus {
-    /// Recorded, waiting for a node.
+    /// The task is recorded and waits for a node.
     Waiting,
-    /// Given to a node, waiting there or running.
+    /// The task is assigned to a node, where it is queued or running.
     Assigned,
-    /// Done.
+    /// The task is completed.
     Completed,
-    /// Not taken in.
+    /// The task was rejected.
     Rejected,
 }
 
-/// A message on its way. Its place is (now − sent) / (due − sent) of the way.
+/// A message in flight. It has covered the fraction (now − sent) / (due − sent) of its path.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct MessageView {
-    /// The event that sent it.
+    /// The event that sent the message.
     pub id: Seq,
-    /// Where it comes from.
+    /// The sender.
     pub from: Site,
-    /// Where it goes.
+    /// The recipient.
     pub to: Site,
-    /// When it left.
+    /// The time at which the message was sent.
     pub sent: Time,
-    /// When it arrives.
+    /// The time at which the message arrives.
     pub due: Time,
-    /// What it is.
+    /// The kind of message.
     pub what: MessageKind,
-    /// The task it is about, with its class.
+    /// The task that the message is about, with its class.
     pub task: Option<(TaskId, ClassId)>,
-    /// True when the network will lose it.
+    /// Whether the network will drop the message.
     pub lost: bool,
-    /// Whether it grants what was asked for, or refuses it; `None` when it is no such answer.
+    /// Whether the message grants or refuses a request; `None` if it is not such a reply.
     pub granted: Option<bool>,
 }
 
-/// Where tasks stand, in numbers. `arrived` is the sum of the others.
+/// Task counts. `arrived` is the sum of `submitting`, `waiting`, `running`, `completed` and `rejected`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Tally {
-    /// Sent by clients.
+    /// The number of tasks that clients have sent.
     pub arrived: u64,
-    /// On the way to the ledger.
+    /// The number of tasks that are sent but not yet recorded in the ledger.
     pub submitting: u64,
-    /// Waiting, in the central queue or a worker's, on the way to a worker, or for an I/O.
+    /// The number of tasks that are in the central queue or a worker's queue, in transit to a worker, or blocked on I/O.
     pub waiting: u64,
-    /// Running.
+    /// The number of running tasks.
     pub running: u64,
-    /// Recorded as done.
+    /// The number of tasks recorded as completed.
     pub completed: u64,
-    /// Not taken in.
+    /// The number of rejected tasks.
     pub rejected: u64,
-    /// Times a task had to be given out anew because its node was lost.
+    /// The number of times that a task was requeued because its node was lost.
     pub requeued: u64,
     /// Orders and reports refused because their attempt number was not the current one.
     pub fenced: u64,
-    /// Times a task was given to another node than the task before it with the same key.
+    /// The number of times that a task was assigned to a different node than the previous task with the same key.
     pub moved: u64,
-    /// Times a running task was stopped for another, or called back. The end of a slice does not count.
+    /// The number of times that a running task was preempted or recalled. The end of a time slice does not count.
     pub preempted: u64,
 }
 
-/// Figures of a run so far.
+/// The metrics of a run so far.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Metrics {
-    /// Of all completed tasks.
+    /// The statistics of all completed tasks.
     pub all: Summary,
-    /// From the first arrival to the last completion, seconds.
+    /// The time from the first arrival to the last completion, in seconds.
     pub makespan: f64,
     /// Completed tasks per second since the start.
     pub throughput: f64,
-    /// Busy processor time over the processor time of all nodes, removed ones included.
+    /// Busy processor time divided by the processor time of all nodes, including removed ones.
     pub utilisation: f64,
     /// Mean number of tasks in the system, waiting or running, since the start.
     pub mean_in_system: f64,
     /// Mean number of tasks that neither run nor do I/O, since the start.
     pub mean_waiting: f64,
-    /// Mean over the completed tasks of how far their work was from what it was predicted to be, seconds.
+    /// The mean absolute difference between the predicted and the actual work of completed tasks, in seconds.
     pub prediction_error: f64,
     /// Jain's fairness index of the nodes' utilisation: 1 when all are equally busy, 1/n when one does it all.
     pub balance: f64,
     /// Jain's fairness index of the tenants' mean slowdowns: 1 when all tenants were slowed down alike. With fewer than
     /// two tenants, that of the tasks' slowdowns.
     pub fairness: f64,
-    /// Tasks that missed their deadline: done after it, turned away, or past it and not done yet.
+    /// The number of tasks that missed their deadline: completed late, rejected, or overdue and unfinished.
     pub missed: u64,
-    /// What the nodes cost: the price of each for the time it was in service.
+    /// The total cost of the nodes: each node's price multiplied by its time in service.
     pub cost: f64,
     /// The part of `cost` that went into busy processors.
     pub cost_used: f64,
-    /// The course of things over time.
+    /// The time series of the run.
     pub series: Series,
-    /// What the probe found, in a scenario with `compare`.
+    /// The measurements of the probe client, in a scenario with `compare`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub probe: Option<ProbeFigures>,
     /// Clients, detection, healing, alarms and availability, where the run has any of them.
@@ -436,38 +434,35 @@ pub struct Metrics {
     pub disks: Option<DiskFigures>,
 }
 
-/// Figures of completed tasks. Times in seconds. Percentiles by nearest rank: the smallest observed value such that at
-/// least p percent are no larger; beyond the first 1,024 tasks from a histogram whose buckets are 1/64 of their value
-/// wide, so within 1.6 % above it.
+/// Statistics of completed tasks, with times in seconds. Percentiles use the nearest rank: the smallest observed value such that at least p percent are no larger. Beyond the first 1,024 tasks they come from a histogram with a relative bucket width of 1/64, so they are at most 1.6 % too high.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Summary {
-    /// How many tasks were completed.
+    /// The number of completed tasks.
     pub tasks: u64,
-    /// From arrival until it first runs.
+    /// The time from a task's arrival until it first runs.
     pub response: Stat,
-    /// Turnaround less the time it ran or did I/O.
+    /// The turnaround time minus the time that a task ran or did I/O.
     pub wait: Stat,
-    /// From arrival until the ledger records it as done.
+    /// The time from a task's arrival until the ledger records it as completed.
     pub turnaround: Stat,
-    /// Turnaround over work; 1 is best.
+    /// The turnaround time divided by a task's work; 1 is best.
     pub slowdown: Stat,
     /// Jain's fairness index of the slowdowns: 1 when all tasks were slowed down alike.
     pub fairness: f64,
-    /// Tasks that had a deadline.
+    /// The number of completed tasks that had a deadline.
     pub due: u64,
-    /// Tasks that were done after their deadline.
+    /// The number of tasks that were completed after their deadline.
     pub late: u64,
-    /// The largest lateness of those that had a deadline, seconds: completion less deadline, negative when all were in time.
-    /// Here and in the tardiness, an open task past its deadline counts as if it ended now.
+    /// The maximum lateness (completion time minus deadline) in seconds, which is negative if all tasks were on time. In this field and in `mean_tardiness`, an unfinished task past its deadline counts as if it ended now.
     pub max_lateness: f64,
-    /// Mean over those that had a deadline of how long after it they were done, 0 for those in time; seconds.
+    /// The mean tardiness of tasks with a deadline, in seconds: the time from deadline to completion, or 0 for a task that was on time.
     pub mean_tardiness: f64,
     /// Mean turnaround in which each task counts by its weight, seconds.
     pub weighted_turnaround: f64,
 }
 
-/// One figure over many tasks.
+/// The mean, percentiles and maximum of one measurement over many tasks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[allow(missing_docs)]
@@ -480,8 +475,7 @@ pub struct Stat {
     pub max: f64,
 }
 
-/// The course of things over time, in buckets of equal width that double when there would be more than
-/// [`SERIES_BUCKETS`].
+/// Time series in buckets of equal width. The width doubles whenever there would be more than [`SERIES_BUCKETS`] buckets.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Series {
@@ -495,83 +489,81 @@ pub struct Series {
     pub completed: Vec<u32>,
     /// The share of all processors in service that was in use in each bucket.
     pub busy: Vec<f32>,
-    /// How long tasks took.
+    /// The turnaround times of completed tasks.
     pub latency: Latency,
 }
 
-/// Turnarounds of completed tasks: percentiles over time, in at most [`LATENCY_BUCKETS`] buckets of equal width, and the
-/// distribution of all. Seconds; by nearest rank, within 1/16 of the value above it.
+/// Turnaround times of completed tasks, in seconds: percentiles over time, in at most [`LATENCY_BUCKETS`] buckets of equal width, and the distribution over the whole run. Percentiles use the nearest rank and are too high by at most 1/16.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Latency {
     /// The width of a bucket.
     pub width: Duration,
-    /// The median of the tasks completed in each bucket; 0 where none was.
+    /// The median turnaround of the tasks completed in each bucket, or 0 for an empty bucket.
     pub p50: Vec<f32>,
     /// The 95th percentile.
     pub p95: Vec<f32>,
     /// The 99th percentile.
     pub p99: Vec<f32>,
-    /// How many of all took at most so long and longer than the bar before, ascending; only bars with tasks. There are
-    /// two bars to each doubling.
+    /// The histogram of the whole run, as ascending pairs of inclusive upper bound and task count. Empty bars are omitted. There are two bars per power of two.
     pub bars: Vec<(f64, u32)>,
 }
 
-/// The most buckets of percentiles over time.
+/// The maximum number of time buckets in a [`Latency`].
 pub const LATENCY_BUCKETS: usize = 32;
 
-/// The most buckets of a series.
+/// The maximum number of buckets in a [`Series`].
 pub const SERIES_BUCKETS: usize = 512;
 
-/// A stretch of time that a task ran on a node, or did I/O there: one bar of the Gantt chart.
+/// An interval in which a task ran or did I/O on a node: one bar of the Gantt chart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Span {
-    /// Where.
+    /// The node that the task was on.
     pub node: NodeId,
-    /// Which task.
+    /// The ID of the task.
     pub task: TaskId,
-    /// What it did.
+    /// Whether the task ran or did I/O.
     pub stretch: TaskPhase,
-    /// Its class.
+    /// The class of the task.
     pub class: ClassId,
-    /// Which attempt.
+    /// The attempt number.
     pub attempt: u32,
-    /// From when.
+    /// The start time.
     pub start: Time,
-    /// Until when; `None` while it runs. The end of an I/O is known from its start.
+    /// The end time, or `None` while the task runs. The end of an I/O is known from its start.
     pub end: Option<Time>,
-    /// How it ended.
+    /// The reason why the span ended.
     pub outcome: Outcome,
     /// The lane on the node, counted from 0: a node that runs several tasks at once has several. I/O has lanes of its own.
     pub lane: u16,
-    /// The event that began it.
+    /// The event that began the span.
     pub started: Seq,
 }
 
-/// What a task does for a stretch of time.
+/// The activity of a task during a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Stretch"))]
 #[serde(rename_all = "snake_case")]
 pub enum TaskPhase {
-    /// It runs.
+    /// The task runs.
     Run,
-    /// It does I/O.
+    /// The task does I/O.
     Io,
 }
 
-/// How a stretch of running ended.
+/// The reason why a task's span ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "SpanOutcome"))]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
-    /// It has not.
+    /// The span has not ended yet.
     Running,
     /// The task was done.
     Finished,
-    /// Another took its place or its slice was over.
+    /// The task was preempted by another, or its time slice ended.
     Preempted,
-    /// The task left for an I/O.
+    /// The task blocked on I/O.
     Blocked,
     /// The node was lost or taken out of service.
     Lost,

@@ -1,9 +1,7 @@
 //! The world: the discrete-event simulation. It has one clock, one network, clients, a control plane with its ledger and
 //! dispatcher, and workers.
 //!
-//! The world advances by steps. A step handles the earliest entry of the event queue, or, once nothing more is due at
-//! this very moment, one decision of a dispatcher or of a worker. Deciding last means that a decision sees everything of
-//! its instant: two tasks that arrive together are both in the queue before the shorter one is chosen.
+//! The world advances by steps. A step handles the earliest entry of the event queue or, once nothing more is due at the current time, one decision of a dispatcher or a worker. Because decisions come last, they see every event of the same instant: two tasks that arrive together are both in the queue before the shorter one is chosen.
 //!
 //! Each part adds handlers to [`World`] in a folder of its own:
 //!
@@ -19,7 +17,7 @@
 //! | `containers` | services and their controller |
 //! | `workers` | queues, running tasks, containers, reports |
 //! | `faults` | fault injection and other inputs: scripted, interactive or random |
-//! | `chance` | reseeding, to sample other futures of one past |
+//! | `chance` | reseeding, to sample different continuations of a run |
 //! | `scripts` | metering of scripted policies, and the end of a run at their first error |
 //! | `resilience` | clients that wait and retry, admission control, failure detectors, self-healing, alerts, spares |
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
@@ -28,9 +26,7 @@
 //! | `failover` | the time from a leader's failure to its successor |
 //! | `view` | read models for the page and for reports |
 //!
-//! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes
-//! through the log first: `control::effects` performs the protocol's effects, `control::apply` leads from a committed entry to
-//! the ledger, and what follows from a command happens where it is applied.
+//! When the control plane is `none`, a proposed command is applied at once (`control::propose`). A replicated control plane passes it through the log first: `control::effects` performs the protocol's effects, `control::apply` applies committed entries to the ledger, and a command's side effects happen on the node that applies it.
 
 mod setup;
 mod timer;
@@ -82,7 +78,7 @@ use switchyard_trace::trace::{AnySink, Candidate, Sink, Violation};
 use timer::Timer;
 use workers::worker::Worker;
 
-/// Counts that only grow.
+/// Monotonic counters and timestamps of a run.
 #[derive(Clone, Copy, Debug, Default)]
 struct Counts {
     arrived: u64,
@@ -95,93 +91,95 @@ struct Counts {
     fenced: u64,
     keys_moved: u64,
     leaderships: u64,
-    /// The last leader with its term, and how often a leader resumed serving in the same term.
+    /// The most recent leader and its term.
     last_leadership: Option<(ReplicaId, Term)>,
+    /// The number of times that a leader resumed serving in the same term.
     leadership_renewals: u64,
     stale_term_refusals: u64,
     stale_reads: u64,
     deadlines_missed: u64,
     violations: u64,
     cancelled: u64,
-    /// The time with a leader that is not paused, and the part of it in which that leader could commit.
+    /// The time during which there was a leader that was not paused.
     has_leader: Stopwatch,
+    /// The part of `has_leader` during which the leader could commit.
     can_commit: Stopwatch,
-    /// When the last input happened, or the last change of workers or containers.
+    /// The time of the last input, or of the last change to workers or containers.
     last_change_at: Time,
-    /// When a worker last sent a task back.
+    /// The time at which a worker last returned a task to the dispatcher.
     last_return_at: Time,
 }
 
-/// A whole simulated system at one moment. A clone goes on exactly like the original.
+/// The state of a whole simulated system. A clone continues exactly like the original.
 #[derive(Clone)]
 pub struct World {
     setup: Arc<Setup>,
     now: Time,
-    /// The number of the next event.
+    /// The sequence number of the next event.
     next_seq: Seq,
     steps: u64,
     event_queue: EventQueue<Timer>,
-    /// How many of `pending` go on for ever by themselves: heartbeats and watching for them.
+    /// The number of recurring timers in `event_queue`: heartbeats and their timeouts.
     periodic_timers: usize,
-    /// True while the caller may give inputs beyond the script: the world does not fall quiet then.
+    /// Whether the caller may still schedule inputs beyond the script. If so, the run does not stop when it becomes idle.
     expects_input: bool,
-    /// True when it would have fallen quiet, had no further input been expected.
+    /// Whether the run would have stopped as idle if `expects_input` had not been set.
     skipped_quiescence: bool,
     script: Vec<Step>,
     skipped_steps: faults::skipped::SkippedSteps,
     sources: Vec<SourceState>,
     tasks: Tasks,
-    /// How far the tasks are that others wait for; empty when none does.
+    /// The progress of each task in the dependency graph. Empty if no task has dependencies.
     dependencies: Vec<Vertex>,
     keys: KeyTable,
     active_policies: ActivePolicies,
-    /// Until when each I/O device is taken.
+    /// The time until which each I/O device is busy.
     device_busy_until: std::collections::BTreeMap<String, Time>,
-    /// Policies chosen during the run, by the numbers that the ledger knows them by.
+    /// The policies chosen during the run, indexed by the `choice` number that the ledger records.
     policy_choices: Vec<PolicyChoice>,
-    /// The sets of candidates that balancers have chosen among, by their numbers.
+    /// The sets of candidates that load balancers have chosen among, indexed by set number.
     candidate_sets: Vec<CandidateSet>,
-    /// The candidates of the last task that ran in a tier. No decision depends on it.
+    /// The candidates of the last task that ran in a tier, kept for reuse. No decision depends on them.
     spare_route: Option<Box<Route>>,
-    /// The nodes of the control plane by their ids; exactly one with the control plane `none`.
+    /// The nodes of the control plane, indexed by ID; exactly one with the control plane `none`.
     control_nodes: Vec<ControlNode>,
-    /// What a replicated control plane has besides; `None` with the control plane `none`.
+    /// The additional state of a replicated control plane; `None` with the control plane `none`.
     replicated_plane: Option<Box<ReplicatedPlane>>,
-    /// `None` in a run that uses nothing of `resilience` and `elastic`.
+    /// The state of the `resilience` and `elastic` modules; `None` in a run that uses neither.
     resilience: Option<Box<resilience::Resilience>>,
-    /// `None` in a run without jobs. Clones share it until one changes it.
+    /// The state of batch jobs; `None` in a run without jobs. Clones share it until one changes it.
     batch: Option<Arc<batch::Batch>>,
-    /// `None` in a run without scripts.
+    /// The metering state of scripted policies; `None` in a run without them.
     scripts: Option<Box<scripts::Scripts>>,
     network: Network,
     services: Services,
     workers: Vec<Worker>,
     /// The workers in the order of their names.
     workers_by_name: Vec<NodeId>,
-    /// Workers that have to decide what to run, in the order in which they came to.
+    /// The workers that have to decide what to run, in the order in which the need arose.
     undecided_workers: Vec<NodeId>,
     flow: Flow,
     /// [`World::task_times`] at the end of the warm-up, once that is over.
     warm_up_times: Option<[f64; 3]>,
     usage: Usage,
-    /// When a bucket of `usage` or a second of the clients ends.
+    /// The next time at which a bucket of `usage` or a one-second interval of the client metrics ends.
     next_meter_reading: Time,
     latency_percentiles: Tails,
     class_stats: Vec<ClassStats>,
-    /// By tenant: how many of its tasks are done, and the sum of their slowdowns in thousandths.
+    /// The number of completed tasks and the sum of their slowdowns in thousandths, indexed by tenant.
     tenant_slowdowns: Vec<(u64, u128)>,
-    /// How far predictions were from the truth.
+    /// The mean absolute difference between predicted and actual work.
     prediction_error: Mean,
     counts: Counts,
     first_arrival: Option<Time>,
     last_completion: Time,
     /// The first safety violation.
     violation: Option<Violation>,
-    /// The event that told of it.
+    /// The event that reported `violation`.
     violation_seq: Option<Seq>,
-    /// What the decision being made weighs; empty between steps.
+    /// The candidates of the decision in progress. Empty between steps.
     candidates: Vec<Candidate>,
-    /// What it takes to explain that decision in full, when it was made by the kube-scheduler's rules; empty likewise.
+    /// The data needed to explain the decision in progress, if it follows the kube-scheduler's rules. `None` between steps.
     decision: Option<PlacementDecision>,
     recent_decisions: RecentDecisions,
 }
@@ -191,43 +189,43 @@ fn without_path(message: String) -> Problem {
 }
 
 impl World {
-    /// The world of a scenario at its start.
+    /// Creates the initial world of `scenario`.
     ///
     /// # Errors
-    /// The first thing that is wrong with the scenario, with its path.
+    /// Returns an error if the scenario is invalid. The error describes the first problem and gives its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
         Self::build(scenario, &Additions::default(), scenario.seed).map_err(without_path)
     }
 
-    /// The same for all that a scenario file can say.
+    /// Creates a world from a [`RunConfig`], which covers every key of a scenario file.
     ///
     /// # Errors
-    /// As for [`World::new`].
+    /// Returns an error if the configuration is invalid, as [`World::new`] does.
     pub fn from_config(config: &RunConfig) -> Result<Self, Problem> {
         config.check()?;
         Self::build(&config.scenario, &config.additions, config.scenario.seed).map_err(without_path)
     }
 
-    /// The same with the same tasks, where all other random draws differ: latencies, elections, ties, faults.
+    /// Creates a world with the same tasks as [`World::new`], but adds `seed_offset` to the seed of all other random draws: latencies, elections, ties and faults.
     ///
     /// # Errors
-    /// As for [`World::new`].
-    pub fn by_chance(scenario: &Scenario, chance: u64) -> Result<Self, Problem> {
-        Self::from_config_by_chance(&scenario.clone().into(), chance)
+    /// Returns an error if the scenario is invalid, as [`World::new`] does.
+    /*>>with_seed_offset*/ pub fn by_chance(scenario: &Scenario, seed_offset: u64) -> Result<Self, Problem> {
+        Self::from_config_by_chance(&scenario.clone().into(), seed_offset)
     }
 
-    /// The same for all that a scenario file can say.
+    /// Creates a world from a [`RunConfig`], adding `seed_offset` to the seed of everything but the tasks.
     #[doc(hidden)]
-    pub fn from_config_by_chance(config: &RunConfig, chance: u64) -> Result<Self, Problem> {
+    /*>>from_config_with_seed_offset*/ pub fn from_config_by_chance(config: &RunConfig, seed_offset: u64) -> Result<Self, Problem> {
         config.check()?;
-        let other = Scenario { seed: config.scenario.seed.wrapping_add(chance), ..config.scenario.clone() };
-        Self::build(&other, &config.additions, config.scenario.seed).map_err(without_path)
+        let reseeded = Scenario { seed: config.scenario.seed.wrapping_add(seed_offset), ..config.scenario.clone() };
+        Self::build(&reseeded, &config.additions, config.scenario.seed).map_err(without_path)
     }
 
-    /// Lets reports of outdated attempts count from here on. For the test that shows that the checker notices.
+    /// Disables fencing, so that reports of outdated attempts are accepted from now on. Used to test that the checker notices.
     #[doc(hidden)]
-    pub fn unfence(&mut self) {
+    /*>>disable_fencing*/ pub fn unfence(&mut self) {
         self.control_nodes.iter_mut().for_each(|control| control.ledger.unfence());
         if let Some(plane) = &mut self.replicated_plane {
             plane.ledger.unfence();
@@ -235,8 +233,8 @@ impl World {
         }
     }
 
-    /// `seed` is that of the tasks.
-    fn build(scenario: &Scenario, additions: &Additions, seed: u64) -> Result<Self, String> {
+    /// Builds the initial world. `task_seed` seeds the tasks, and `scenario.seed` seeds everything else.
+    fn build(scenario: &Scenario, additions: &Additions, task_seed: u64) -> Result<Self, String> {
         let setup = Setup::new(scenario, additions)?;
         let mut world = Self {
             now: Time::ZERO,
@@ -248,7 +246,7 @@ impl World {
             skipped_quiescence: false,
             script: Vec::new(),
             skipped_steps: faults::skipped::SkippedSteps::new(scenario.script.len()),
-            sources: SourceState::all(&setup, seed)?,
+            sources: SourceState::all(&setup, task_seed)?,
             tasks: Tasks::default(),
             dependencies: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
             keys: KeyTable::new(&setup.keys),
@@ -303,10 +301,10 @@ impl World {
             world.init_control_nodes(control, scenario);
         }
         if scenario.has_clients() || scenario.is_supervised() {
-            world.init_resilience(scenario, additions, seed)?;
+            world.init_resilience(scenario, additions, task_seed)?;
         }
         if let Some(batch) = &scenario.batch {
-            world.init_batch(batch, seed)?;
+            world.init_batch(batch, task_seed)?;
         }
         world.start_sources();
         for step in &scenario.script {
@@ -330,32 +328,32 @@ impl World {
         }
     }
 
-    /// The first safety violation, if there was one.
-    pub fn broken(&self) -> Option<Violation> {
+    /// Returns the first safety violation, if there was one.
+    /*>>violation*/ pub fn broken(&self) -> Option<Violation> {
         self.violation
     }
 
-    /// The present moment.
+    /// Returns the current simulated time.
     pub fn now(&self) -> Time {
         self.now
     }
 
-    /// The number that the next event will have.
+    /// Returns the sequence number of the next event.
     pub fn next_seq(&self) -> Seq {
         self.next_seq
     }
 
-    /// How many steps were taken. The operations of scripts count as steps.
+    /// Returns the number of steps taken. The operations of scripted policies count as steps.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
+    /// Returns the end time of the run, or [`Time::NEVER`] if the scenario sets none.
     pub fn until(&self) -> Time {
         self.setup.until
     }
 
-    /// Lets an input happen at its moment, which must not be in the past.
+    /// Schedules an input at `step.at`, which must not be in the past.
     pub fn schedule(&mut self, step: Step) {
         self.skipped_quiescence = false;
         if self.scripts.is_none() && step.input.has_script() {
@@ -365,44 +363,45 @@ impl World {
         self.script.push(step);
     }
 
-    /// How many inputs were let happen by [`World::schedule`] beyond those of the scenario's script.
+    /// Returns the number of inputs added by [`World::schedule`] beyond those of the scenario's script.
     pub fn scheduled(&self) -> usize {
         self.script.len() - self.setup.script_steps
     }
 
-    /// Says whether an input is to come that was not let happen yet. A run that is given its inputs one by one is then the
-    /// same as one that has them all in its script.
+    /// Sets whether the caller will schedule another input later. This makes a run that receives its inputs one by one identical to a run that has them all in its script.
     pub fn await_input(&mut self, expects_input: bool) {
         self.expects_input = expects_input;
     }
 
-    /// True when nothing is left to happen but heartbeats, unless an input is to come; or when only that an input is to
-    /// come has kept it going. What was seen then means nothing where no input comes.
-    pub fn is_lull(&self) -> bool {
+    /// Returns whether only heartbeats are left unless an input arrives, or whether the run has continued only because an input is expected. Events after that point are meaningless if no input comes.
+    /*>>is_idle*/ pub fn is_lull(&self) -> bool {
         self.skipped_quiescence || (!self.must_decide() && self.is_quiescent())
     }
 
-    /// About how many bytes a copy of it takes: what grows with nodes, tasks and logs.
-    pub fn weight(&self) -> usize {
-        const WORKER: usize = 2_048;
-        const ENTRY: usize = 96;
+    /// Returns the approximate size of a clone in bytes, based on the parts that grow with nodes, tasks and logs.
+    /*>>size_bytes*/ pub fn weight(&self) -> usize {
+        const FIXED_BYTES: usize = 200_000;
+const WORKER_BYTES: usize = 2_048;
+const LOG_ENTRY_BYTES: usize = 96;
+const LEDGER_RECORD_BYTES: usize = 64;
+const TIMER_BYTES: usize = 48;
         let logs = self
             .control_nodes
             .iter()
             .filter_map(|control| control.replica.as_deref())
             .map(control::node::Replica::log_len);
-        let ledgers = (1 + self.control_nodes.len()) * self.tasks.len().min(crate::ledger::RETAINED) * 64;
-        200_000
-            + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>() * WORKER
+        let ledgers = (1 + self.control_nodes.len()) * self.tasks.len().min(crate::ledger::RETAINED) * LEDGER_RECORD_BYTES;
+FIXED_BYTES
+            + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>() * WORKER_BYTES
             + self.tasks.len() * size_of::<clients::source::Task>()
             + ledgers
             + self.resilience.as_ref().map_or(0, |state| state.size_bytes(self.workers.len()))
             + self.batch.as_deref().map_or(0, batch::Batch::size_bytes)
-            + logs.sum::<usize>() * ENTRY
-            + self.event_queue.len() * 48
+            + logs.sum::<usize>() * LOG_ENTRY_BYTES
+            + self.event_queue.len() * TIMER_BYTES
     }
 
-    /// The moment of the next step; `None` when nothing is left to happen, or nothing before the end of the run.
+    /// Returns the time of the next step, or `None` if nothing is left to happen before the end of the run.
     pub fn next_time(&mut self) -> Option<Time> {
         if self.script_fault().is_some() {
             return None;
@@ -414,17 +413,17 @@ impl World {
         (at <= self.setup.until && !self.is_quiet()).then_some(at)
     }
 
-    /// Takes one step; false when nothing is left to happen.
+    /// Takes one step. Returns `false` if nothing is left to happen.
     pub fn step<S: Sink>(&mut self, sink: &mut S) -> bool {
         self.take_steps(self.setup.until, 1, sink) == 1
     }
 
-    /// Takes every step due until and at `until`, and moves the clock there.
+    /// Takes every step that is due at or before `until`, and advances the clock to that time.
     pub fn run<S: Sink>(&mut self, until: Time, sink: &mut S) {
         self.run_some(until, u64::MAX, sink);
     }
 
-    /// Like [`World::run`] but takes at most `steps` steps; true when it came to the end of its time.
+    /// Runs like [`World::run`], but takes at most `steps` steps. Returns whether it finished before reaching that limit.
     pub fn run_some<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
         let until = until.min(self.setup.until);
         if self.take_steps(until, steps, sink) == steps {
@@ -436,17 +435,17 @@ impl World {
         true
     }
 
-    /// How many steps it took, at most `most`.
-    fn take_steps<S: Sink>(&mut self, until: Time, most: u64, sink: &mut S) -> u64 {
-        self.run_steps(until, most, &mut sink.as_any_sink())
+    /// Takes at most `max_steps` steps that are due by `until`, and returns the number taken.
+    fn take_steps<S: Sink>(&mut self, until: Time, max_steps: u64, sink: &mut S) -> u64 {
+        self.run_steps(until, max_steps, &mut sink.as_any_sink())
     }
 
-    fn run_steps(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
+    fn run_steps(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
         if self.scripts.is_some() {
-            return self.run_metered(until, most, sink);
+            return self.run_metered(until, max_steps, sink);
         }
         let start = self.steps;
-        let end = self.steps.saturating_add(most);
+        let end = self.steps.saturating_add(max_steps);
         while self.steps < end && self.step_until(until, sink) {}
         self.steps - start
     }
@@ -459,7 +458,7 @@ impl World {
             self.decide(sink);
             return true;
         }
-        // What is pending at this very moment may be of no interest, but it comes before a decision.
+        // A timer that is due now fires before any decision, even if it is only a periodic one.
         if next.is_none_or(|at| at > until) {
             return false;
         }
@@ -490,7 +489,7 @@ impl World {
         if let Some(control) = self.undecided_control().filter(|control| !self.awaits_replicas(*control)) {
             self.control_nodes[control.index()].dispatcher.needs_decision = false;
             self.dispatch(control, sink);
-            // Jobs come once the central queue has nothing more to decide.
+            // Batch jobs are scheduled once the central queue has nothing more to decide.
             if self.batch.is_some() && !self.control_nodes[control.index()].dispatcher.needs_decision {
                 self.schedule_jobs(control, sink);
             }
@@ -503,7 +502,7 @@ impl World {
         }
     }
 
-    /// True while workers decide first: else the first replica that starts at an instant would get every request that waits.
+    /// Returns whether the dispatcher must let the workers decide first. Otherwise the first service replica to start at an instant would get every waiting request.
     #[inline]
     fn awaits_replicas(&self, control: ReplicaId) -> bool {
         self.is_elastic()
@@ -511,31 +510,31 @@ impl World {
             && !self.control_nodes[control.index()].dispatcher.parked.is_empty()
     }
 
-    /// A control node whose dispatcher has something to decide.
+    /// Returns the first control node whose dispatcher has a decision to make.
     #[inline]
     fn undecided_control(&self) -> Option<ReplicaId> {
         if self.control_nodes[0].dispatcher.needs_decision {
             return Some(ReplicaId(0));
         }
-        let place = self.control_nodes[1..].iter().position(|control| control.dispatcher.needs_decision);
-        place.map(|place| ReplicaId(place as u8 + 1))
+        let index = self.control_nodes[1..].iter().position(|control| control.dispatcher.needs_decision);
+        index.map(|index| ReplicaId(index as u8 + 1))
     }
 
     #[inline]
-    fn is_quiet(&self) -> bool {
+    /*>>can_stop*/ fn is_quiet(&self) -> bool {
         !self.expects_input && self.is_quiescent()
     }
 
-    /// True when only heartbeats are left and no failure is waiting to be detected. Control nodes never rest.
+    /// Returns whether only heartbeats are left and no failure is waiting to be detected. Replicated control nodes are never quiescent.
     #[inline]
     fn is_quiescent(&self) -> bool {
         self.event_queue.len() == self.periodic_timers && (self.periodic_timers == 0 || self.detector_is_accurate())
     }
 
-    /// Whether an input would be taken now.
+    /// Checks whether `input` would be accepted now.
     ///
     /// # Errors
-    /// Why not, in words.
+    /// Returns an error message with the reason if the input would be refused.
     pub fn allows(&self, input: &Input) -> Result<(), String> {
         self.check_input(input)
     }

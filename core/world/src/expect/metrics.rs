@@ -6,12 +6,11 @@ use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Metric {
-    /// The released key. `NAME` and `REASON` are placeholders, and `STAT` is `mean`, `p50`, `p90`, `p95`, `p99`, `p999` or `max`. A key
-    /// that starts with `all` also exists for each class, with `classes.NAME` in its place.
+    /// The key under which the metric was first released. `NAME` and `REASON` are placeholders, and `STAT` is `mean`, `p50`, `p90`, `p95`, `p99`, `p999` or `max`. A key that starts with `all` also exists for each class, with `classes.NAME` instead of `all`.
     pub key: &'static str,
-    /// Its label in English.
+    /// The English label of the metric.
     pub label: &'static str,
-    /// The unit of its value and of its bounds.
+    /// The unit of the metric's value and of its bounds.
     pub unit: Unit,
 }
 
@@ -34,7 +33,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// Its name in lists.
+    /// Returns the name of the unit as shown in lists of metrics.
     pub fn name(self) -> &'static str {
         match self {
             Count => "count",
@@ -46,7 +45,7 @@ impl Unit {
         }
     }
 
-    /// The value with its unit and at most `decimals` decimals; with up to 6 where fewer would make it look like an integer.
+    /// Formats `value` with this unit and at most `decimals` decimals. Uses up to 6 decimals if fewer would make the value look like an integer.
     pub(super) fn format(self, value: f64, decimals: usize) -> String {
         let (value, unit) = match self {
             Seconds if value != 0.0 && value.abs() < 1.0 => (value * 1e3, " ms"),
@@ -61,13 +60,13 @@ impl Unit {
     }
 }
 
-/// The label and the unit of a released key: `p99 waiting time (web)` for `classes.web.wait.p99`.
+/// Returns the label and the unit for a key that matches a [`Metric::key`], such as `p99 waiting time (web)` for `classes.web.wait.p99`.
 pub(super) fn describe(key: &str) -> Option<(String, Unit)> {
     METRICS.iter().find_map(|metric| Some((metric.label_for(key)?, metric.unit)))
 }
 
 impl Metric {
-    /// The label with what `key` has for the placeholders; `None` when `key` is another metric.
+    /// Returns the label with the placeholders filled in from `key`, or `None` if `key` names another metric.
     fn label_for(&self, key: &str) -> Option<String> {
         let (pattern, key, label) = match self.key.strip_suffix(".STAT") {
             Some(pattern) => {

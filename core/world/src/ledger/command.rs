@@ -12,95 +12,95 @@ use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 pub enum Command {
     /// Records a task: from here on it cannot be lost.
     Submit {
-        /// Which.
+        /// The submitted task.
         task: TaskId,
-        /// All its work.
+        /// The total work of the task.
         work: Duration,
     },
-    /// Records that a task is not taken in.
+    /// Records that a task is rejected.
     Reject {
-        /// Which.
+        /// The rejected task.
         task: TaskId,
     },
-    /// Gives a waiting task to a node under a new attempt number.
+    /// Assigns a waiting task to a node under a new attempt number.
     Assign {
-        /// Which.
+        /// The task to assign.
         task: TaskId,
-        /// To whom.
+        /// The node that is to run the task.
         node: NodeId,
     },
     /// Records a task as done.
     Finish {
-        /// Which.
+        /// The completed task.
         task: TaskId,
-        /// By whom.
+        /// The node that completed the task.
         node: NodeId,
-        /// Under which attempt number.
+        /// The attempt number under which the task ran.
         attempt: u32,
     },
-    /// Takes a task back from a node that stopped it, keeping what was done.
+    /// Takes a task back from a node that stopped it, keeping its progress.
     Return {
-        /// Which.
+        /// The returned task.
         task: TaskId,
-        /// From whom.
+        /// The node that stopped the task.
         node: NodeId,
-        /// Under which attempt number.
+        /// The attempt number under which the task ran.
         attempt: u32,
-        /// What is left of it.
+        /// The work that remains to be done.
         remaining: Duration,
     },
-    /// Takes a task away from a node that is lost; what was done there is lost too.
+    /// Takes a task away from a lost node. The task's progress is lost too.
     Requeue {
-        /// Which.
+        /// The task to requeue.
         task: TaskId,
-        /// Under which attempt number it was given out.
+        /// The attempt number under which the task was assigned.
         attempt: u32,
-        /// Why.
+        /// The reason for requeueing the task.
         reason: RequeueReason,
     },
-    /// Records that a node is there: a new one, or one that came back empty.
+    /// Records that a node has joined, either for the first time or after a restart that lost its state.
     Join {
-        /// Which.
+        /// The joining node.
         node: NodeId,
-        /// How many times it was started.
+        /// The number of times that the node has been started.
         boot: u32,
     },
-    /// Records that a node is believed to be down: nothing more is given to it.
+    /// Records that a node is believed to be down, so that nothing more is assigned to it.
     NodeDown {
-        /// Which.
+        /// The node that is believed to be down.
         node: NodeId,
-        /// How long nothing was heard of it.
+        /// The time since the node was last heard from.
         silence: Duration,
     },
-    /// Records that a node believed to be down was heard of.
+    /// Records that a node believed to be down has been heard from again.
     NodeUp {
-        /// Which.
+        /// The node that is up again.
         node: NodeId,
     },
-    /// Takes a node out of service for good.
+    /// Takes a node out of service permanently.
     RemoveNode {
-        /// Which.
+        /// The node to remove.
         node: NodeId,
     },
-    /// Opens a session for a client, so that what it asks for twice is done once.
+    /// Opens a session for a client, so that a repeated request is applied only once.
     Register {
-        /// Which.
+        /// The session to open.
         session: SessionId,
     },
-    /// Puts another policy in force.
+    /// Activates another policy.
     SetPolicy {
-        /// Of which family.
+        /// The family of the policy that is replaced.
         family: PolicyFamily,
-        /// Its index among the policy changes of this run. The chosen policy itself is kept outside the ledger.
+        /// The index of this change among the policy changes of the run. The chosen policy itself is kept outside the ledger.
         choice: u16,
     },
-    /// Changes something about containers.
+    /// Changes the containers or the shard map.
     Container(ContainerCommand),
-    /// Changes nothing: a write whose way through the log is what matters.
+    /// A write that changes no state. It exists to observe how an entry is replicated through the log.
     Write {
-        /// When its client sent it.
+        /// The time at which the client sent the write.
         sent: Time,
-        /// Its name in a script; `None` for the probe's.
+        /// The one-character name of the write in a script, or `None` for a write of the probe client.
         letter: Option<char>,
     },
 }
@@ -121,71 +121,71 @@ impl Command {
     }
 }
 
-/// What a command led to.
+/// The result of applying a [`Command`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It was applied; the task now has this attempt number.
+    /// The command was applied.
     Applied {
         /// The task's attempt number.
         attempt: u32,
     },
-    /// It was refused: it carries an attempt number that is not the current one, or the task has ended.
+    /// The command was refused because its attempt number is not the current one, or because the task has ended.
     Fenced {
         /// The task's attempt number.
         current: u32,
     },
-    /// It changes nothing: the task is not in the state that the command is about.
+    /// The command changed nothing, because its subject is not in the state that it requires.
     Ignored,
-    /// Its client asked for it before, and it is done already.
+    /// The command is a duplicate of one that has already been applied for the same client.
     Repeated,
-    /// Too many answers are kept for its client: it has to ask again later.
+    /// The client's session holds too many replies, so the client must retry later.
     Busy,
-    /// Its client's session is closed: it may have been applied before, so it is refused.
+    /// The client's session is closed. The command is refused because it may have been applied before.
     Expired,
 }
 
-/// What the ledger knows of a task.
+/// The ledger's record of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// Where it stands.
+    /// The status of the task, or `None` if the task has not been recorded yet.
     pub status: Option<TaskStatus>,
-    /// The node it was last given to.
+    /// The node to which the task was last assigned.
     pub node: Option<NodeId>,
-    /// How many times it was given to a node: the fencing token.
+    /// The number of times that the task has been assigned, which serves as the fencing token.
     pub attempt: u32,
-    /// All its work.
+    /// The total work of the task.
     pub work: Duration,
-    /// What is left of it, as last told.
+    /// The remaining work, as last reported.
     pub remaining: Duration,
 }
 
 pub(super) const UNKNOWN: Record =
     Record { status: None, node: None, attempt: 0, work: Duration::ZERO, remaining: Duration::ZERO };
 
-/// What the ledger knows of a node.
+/// The ledger's record of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct NodeRecord {
-    /// How many times it was started; 0 when it never joined.
+    /// The number of times that the node has been started, or 0 if it never joined.
     pub boot: u32,
-    /// True when it is believed to be down.
+    /// Whether the node is believed to be down.
     pub down: bool,
-    /// True when it was taken out of service.
+    /// Whether the node has been taken out of service.
     pub removed: bool,
-    /// True while it is to be emptied of containers and gets nothing.
+    /// Whether the node is cordoned: it is to be drained of containers and gets no new work.
     pub cordoned: bool,
-    /// True once it has no container any more, after that.
+    /// Whether the cordoned node has no containers left.
     pub drained: bool,
-    /// The number of the latest order about that.
+    /// The sequence number of the latest request to cordon or uncordon the node.
     pub ordered: u16,
 }
 
 impl NodeRecord {
-    /// True when it can work.
+    /// Returns whether the node is in service: it has joined and is neither down nor removed.
     pub fn serves(&self) -> bool {
         self.boot > 0 && !self.down && !self.removed
     }
 
-    /// True when tasks and containers can be given to it.
+    /// Returns whether tasks and containers can be assigned to the node.
     pub fn accepts(&self) -> bool {
         self.serves() && !self.cordoned
     }

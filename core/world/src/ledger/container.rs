@@ -1,8 +1,6 @@
 //! The ledger's container records: each container's node and its last reported status.
 //!
-//! As with tasks, placing a container gives it an attempt number, and what a node tells of an older attempt is refused.
-//! Within an attempt, what a node tells is numbered too, so that what it told earlier never overwrites what it told
-//! later. A new container says which number it is to get: of two leaders that make the same one, one is refused.
+//! As with tasks, placing a container gives it an attempt number, and a node's report about an older attempt is refused. Reports within an attempt are numbered too, so that an earlier one never overwrites a later one. The command that creates a container includes its ID, so if two leaders create the same container, one of them is refused.
 
 use super::{ContainerCommand, ContainerReport, Ledger, Outcome};
 use crate::view::ContainerStatus;
@@ -10,69 +8,70 @@ use std::collections::BTreeMap;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
 use switchyard_trace::trace::StopReason;
 
-/// What the ledger knows of a container.
+/// The ledger's record of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ContainerRecord {
-    /// Of which service.
+    /// The service to which the container belongs.
     pub service: ServiceId,
-    /// Which of the service's containers it is, counted from 1.
+    /// The container's replica number within its service, counted from 1.
     pub replica: u16,
-    /// Which version of the service it runs.
+    /// The version of the service that the container runs.
     pub version: u16,
-    /// How far it is, as last told.
+    /// The lifecycle status, as last reported.
     pub status: ContainerStatus,
-    /// Where it is placed. Invariant: `None` exactly while it is pending.
+    /// The node on which the container is placed. Invariant: `None` exactly while the container is pending.
     pub node: Option<NodeId>,
-    /// How many times it was placed: the fencing token.
+    /// The number of times that the container has been placed, which serves as the fencing token.
     pub attempt: u32,
-    /// How often its node started it again.
+    /// The number of times that the container's node has restarted it.
     pub restarts: u32,
-    /// True once it was started where it is.
+    /// Whether the container has started on its current node.
     pub started: bool,
-    /// Why it is to end, when it is.
+    /// The reason for stopping the container, if a stop has been requested.
     pub stop: Option<StopReason>,
-    /// True while its node is believed to be down, and it stays bound to it all the same.
+    /// Whether the container is still bound to a node that is believed to be down.
     pub lost: bool,
-    /// The number of what was told next.
-    serial: u32,
+    /// The lowest serial number that the next report may have.
+    /*>>next_serial*/ serial: u32,
 }
 
 impl ContainerRecord {
-    /// True unless it is to end for good.
+    /// Returns whether the container is still wanted, that is, not being stopped permanently.
     pub fn is_wanted(&self) -> bool {
         self.stop.is_none_or(StopReason::comes_back)
     }
 
-    /// True while it counts as ready.
+    /// Returns whether the container is ready, and is neither being stopped nor on a lost node.
     pub fn is_ready(&self) -> bool {
         self.status == ContainerStatus::Ready && self.stop.is_none() && !self.lost
     }
 
-    /// True while it holds what it needs of its node.
+    /// Returns the node whose resources the container holds, or `None` if it is pending or has ended.
     pub fn holds(&self) -> Option<NodeId> {
         self.node.filter(|_| !self.status.is_over())
     }
 }
 
-/// What the ledger knows of a service.
+/// The ledger's record of a service.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ServiceRecord {
-    /// How many containers it is to have.
+    /// The desired number of containers.
     pub replicas: u16,
-    /// Which version they are to be of.
+    /// The desired version of the containers.
     pub version: u16,
-    /// The latest version that all of them were of, and ready.
+    /// The latest version whose rollout completed, with all containers updated and ready.
     pub settled: Option<u16>,
-    /// True once what it depends on was far enough.
+    /// Whether the service's dependencies have been met, so that it has begun to create containers.
     pub opened: bool,
-    /// True for a job of which too many containers failed.
+    /// Whether the service is a job that failed because too many of its containers did.
     pub failed: bool,
-    /// Its containers stay bound to a node that is believed to be down, until they are taken away from it.
+    /// Whether the containers stay bound to a node that is believed to be down, until they are evicted from it.
     pub stays: bool,
-    /// Its containers go to nodes that are being drained too.
+    /// Whether the containers may also be placed on nodes that are being drained.
     pub everywhere: bool,
-    /// The number of the latest order about its size, and about its version.
+    /// The sequence number of the latest request to scale the service.
     pub(crate) scale_order: u16,
+    /// The sequence number of the latest request to change the version.
     pub(crate) update_order: u16,
 }
 
@@ -80,22 +79,22 @@ pub struct ServiceRecord {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Containers {
     records: BTreeMap<ContainerId, ContainerRecord>,
-    /// How many there ever were.
+    /// The number of containers ever created.
     created: u32,
     services: Vec<ServiceRecord>,
     down: bool,
-    /// The number of the latest order to stop or start everything.
+    /// The sequence number of the latest request to stop or start all services.
     power_order: u16,
 }
 
-/// How what a node tells stands to what is recorded.
+/// The age of a node's container report relative to the recorded state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReportOrder {
-    /// It is news.
+    /// The report is newer than the recorded state.
     News,
-    /// It, or something later, was recorded.
+    /// The report, or a later one, has already been recorded.
     Known,
-    /// The container is not this node's any more.
+    /// The report is about a placement that is no longer current.
     Stale,
 }
 
@@ -111,7 +110,7 @@ impl Containers {
         container
     }
 
-    /// A node is believed to be down, or there after all: what stays bound to it is lost so long.
+    /// Marks the containers that stay bound to `node` as lost when the node is declared down, or clears the mark when it is up again.
     pub(super) fn set_lost(&mut self, node: NodeId, lost: bool) {
         let services = &self.services;
         for record in self.records.values_mut().filter(|record| record.holds() == Some(node)) {
@@ -119,13 +118,13 @@ impl Containers {
         }
     }
 
-    /// A node came back empty: what stays bound to it begins there anew.
+    /// Starts a new attempt for each container that stays bound to `node`, after the node has restarted and lost its state.
     pub(super) fn restart_bound_containers(&mut self, node: NodeId) {
         let services = &self.services;
-        let stays = |record: &ContainerRecord| {
+        let stays_bound = |record: &ContainerRecord| {
             record.holds() == Some(node) && record.stop.is_none() && services[record.service.index()].stays
         };
-        for record in self.records.values_mut().filter(|record| stays(record)) {
+        for record in self.records.values_mut().filter(|record| stays_bound(record)) {
             record.status = ContainerStatus::Placed;
             record.attempt += 1;
             record.serial = 0;
@@ -134,38 +133,40 @@ impl Containers {
         }
     }
 
-    /// A container; `None` when there never was one, or it is gone.
+    /// Returns the record of `container`, or `None` if it never existed or has been deleted.
     pub fn get(&self, container: ContainerId) -> Option<&ContainerRecord> {
         self.records.get(&container)
     }
 
-    /// Every container, oldest first.
+    /// Returns every container, oldest first.
     pub fn iter(&self) -> impl Iterator<Item = (ContainerId, &ContainerRecord)> {
         self.records.iter().map(|(container, record)| (*container, record))
     }
 
-    /// The number of the next container.
+    /// Returns the ID that the next new container will get.
     pub fn next(&self) -> ContainerId {
         ContainerId(self.created)
     }
 
-    /// By service.
+    /// Returns the service records, indexed by service.
     pub fn services(&self) -> &[ServiceRecord] {
         &self.services
     }
 
-    /// True when everything is to be stopped.
+    /// Returns whether all services have been ordered to stop.
     pub fn is_down(&self) -> bool {
         self.down
     }
 
-    /// How many bytes it takes to send a copy.
+    /// Returns the simulated size of these records in a snapshot, in bytes.
     pub fn bytes(&self) -> u64 {
-        (self.records.len() * 32 + self.services.len() * 12) as u64
+        const CONTAINER_BYTES: usize = 32;
+const SERVICE_BYTES: usize = 12;
+(self.records.len() * CONTAINER_BYTES + self.services.len() * SERVICE_BYTES) as u64
     }
 
-    /// How what a node tells stands to what is recorded.
-    pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
+    /// Classifies a report from `node` as new, already recorded or stale.
+    /*>>classify_report*/ pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
         match self.records.get(&container) {
             Some(record) if record.attempt == attempt && record.node == Some(node) => {
                 if serial >= record.serial {
@@ -203,9 +204,9 @@ impl Containers {
         Outcome::Applied { attempt: 0 }
     }
 
-    fn place(&mut self, container: ContainerId, node: NodeId) -> Outcome {
-        let waits = |record: &&mut ContainerRecord| record.status == ContainerStatus::Pending;
-        let Some(record) = self.records.get_mut(&container).filter(waits) else { return Outcome::Ignored };
+    /*>>bind_to_node*/ fn place(&mut self, container: ContainerId, node: NodeId) -> Outcome {
+        let is_pending = |record: &&mut ContainerRecord| record.status == ContainerStatus::Pending;
+        let Some(record) = self.records.get_mut(&container).filter(is_pending) else { return Outcome::Ignored };
         record.status = ContainerStatus::Placed;
         record.node = Some(node);
         record.attempt += 1;
@@ -214,8 +215,8 @@ impl Containers {
         Outcome::Applied { attempt: record.attempt }
     }
 
-    fn report(&mut self, container: ContainerId, node: NodeId, attempt: u32, told: ContainerReport) -> Outcome {
-        match self.standing(container, node, attempt, told.serial) {
+    fn report(&mut self, container: ContainerId, node: NodeId, attempt: u32, report: ContainerReport) -> Outcome {
+        match self.standing(container, node, attempt, report.serial) {
             ReportOrder::Known => return Outcome::Ignored,
             ReportOrder::Stale => {
                 return Outcome::Fenced { current: self.get(container).map_or(0, |record| record.attempt) };
@@ -223,17 +224,17 @@ impl Containers {
             ReportOrder::News => {}
         }
         let Some(record) = self.records.get_mut(&container) else { return Outcome::Ignored };
-        record.serial = told.serial + 1;
-        record.restarts = told.restarts;
-        let ended = told.status == ContainerStatus::Pending || told.status.is_over();
+        record.serial = report.serial + 1;
+        record.restarts = report.restarts;
+        let ended = report.status == ContainerStatus::Pending || report.status.is_over();
         match record.stop {
             Some(_) if ended => self.leave(container),
             Some(_) => {}
             None => {
-                record.status = told.status;
-                record.started |= matches!(told.status, ContainerStatus::Started | ContainerStatus::Ready);
-                record.started |= told.status == ContainerStatus::Completed;
-                if told.status == ContainerStatus::Pending {
+                record.status = report.status;
+                record.started |= matches!(report.status, ContainerStatus::Started | ContainerStatus::Ready);
+                record.started |= report.status == ContainerStatus::Completed;
+                if report.status == ContainerStatus::Pending {
                     record.node = None; // it ended unexpectedly
                 }
             }
@@ -241,8 +242,8 @@ impl Containers {
         Outcome::Applied { attempt }
     }
 
-    /// A container that was to end has: it is gone, or waits to be placed again.
-    fn leave(&mut self, container: ContainerId) {
+    /// Completes the stop of a container: makes it pending again if it is still wanted, and otherwise deletes it.
+    /*>>finish_stop*/ fn leave(&mut self, container: ContainerId) {
         let Some(record) = self.records.get_mut(&container) else { return };
         if record.is_wanted() {
             record.status = ContainerStatus::Pending;
@@ -256,8 +257,8 @@ impl Containers {
     }
 
     fn displace(&mut self, container: ContainerId, node: NodeId, attempt: u32) -> Outcome {
-        let held = |record: &&mut ContainerRecord| record.attempt == attempt && record.holds() == Some(node);
-        let Some(record) = self.records.get_mut(&container).filter(held) else { return Outcome::Ignored };
+        let is_current = |record: &&mut ContainerRecord| record.attempt == attempt && record.holds() == Some(node);
+        let Some(record) = self.records.get_mut(&container).filter(is_current) else { return Outcome::Ignored };
         record.stop = record.stop.or(Some(StopReason::Evicted));
         self.leave(container);
         Outcome::Applied { attempt }
@@ -279,7 +280,7 @@ impl Containers {
         Outcome::Applied { attempt }
     }
 
-    fn service(&mut self, service: ServiceId, change: impl FnOnce(&mut ServiceRecord) -> bool) -> Outcome {
+    /*>>update_service*/ fn service(&mut self, service: ServiceId, change: impl FnOnce(&mut ServiceRecord) -> bool) -> Outcome {
         if self.services.get_mut(service.index()).is_some_and(change) {
             Outcome::Applied { attempt: 0 }
         } else {
@@ -287,7 +288,8 @@ impl Containers {
         }
     }
 
-    fn power(&mut self, up: bool, order: u16) -> Outcome {
+    /// Starts or stops all services, unless `order` is not the newest sequence number.
+    /*>>set_running*/ fn power(&mut self, up: bool, order: u16) -> Outcome {
         if order <= self.power_order {
             return Outcome::Ignored;
         }
@@ -307,34 +309,34 @@ impl Containers {
 }
 
 impl Ledger {
-    /// The containers.
+    /// Returns the records of all containers and services.
     #[inline]
     pub fn containers(&self) -> &Containers {
         &self.containers
     }
 
-    /// True while a node has a ready container, which takes requests although the node is cordoned.
+    /// Returns whether `node` is in service and has a ready container, which takes requests even if the node is cordoned.
     #[cold]
     pub(super) fn serves_requests(&self, node: NodeId) -> bool {
-        self.node(node).serves() && self.containers().iter().any(|(_, it)| it.node == Some(node) && it.is_ready())
+        self.node(node).serves() && self.containers().iter().any(|(_, record)| record.node == Some(node) && record.is_ready())
     }
 
-    /// Takes the services of a scenario into an empty ledger.
+    /// Initialises an empty ledger with the services of a scenario.
     pub(crate) fn init_services(&mut self, services: Vec<ServiceRecord>) {
         self.containers.services = services;
     }
 
-    /// Takes in a container that was there before the run: ready on its node, or waiting for one.
+    /// Records a container that existed before the run: ready on `node`, or pending if `node` is `None`.
     pub(crate) fn adopt(&mut self, service: ServiceId, replica: u16, node: Option<NodeId>) -> ContainerId {
         self.containers.adopt(service, replica, node)
     }
 
-    /// Whether a container can be given to a node now.
+    /// Returns whether `container` can be placed on `node` now.
     fn can_place(&self, container: ContainerId, node: NodeId) -> bool {
         let record = self.containers.get(container);
-        let everywhere = record.is_some_and(|record| self.containers.services[record.service.index()].everywhere);
+        let ignores_cordon = record.is_some_and(|record| self.containers.services[record.service.index()].everywhere);
         let node = self.node(node);
-        if everywhere { node.serves() } else { node.accepts() }
+        if ignores_cordon { node.serves() } else { node.accepts() }
     }
 
     /// Applies a change to the containers.
@@ -358,20 +360,20 @@ impl Ledger {
             }
             ContainerCommand::Stop { container, reason } => containers.stop(container, reason),
             ContainerCommand::Scale { service, replicas, order } => containers.service(service, |record| {
-                let news = order > record.scale_order;
-                if news {
+                let is_newer = order > record.scale_order;
+                if is_newer {
                     record.scale_order = order;
                     record.replicas = replicas;
                 }
-                news
+                is_newer
             }),
             ContainerCommand::Update { service, version, order } => containers.service(service, |record| {
-                let news = order > record.update_order;
-                if news {
+                let is_newer = order > record.update_order;
+                if is_newer {
                     record.update_order = order;
                     record.version = version;
                 }
-                news
+                is_newer
             }),
             ContainerCommand::Settle { service, version } => containers.service(service, |record| {
                 record.version == version && record.settled.replace(version) != Some(version)
@@ -391,22 +393,22 @@ impl Ledger {
             ContainerCommand::Fit { service, replicas } => {
                 containers.service(service, |record| std::mem::replace(&mut record.replicas, replicas) != replicas)
             }
-            ContainerCommand::MoveShard { shard, from, to, boot } => self.move_shard(shard, [from, to], boot),
+            ContainerCommand::MoveShard { shard, from, to, boot } => self.move_shard(shard, from, to, boot),
             ContainerCommand::Fail { service, .. } => {
                 containers.service(service, |record| !std::mem::replace(&mut record.failed, true))
             }
         }
     }
 
-    /// True when a change was recorded before, so that it changes nothing and may be acknowledged.
-    pub(super) fn knows_container_command(&self, change: &ContainerCommand) -> bool {
+    /// Returns whether `change` was recorded before, so that it changes nothing and may be acknowledged.
+    /*>>is_container_command_recorded*/ pub(super) fn knows_container_command(&self, change: &ContainerCommand) -> bool {
         let service = |service: ServiceId| self.containers.services.get(service.index()).copied().unwrap_or_default();
         match *change {
             ContainerCommand::Report { container, node, attempt, serial, .. } => {
                 self.containers.standing(container, node, attempt, serial) != ReportOrder::News
             }
-            ContainerCommand::Scale { service: which, order, .. } => service(which).scale_order >= order,
-            ContainerCommand::Update { service: which, order, .. } => service(which).update_order >= order,
+            ContainerCommand::Scale { service: id, order, .. } => service(id).scale_order >= order,
+            ContainerCommand::Update { service: id, order, .. } => service(id).update_order >= order,
             ContainerCommand::Cordon { node, order, .. } => self.node(node).ordered >= order || self.node(node).removed,
             ContainerCommand::Power { order, .. } => self.containers.power_order >= order,
             _ => false,

@@ -9,130 +9,130 @@ use switchyard_trace::trace::{Displaced, StopReason};
 pub enum ContainerCommand {
     /// Records a new container of a service.
     Create {
-        /// The number it is to get: the next one.
+        /// The ID of the new container, which must be the next unused one.
         container: ContainerId,
-        /// Of which service.
+        /// The service to which the container belongs.
         service: ServiceId,
-        /// Which of the service's containers it is, counted from 1.
+        /// The container's replica number within its service, counted from 1.
         replica: u16,
-        /// Which version of the service it runs.
+        /// The version of the service that the container runs.
         version: u16,
     },
-    /// Places a container that waits on a node, under a new attempt number.
+    /// Places a pending container on a node, under a new attempt number.
     Place {
-        /// Which.
+        /// The container to place.
         container: ContainerId,
-        /// Where.
+        /// The node that is to run the container.
         node: NodeId,
     },
-    /// Records what a node tells of a container.
+    /// Records a node's status report about a container.
     Report {
-        /// Which.
+        /// The container that the report is about.
         container: ContainerId,
-        /// Who tells.
+        /// The reporting node.
         node: NodeId,
-        /// Under which attempt number.
+        /// The attempt number under which the container was placed.
         attempt: u32,
-        /// How far it is. [`ContainerStatus::Pending`] says that it ended because it was told to.
+        /// The lifecycle status. [`ContainerStatus::Pending`] means that the container ended because it was ordered to stop.
         status: ContainerStatus,
-        /// How often it was started again.
+        /// The number of times that the container has been restarted.
         restarts: u32,
-        /// How many times something was told of it before, under the same attempt number.
+        /// The number of earlier reports about the container under the same attempt number.
         serial: u32,
     },
     /// Takes a container away from a node that is lost.
     Displace {
-        /// Which.
+        /// The container to take away.
         container: ContainerId,
-        /// From which node.
+        /// The lost node.
         node: NodeId,
-        /// Under which attempt number it was placed there.
+        /// The attempt number under which the container was placed on `node`.
         attempt: u32,
-        /// Why.
+        /// The reason for taking the container away.
         reason: Displaced,
     },
-    /// Wants a container to end.
+    /// Requests that a container stop.
     Stop {
-        /// Which.
+        /// The container to stop.
         container: ContainerId,
-        /// Why.
+        /// The reason for stopping the container.
         reason: StopReason,
     },
-    /// Wants a service to have so many containers. Orders of people are numbered, and the latest counts.
+    /// Sets the desired number of containers of a service. Operators' requests have sequence numbers, and the latest wins.
     Scale {
-        /// Which service.
+        /// The service to scale.
         service: ServiceId,
-        /// How many.
+        /// The desired number of containers.
         replicas: u16,
-        /// The order's number.
+        /// The sequence number of the request.
         order: u16,
     },
-    /// Wants the containers of a service to be of this version.
+    /// Sets the desired version of a service's containers.
     Update {
-        /// Which service.
+        /// The service to update.
         service: ServiceId,
-        /// Which version.
+        /// The desired version.
         version: u16,
-        /// The order's number.
+        /// The sequence number of the request.
         order: u16,
     },
-    /// Records that all containers of a service are of this version and ready.
+    /// Records that a rollout is complete: all containers of a service run `version` and are ready.
     Settle {
-        /// Which service.
+        /// The service whose rollout is complete.
         service: ServiceId,
-        /// Which version.
+        /// The version that was rolled out.
         version: u16,
     },
-    /// Wants a node to be emptied and to get nothing, or to get work again.
+    /// Cordons a node, so that it is drained and gets no new work, or uncordons it.
     Cordon {
-        /// Which node.
+        /// The node to cordon or uncordon.
         node: NodeId,
-        /// Whether it is to be emptied.
+        /// Whether to cordon and drain the node. `false` uncordons it.
         drain: bool,
-        /// The order's number.
+        /// The sequence number of the request.
         order: u16,
     },
-    /// Records that a node that is drained has no container any more.
+    /// Records that a cordoned node has no containers left.
     Drained {
-        /// Which node.
+        /// The drained node.
         node: NodeId,
     },
-    /// Wants every container to end, or services to start again.
+    /// Requests that all containers stop, or that the services start again.
     Power {
-        /// Whether they are to run.
+        /// Whether the services are to run.
         up: bool,
-        /// The order's number.
+        /// The sequence number of the request.
         order: u16,
     },
-    /// Records on how many nodes a daemon has its containers.
+    /// Records the number of nodes on which a daemon service runs a container.
     Fit {
-        /// Which service.
+        /// The daemon service.
         service: ServiceId,
-        /// How many nodes take it.
+        /// The number of eligible nodes.
         replicas: u16,
     },
     /// Records that a job has failed.
     Fail {
-        /// Which service.
+        /// The service that represents the job.
         service: ServiceId,
-        /// How many failures there were.
+        /// The number of failures.
         failures: u32,
     },
-    /// Names a node as a holder of a shard, in the place of another.
+    /// Makes a node a holder of a shard, replacing another holder.
     MoveShard {
-        /// Which shard.
+        /// The shard to move.
         shard: u32,
-        /// The holder that it replaces, or [`super::ShardMap::VACANT`].
+        /// The holder that is replaced, or [`super::ShardMap::VACANT`].
         from: NodeId,
         /// The new holder.
         to: NodeId,
-        /// How many times that was started when it got its copy.
+        /// The boot count of `to` when it received its copy.
         boot: u32,
     },
 }
 
 impl ContainerCommand {
-    /// The container that it is about.
+    /// Returns the container that the command refers to, if any.
     pub fn container(&self) -> Option<ContainerId> {
         match *self {
             Self::Create { container, .. }
@@ -144,7 +144,7 @@ impl ContainerCommand {
         }
     }
 
-    /// The service that it is about, when it is about no container of it.
+    /// Returns the service that the command names directly. Commands about an existing container name none.
     pub fn service(&self) -> Option<ServiceId> {
         match *self {
             Self::Create { service, .. }
@@ -157,7 +157,7 @@ impl ContainerCommand {
         }
     }
 
-    /// The node that it is about.
+    /// Returns the node that the command refers to, if any.
     pub fn node(&self) -> Option<NodeId> {
         match *self {
             Self::Place { node, .. }
@@ -170,7 +170,7 @@ impl ContainerCommand {
         }
     }
 
-    /// True for what only an orchestrator decides.
+    /// Returns whether the command is a decision that only the orchestrator makes.
     pub fn is_decided(&self) -> bool {
         matches!(
             self,
@@ -185,7 +185,7 @@ impl ContainerCommand {
     }
 }
 
-/// What a node tells of a container, as in [`ContainerCommand::Report`].
+/// A node's status report about a container, with fields as in [`ContainerCommand::Report`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs)]
 pub struct ContainerReport {

@@ -1,7 +1,6 @@
-//! The ledger's records of tasks: a queue by task number, whose copies share the older records that neither has changed.
+//! The ledger's task records: a queue indexed by task ID, whose older records are shared between clones (copy-on-write).
 //!
-//! A replica takes a snapshot after so many entries, however many tasks are open. Whole copies would make a run cost the square of
-//! its load. The newest records, which are all in most runs, are not shared, so that changing one needs no check of its owners.
+//! A replica takes a snapshot after a fixed number of log entries, however many tasks are open. Deep copies would make the cost of a run quadratic in its load. The newest records (in most runs, all of them) are not shared, so that changing one needs no reference count check.
 
 use super::command::{Record, UNKNOWN};
 use std::hash::{Hash, Hasher};
@@ -9,17 +8,17 @@ use std::sync::Arc;
 use switchyard_base::ids::TaskId;
 use switchyard_base::order::SliceQueue;
 
-/// A copy pays for each chunk, and its first change to a chunk for each record in it.
+/// The number of records in a shared chunk. Cloning costs time for each chunk, and the first write to a shared chunk copies all its records.
 const CHUNK: usize = 64;
 const RECENT_MAX: usize = 2 * super::RETAINED;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Records {
-    /// How many tasks have lost their records.
+    /// The number of oldest tasks whose records have been dropped.
     forgotten: u32,
-    /// Invariant: they end where `recent` begins, and the first has a task that is not forgotten.
+    /// The older, shared records. Invariant: the chunks end where `recent` begins, and the first one contains a task that is not forgotten.
     chunks: SliceQueue<Arc<[Record; CHUNK]>>,
-    /// The task of `recent[0]`. Invariant: without chunks it is `forgotten`.
+    /// The task ID of `recent[0]`. Invariant: equal to `forgotten` when there are no chunks.
     recent_start: u32,
     recent: SliceQueue<Record>,
 }
@@ -35,7 +34,7 @@ impl Records {
         task.0 < self.forgotten
     }
 
-    /// True for the task whose record [`Self::push`] adds.
+    /// Returns whether the next [`Self::push`] adds the record of `task`.
     #[inline]
     pub fn is_next(&self, task: TaskId) -> bool {
         task.0.wrapping_sub(self.recent_start) as usize == self.recent.len()
@@ -57,7 +56,7 @@ impl Records {
         }
     }
 
-    /// The record of a task, unless it is forgotten. The queue grows to it with unknown ones.
+    /// Returns the record of `task`, unless it is forgotten. Extends the queue up to `task` with `UNKNOWN` records if necessary.
     #[inline]
     pub fn entry(&mut self, task: TaskId) -> Option<&mut Record> {
         let Some(index) = task.0.checked_sub(self.recent_start) else { return self.unshare(task) };
@@ -75,13 +74,13 @@ impl Records {
         self.recent.push(record);
     }
 
-    /// Forgets the oldest records as long as more than `kept` are left and they are so.
+    /// Drops the oldest record for as long as it satisfies `can_forget` and more than `min_len` records remain.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn forget_while(&mut self, kept: usize, is: fn(&Record) -> bool) {
-        if self.forgotten != self.recent_start && !self.forget_shared_while(kept, is) {
+    pub fn forget_while(&mut self, min_len: usize, can_forget: fn(&Record) -> bool) {
+        if self.forgotten != self.recent_start && !self.forget_shared_while(min_len, can_forget) {
             return;
         }
-        while self.recent.len() > kept && is(&self.recent[0]) {
+        while self.recent.len() > min_len && can_forget(&self.recent[0]) {
             self.recent.advance();
             self.forgotten += 1;
         }
@@ -94,8 +93,8 @@ impl Records {
         (self.forgotten..).map(TaskId).zip(shared.chain(self.recent.iter()))
     }
 
-    /// The chunk of a shared record, and its index there.
-    fn place(&self, task: TaskId) -> Option<(usize, usize)> {
+    /// Returns the index of the chunk that holds the shared record of `task`, and the record's index in that chunk.
+    /*>>locate*/ fn place(&self, task: TaskId) -> Option<(usize, usize)> {
         let before_end = (self.forgotten..self.recent_start).contains(&task.0).then(|| self.recent_start - task.0)?;
         let index = self.chunks.len() * CHUNK - before_end as usize;
         Some((index / CHUNK, index % CHUNK))
@@ -114,15 +113,15 @@ impl Records {
     #[cold]
     fn share(&mut self) {
         while self.recent.len() > RECENT_MAX {
-            self.chunks.push(Arc::new(std::array::from_fn(|_| self.recent.advance().map_or(UNKNOWN, |it| *it))));
+            self.chunks.push(Arc::new(std::array::from_fn(|_| self.recent.advance().map_or(UNKNOWN, |record| *record))));
             self.recent_start += CHUNK as u32;
         }
     }
 
-    /// True when no shared record is left.
+    /// Does the work of [`Self::forget_while`] on the shared records, and returns whether none of them is left.
     #[cold]
-    fn forget_shared_while(&mut self, kept: usize, is: fn(&Record) -> bool) -> bool {
-        while self.len() > kept && self.get_shared(TaskId(self.forgotten)).is_some_and(is) {
+    fn forget_shared_while(&mut self, min_len: usize, can_forget: fn(&Record) -> bool) -> bool {
+        while self.len() > min_len && self.get_shared(TaskId(self.forgotten)).is_some_and(can_forget) {
             self.forgotten += 1;
             if ((self.recent_start - self.forgotten) as usize).is_multiple_of(CHUNK) {
                 self.chunks.advance();
@@ -133,7 +132,7 @@ impl Records {
 }
 
 impl PartialEq for Records {
-    /// By its records, whichever are shared.
+    /// Compares the records, regardless of which ones are shared.
     fn eq(&self, other: &Self) -> bool {
         self.forgotten == other.forgotten && self.iter().eq(other.iter())
     }
@@ -153,7 +152,7 @@ impl Hash for Records {
 mod tests {
     use super::*;
 
-    /// The attempt of each record is its task's number.
+    /// Returns `count` records, each with its task ID as its `attempt`.
     fn numbered(count: u32) -> Records {
         let mut records = Records::default();
         (0..count).for_each(|attempt| records.push(Record { attempt, ..UNKNOWN }));
@@ -171,20 +170,20 @@ mod tests {
         let copy = records.clone();
         records.entry(TaskId(500)).unwrap().attempt = 7;
         assert_eq!(attempts(&copy), (100..5_000).zip(100..).collect::<Vec<_>>());
-        let read = [99, 100, 500, 4_999, 5_000].map(|task| records.get(TaskId(task)).map(|it| it.attempt));
+        let read = [99, 100, 500, 4_999, 5_000].map(|task| records.get(TaskId(task)).map(|record| record.attempt));
         assert_eq!(read, [None, Some(100), Some(7), Some(4_999), None]);
-        let own = records.chunks.iter().zip(copy.chunks.iter()).filter(|(a, b)| !Arc::ptr_eq(a, b));
-        assert_eq!(own.count(), 1);
+        let unshared = records.chunks.iter().zip(copy.chunks.iter()).filter(|(a, b)| !Arc::ptr_eq(a, b));
+        assert_eq!(unshared.count(), 1);
     }
 
     #[test]
     fn forgetting_goes_on_from_the_shared_records_into_the_recent_ones() {
         let mut records = numbered(5_000);
-        for kept in [4_000, 3_001, 3, 2] {
-            records.forget_while(kept as usize, |_| true);
-            assert_eq!(attempts(&records), (5_000 - kept..5_000).zip(5_000 - kept..).collect::<Vec<_>>());
+        for min_len in [4_000, 3_001, 3, 2] {
+            records.forget_while(min_len as usize, |_| true);
+            assert_eq!(attempts(&records), (5_000 - min_len..5_000).zip(5_000 - min_len..).collect::<Vec<_>>());
             assert!(records.is_next(TaskId(5_000)));
-            assert!(records.is_forgotten(TaskId(4_999 - kept)));
+            assert!(records.is_forgotten(TaskId(4_999 - min_len)));
         }
     }
 }

@@ -1,13 +1,11 @@
 //! The shard map: which nodes the dispatcher sends the reads of each shard to.
 //!
-//! A node enters the map only after it has the whole shard, and in the place of a holder that the change names. So two
-//! leaders cannot both replace one holder, and a change that comes late is refused. A node that is removed or comes back
-//! empty leaves the map.
+//! A node enters the map only after it has the whole shard, and it replaces a holder that the command names. So two leaders cannot both replace the same holder, and a late command is refused. A node that is removed, or restarts without its data, leaves the map.
 
 use super::{Ledger, Outcome};
 use switchyard_base::ids::NodeId;
 
-/// By shard, a slot for each replica.
+/// The nodes that hold each shard, with one slot per replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ShardMap {
     replicas: usize,
@@ -15,10 +13,10 @@ pub struct ShardMap {
 }
 
 impl ShardMap {
-    /// What stands in a slot whose copy is gone.
+    /// The placeholder in a slot whose replica has been lost.
     pub const VACANT: NodeId = NodeId(u16::MAX);
 
-    /// The slots of a shard; none for a shard that does not exist.
+    /// Returns the slots of `shard`, or an empty slice if the shard does not exist.
     pub fn holders(&self, shard: u32) -> &[NodeId] {
         let first = shard as usize * self.replicas;
         self.slots.get(first..first + self.replicas).unwrap_or_default()
@@ -30,29 +28,30 @@ impl ShardMap {
     }
 
     pub(super) fn bytes(&self) -> u64 {
-        self.slots.len() as u64 * 2
+        const SLOT_BYTES: u64 = 2;
+self.slots.len() as u64 * SLOT_BYTES
     }
 }
 
 impl Ledger {
-    /// The shard map; empty in a run without data.
+    /// Returns the shard map, which is empty in a run without sharded data.
     pub fn shards(&self) -> &ShardMap {
         &self.shards
     }
 
-    /// Takes the holders at the start of a run: so many for each shard, one shard after the other.
+    /// Sets the initial holders. `slots` lists `replicas` nodes for each shard, in shard order.
     pub fn init_shards(&mut self, replicas: usize, slots: Vec<NodeId>) {
         self.shards = ShardMap { replicas, slots };
     }
 
-    /// The released name of [`Self::init_shards`].
+    /// Calls [`Self::init_shards`]. This older name is kept for compatibility.
     pub fn found_shards(&mut self, replicas: usize, slots: Vec<NodeId>) {
         self.init_shards(replicas, slots);
     }
 
-    /// `boot` is the start of `to` in which it got the copy.
+    /// Replaces `from` with `to` as a holder of `shard`. `boot` is the boot count of `to` when it received its copy.
     #[inline(never)]
-    pub(super) fn move_shard(&mut self, shard: u32, [from, to]: [NodeId; 2], boot: u32) -> Outcome {
+    pub(super) fn move_shard(&mut self, shard: u32, from: NodeId, to: NodeId, boot: u32) -> Outcome {
         let holders = self.shards.holders(shard);
         let target = self.node(to);
         match holders.iter().position(|holder| *holder == from) {
@@ -78,11 +77,11 @@ mod tests {
             ledger.apply(&Command::Join { node, boot: 1 });
         }
         ledger.init_shards(2, vec![a, b]);
-        assert_eq!(ledger.move_shard(0, [a, b], 1), Outcome::Ignored, "b holds it already");
-        assert_eq!(ledger.move_shard(0, [a, c], 1), Outcome::Applied { attempt: 0 });
-        assert_eq!(ledger.move_shard(0, [a, d], 1), Outcome::Ignored, "a is replaced already");
+        assert_eq!(ledger.move_shard(0, a, b, 1), Outcome::Ignored, "b holds it already");
+        assert_eq!(ledger.move_shard(0, a, c, 1), Outcome::Applied { attempt: 0 });
+        assert_eq!(ledger.move_shard(0, a, d, 1), Outcome::Ignored, "a is replaced already");
         ledger.apply(&Command::Join { node: c, boot: 2 });
-        assert_eq!(ledger.move_shard(0, [b, c], 1), Outcome::Ignored, "c has lost that copy");
+        assert_eq!(ledger.move_shard(0, b, c, 1), Outcome::Ignored, "c has lost that copy");
         assert_eq!(ledger.shards().holders(0), [ShardMap::VACANT, b]);
     }
 }

@@ -18,7 +18,7 @@ fn ledger(commands: &[Command]) -> Ledger {
 }
 
 #[test]
-fn a_lost_node_cannot_finish_what_was_given_to_another() {
+fn lost_node_cannot_finish_a_reassigned_task() {
     let mut ledger = ledger(&[
         Command::Submit { task: TASK, work: Duration::SECOND },
         Command::Assign { task: TASK, node: A },
@@ -41,7 +41,7 @@ fn a_submit_sent_twice_is_recorded_once() {
 }
 
 #[test]
-fn a_client_that_asks_again_is_answered_as_the_first_time() {
+fn repeated_request_gets_the_original_reply() {
     let submit = Command::Submit { task: TASK, work: Duration::SECOND };
     let stamp = Stamp { session: SessionId(1), serial: 1, unanswered: 1 };
     let mut ledger = Ledger::default();
@@ -49,7 +49,7 @@ fn a_client_that_asks_again_is_answered_as_the_first_time() {
     assert_eq!(ledger.record(stamp, Index(5), &submit), Outcome::Applied { attempt: 0 });
     assert_eq!(ledger.record(stamp, Index(9), &submit), Outcome::Repeated);
     assert_eq!(ledger.admit(stamp), Admission::Duplicate(&Index(5)));
-    // The session decides, not the task: another client may use the same number for its own command.
+    // Duplicates are detected per session, not per task: another client may use the same serial number for its own command.
     let other = Stamp { session: SessionId(2), ..stamp };
     assert_eq!(ledger.record(other, Index(10), &submit), Outcome::Expired, "its session is not open");
     ledger.apply(&Command::Register { session: SessionId(2) });
@@ -58,7 +58,7 @@ fn a_client_that_asks_again_is_answered_as_the_first_time() {
 }
 
 #[test]
-fn every_copy_closes_the_same_session() {
+fn every_replica_evicts_the_same_session() {
     let mut first = Ledger::default();
     first.keep_sessions(2, [1, 2].map(SessionId).into_iter());
     let mut copies = [first.clone(), first];
@@ -67,15 +67,15 @@ fn every_copy_closes_the_same_session() {
         ledger.record(stamp, Index(1), &Command::Submit { task: TASK, work: Duration::SECOND });
         assert_eq!(ledger.apply(&Command::Register { session: SessionId(3) }), Outcome::Applied { attempt: 0 });
         assert_eq!(ledger.apply(&Command::Register { session: SessionId(3) }), Outcome::Ignored);
-        let gone = Stamp { session: SessionId(2), serial: 1, unanswered: 1 };
-        assert_eq!(ledger.admit(gone), Admission::Unknown);
+        let evicted = Stamp { session: SessionId(2), serial: 1, unanswered: 1 };
+        assert_eq!(ledger.admit(evicted), Admission::Unknown);
         assert_eq!(ledger.sessions(), 2);
     }
     assert_eq!(copies[0], copies[1]);
 }
 
 #[test]
-fn what_a_node_given_up_was_running_is_known_until_it_begins_anew() {
+fn orphans_are_kept_until_the_node_restarts_or_is_declared_down_again() {
     let down = Command::NodeDown { node: A, silence: Duration::SECOND };
     let mut ledger = ledger(&[
         Command::Submit { task: TASK, work: Duration::SECOND },
@@ -87,15 +87,15 @@ fn what_a_node_given_up_was_running_is_known_until_it_begins_anew() {
     ledger.apply(&Command::NodeUp { node: A });
     assert_eq!(ledger.strays(A).count(), 1);
     assert_eq!(ledger.strays(B).count(), 0);
-    for anew in [Command::Join { node: A, boot: 2 }, down] {
+    for command in [Command::Join { node: A, boot: 2 }, down] {
         let mut ledger = ledger.clone();
-        ledger.apply(&anew);
-        assert_eq!(ledger.strays(A).count(), 0, "{anew:?}");
+        ledger.apply(&command);
+        assert_eq!(ledger.strays(A).count(), 0, "{command:?}");
     }
 }
 
 #[test]
-fn nothing_is_given_to_a_node_that_is_down_gone_or_unknown() {
+fn assign_is_ignored_for_a_down_removed_or_unknown_node() {
     let task = Command::Submit { task: TASK, work: Duration::SECOND };
     let assign = Command::Assign { task: TASK, node: A };
     let down = Command::NodeDown { node: A, silence: Duration::SECOND };
@@ -109,11 +109,11 @@ fn nothing_is_given_to_a_node_that_is_down_gone_or_unknown() {
 }
 
 #[test]
-fn a_node_comes_back_once_for_each_start() {
+fn join_is_applied_once_per_boot() {
     let mut ledger = ledger(&[]);
-    let back = Command::Join { node: A, boot: 2 };
-    assert_eq!(ledger.apply(&back), Outcome::Applied { attempt: 0 });
-    assert_eq!(ledger.apply(&back), Outcome::Ignored, "said twice");
+    let rejoin = Command::Join { node: A, boot: 2 };
+    assert_eq!(ledger.apply(&rejoin), Outcome::Applied { attempt: 0 });
+    assert_eq!(ledger.apply(&rejoin), Outcome::Ignored, "said twice");
     assert_eq!(ledger.apply(&Command::Join { node: A, boot: 1 }), Outcome::Ignored, "said late");
 }
 

@@ -4,20 +4,20 @@ use super::{FIRST_WIDTH, Gauge};
 use crate::view::{SERIES_BUCKETS, Series};
 use switchyard_base::clock::{Duration, Time};
 
-/// How many tasks wait and run, over time.
+/// The numbers of waiting and running tasks over time.
 #[derive(Clone, Debug)]
 pub struct Flow {
     waiting: u32,
     running: u32,
-    /// Tasks that do I/O.
+    /// The number of tasks that are blocked on I/O.
     blocked: Gauge,
-    /// Up to where everything is integrated.
-    last: Time,
+    /// The time up to which the counts have been integrated.
+    /*>>integrated_until*/ last: Time,
     /// Integrals over the closed buckets, in task microseconds.
-    closed: [u128; 2],
+    closed: Integrals<u128>,
     /// Integrals over the open bucket.
-    open: [u64; 2],
-    /// Where the open bucket ends.
+    open: Integrals<u64>,
+    /// The end time of the open (current) bucket.
     end: Time,
     width: Duration,
     buckets: Vec<Bucket>,
@@ -31,6 +31,13 @@ struct Bucket {
     completed: u32,
 }
 
+/// The numbers of waiting and running tasks, integrated over time.
+#[derive(Clone, Copy, Debug, Default)]
+struct Integrals<T> {
+waiting: T,
+running: T,
+}
+
 impl Default for Flow {
     fn default() -> Self {
         Self {
@@ -38,8 +45,8 @@ impl Default for Flow {
             running: 0,
             blocked: Gauge::default(),
             last: Time::ZERO,
-            closed: [0; 2],
-            open: [0; 2],
+            closed: Integrals::default(),
+            open: Integrals::default(),
             end: Time::ZERO + FIRST_WIDTH,
             width: FIRST_WIDTH,
             buckets: Vec::new(),
@@ -49,21 +56,21 @@ impl Default for Flow {
 }
 
 impl Flow {
-    /// A task waits from `now` on.
+    /// Records that a task starts waiting at `now`.
     #[inline]
     pub fn wait(&mut self, now: Time) {
         self.advance(now);
         self.waiting += 1;
     }
 
-    /// A waiting task is gone: rejected.
+    /// Records that a waiting task leaves, for example because it is rejected.
     #[inline]
     pub fn leave(&mut self, now: Time) {
         self.advance(now);
         self.waiting -= 1;
     }
 
-    /// A waiting task runs from `now` on.
+    /// Records that a waiting task starts running at `now`.
     #[inline]
     pub fn run(&mut self, now: Time) {
         self.advance(now);
@@ -71,7 +78,7 @@ impl Flow {
         self.running += 1;
     }
 
-    /// A running task waits from `now` on.
+    /// Records that a running task goes back to waiting at `now`.
     #[inline]
     pub fn stop(&mut self, now: Time) {
         self.advance(now);
@@ -79,14 +86,14 @@ impl Flow {
         self.waiting += 1;
     }
 
-    /// A waiting task (it stopped running, and its report came in) is done.
+    /// Records that a task is completed. The task counts as waiting from the end of its run until its report arrives.
     #[inline]
     pub fn complete(&mut self, now: Time) {
         self.leave(now);
         self.open_completed += 1;
     }
 
-    /// A waiting task does I/O from `now` on.
+    /// Records that a waiting task blocks on I/O at `now`.
     pub(crate) fn block(&mut self, now: Time) {
         self.leave(now);
         self.blocked.set(now, self.blocked.count + 1);
@@ -102,18 +109,18 @@ impl Flow {
         self.blocked.count.into()
     }
 
-    /// [`Flow::means`], and the mean number of tasks that do I/O.
+    /// Returns the mean numbers of waiting, running and blocked tasks from the start until `now`.
     pub(crate) fn all_means(&self, now: Time) -> [f64; 3] {
         let [waiting, running] = self.means(now);
         [waiting, running, self.blocked.area(now) / (now.0 as f64).max(1.0)]
     }
 
-    /// How many wait now.
+    /// Returns the current number of waiting tasks.
     pub fn waiting(&self) -> u64 {
         self.waiting.into()
     }
 
-    /// How many run now.
+    /// Returns the current number of running tasks.
     pub fn running(&self) -> u64 {
         self.running.into()
     }
@@ -123,24 +130,24 @@ impl Flow {
         if now >= self.end {
             self.close(now);
         }
-        let passed = now.0 - self.last.0;
-        self.open[0] += u64::from(self.waiting) * passed;
-        self.open[1] += u64::from(self.running) * passed;
+        let elapsed = now.0 - self.last.0;
+        self.open.waiting += u64::from(self.waiting) * elapsed;
+        self.open.running += u64::from(self.running) * elapsed;
         self.last = now;
     }
 
-    /// Closes every bucket that ends until `now`.
+    /// Closes every bucket that ends at or before `now`.
     #[cold]
     fn close(&mut self, now: Time) {
         while now >= self.end {
-            let passed = self.end.0 - self.last.0;
-            self.open[0] += u64::from(self.waiting) * passed;
-            self.open[1] += u64::from(self.running) * passed;
+            let elapsed = self.end.0 - self.last.0;
+            self.open.waiting += u64::from(self.waiting) * elapsed;
+            self.open.running += u64::from(self.running) * elapsed;
             self.last = self.end;
-            let [waiting, running] = std::mem::take(&mut self.open);
+            let Integrals { waiting, running } = std::mem::take(&mut self.open);
             let completed = std::mem::take(&mut self.open_completed);
-            self.closed[0] += u128::from(waiting);
-            self.closed[1] += u128::from(running);
+            self.closed.waiting += u128::from(waiting);
+            self.closed.running += u128::from(running);
             self.buckets.push(Bucket { waiting, running, completed });
             if self.buckets.len() == SERIES_BUCKETS {
                 self.double();
@@ -149,8 +156,8 @@ impl Flow {
         }
     }
 
-    /// Joins neighbours two by two.
-    fn double(&mut self) {
+    /// Doubles the bucket width by merging adjacent pairs of buckets.
+    /*>>double_width*/ fn double(&mut self) {
         self.width = self.width + self.width;
         self.buckets = self
             .buckets
@@ -165,15 +172,16 @@ impl Flow {
             .collect();
     }
 
-    /// Mean numbers of waiting and of running tasks from the start until `now`.
+    /// Returns the mean numbers of waiting and of running tasks from the start until `now`.
     pub fn means(&self, now: Time) -> [f64; 2] {
         let mut flow = self.clone();
         flow.advance(now);
-        let over = (now.0 as f64).max(1.0);
-        [0, 1].map(|place| (flow.closed[place] + u128::from(flow.open[place])) as f64 / over)
+        let elapsed = (now.0 as f64).max(1.0);
+let mean = |closed: u128, open: u64| (closed + u128::from(open)) as f64 / elapsed;
+[mean(flow.closed.waiting, flow.open.waiting), mean(flow.closed.running, flow.open.running)]
     }
 
-    /// The course of things until `now`.
+    /// Returns the time series up to `now`.
     pub fn series(&self, now: Time) -> Series {
         let mut flow = self.clone();
         flow.advance(now);
@@ -184,10 +192,10 @@ impl Flow {
             series.running.push(mean(bucket.running));
             series.completed.push(bucket.completed);
         }
-        let passed = now.0 - (flow.end.0 - flow.width.0);
-        if passed > 0 {
-            series.waiting.push((flow.open[0] as f64 / passed as f64) as f32);
-            series.running.push((flow.open[1] as f64 / passed as f64) as f32);
+        let elapsed = now.0 - (flow.end.0 - flow.width.0);
+        if elapsed > 0 {
+            series.waiting.push((flow.open.waiting as f64 / elapsed as f64) as f32);
+            series.running.push((flow.open.running as f64 / elapsed as f64) as f32);
             series.completed.push(flow.open_completed);
         }
         series

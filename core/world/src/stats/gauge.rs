@@ -14,12 +14,12 @@ impl Gauge {
         *self = Self { count, since: now, area: self.area(now) };
     }
 
-    /// The integral in microseconds.
+    /// Returns the integral of `count` over time up to `now`, with time in microseconds.
     pub fn area(&self, now: Time) -> f64 {
         self.area + f64::from(self.count) * now.since(self.since).0 as f64
     }
 
-    /// The same, which then begins anew.
+    /// Returns the integral up to `now` and resets it to zero.
     pub fn take_area(&mut self, now: Time) -> f64 {
         self.set(now, self.count);
         std::mem::take(&mut self.area)

@@ -1,11 +1,14 @@
-//! A histogram whose buckets are 1/64 of their value wide: any range, bounded memory, no configuration.
+//! A log-linear histogram with a relative bucket width of 1/64. It covers any range in bounded memory, without configuration.
 
-/// Counts of values in buckets of 1/64 of their value.
+/// Counts of values, in buckets with a relative width of 1/64.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Histogram {
     counts: Vec<u32>,
     pub total: u64,
 }
+
+/// The number of buckets between one power of two and the next.
+const SUB_BUCKETS: usize = 64;
 
 impl Histogram {
     /// Counts values, none of which is above `max`.
@@ -20,28 +23,28 @@ impl Histogram {
         if self.counts.len() < other.counts.len() {
             self.counts.resize(other.counts.len(), 0);
         }
-        for (mine, theirs) in self.counts.iter_mut().zip(&other.counts) {
-            *mine += theirs;
+        for (count, other_count) in self.counts.iter_mut().zip(&other.counts) {
+            *count += other_count;
         }
         self.total += other.total;
     }
 
-    /// Values below 64 have a bucket each; above, every doubling is cut into 64.
+    /// Returns the bucket index of `value`. Values below 64 have one bucket each. Above that, each power of two is split into 64 buckets.
     pub fn bucket(value: u64) -> usize {
-        let shift = (value | 64).ilog2() - 6;
-        shift as usize * 64 + (value >> shift) as usize
+        let shift = (value | SUB_BUCKETS as u64).ilog2() - SUB_BUCKETS.ilog2();
+shift as usize * SUB_BUCKETS + (value >> shift) as usize
     }
 
-    /// The largest value of a bucket.
-    pub fn upper(bucket: usize) -> u64 {
-        let doublings = bucket / 64;
+    /// Returns the largest value that falls into `bucket`.
+    /*>>upper_bound*/ pub fn upper(bucket: usize) -> u64 {
+        let doublings = bucket / SUB_BUCKETS;
         match doublings {
             0 => bucket as u64,
-            _ => (((bucket % 64 + 64) as u64) << (doublings - 1)) + ((1 << (doublings - 1)) - 1),
+            _ => (((bucket % SUB_BUCKETS + SUB_BUCKETS) as u64) << (doublings - 1)) + ((1 << (doublings - 1)) - 1),
         }
     }
 
-    /// The largest value of the bucket that holds the value of this rank, counted from 1.
+    /// Returns the upper bound of the bucket that holds the value at `rank`, counted from 1.
     pub fn value_at_rank(&self, rank: u64) -> u64 {
         let mut seen = 0;
         let bucket = self.counts.iter().position(|count| {

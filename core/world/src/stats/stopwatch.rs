@@ -4,7 +4,7 @@ use switchyard_base::clock::{Duration, Time};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Stopwatch {
-    /// Until `changed`.
+    /// The time accumulated up to `changed_at`.
     total: Duration,
     changed_at: Time,
     is_on: bool,
@@ -25,7 +25,7 @@ impl Stopwatch {
         self.is_on
     }
 
-    /// When it was last started or stopped.
+    /// Returns the time at which the stopwatch was last started or stopped.
     pub fn changed_at(&self) -> Time {
         self.changed_at
     }

@@ -1,8 +1,6 @@
 //! Turnaround percentiles for each interval of time, and the distribution over the whole run.
 //!
-//! A closed bucket keeps how many values fell into each step of a scale that has sixteen to the doubling, so that buckets
-//! can be joined and their percentiles still be told, within 1/16 of their value. Closed buckets are shared between
-//! the copies of a world, which is what a checkpoint is.
+//! Each closed time bucket keeps a histogram with sixteen bins per power of two, so that buckets can be merged and their percentiles still be computed to within 1/16 of their value. Closed buckets are shared between clones of a world, which serve as checkpoints.
 
 use super::histogram::Histogram;
 use super::nearest_rank;
@@ -10,32 +8,32 @@ use crate::view::{LATENCY_BUCKETS, Latency};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 
-/// Steps of [`Histogram`] to one step here.
-const COARSE: usize = 4;
-/// Steps of [`Histogram`] to one bar of the distribution of all: two bars to the doubling.
-const BAR: usize = 32;
-/// Buckets of a [`crate::view::Series`] to one here.
-const WIDER: u64 = (crate::view::SERIES_BUCKETS / LATENCY_BUCKETS) as u64;
+/// The number of [`Histogram`] buckets that are combined into one bin of a time bucket.
+/*>>BUCKETS_PER_BIN*/ const COARSE: usize = 4;
+/// The number of [`Histogram`] buckets per bar of the whole run's distribution, which gives two bars per power of two.
+/*>>BUCKETS_PER_BAR*/ const BAR: usize = 32;
+/// The width of a time bucket, as a multiple of the bucket width of a [`crate::view::Series`].
+/*>>WIDTH_FACTOR*/ const WIDER: u64 = (crate::view::SERIES_BUCKETS / LATENCY_BUCKETS) as u64;
 
-/// How many values fell into which step, ascending.
-type Steps = Arc<[(u16, u32)]>;
+/// The non-empty bins of a histogram as `(bin, count)`, in ascending order.
+/*>>Bins*/ type Steps = Arc<[(u16, u32)]>;
 
-/// Percentiles over time.
+/// Turnaround percentiles (tail latencies) over time.
 #[derive(Clone, Debug)]
 pub struct Tails {
     buckets: Vec<Bucket>,
-    /// How many values of the open bucket fell into each step.
+    /// The number of values in each bin of the open (current) time bucket.
     open: Vec<u32>,
     end: Time,
     width: Duration,
-    /// How many values fell into each bar, from the start of the run.
+    /// The number of values in each bar since the start of the run.
     bars: Vec<u32>,
 }
 
 #[derive(Clone, Debug)]
 struct Bucket {
-    steps: Steps,
-    /// Percentiles 50, 95 and 99, microseconds; 0 of nothing.
+    /*>>bins*/ steps: Steps,
+    /// The 50th, 95th and 99th percentiles in microseconds, or 0 for an empty bucket.
     percentiles: [u64; 3],
 }
 
@@ -47,15 +45,15 @@ impl Default for Tails {
 }
 
 impl Tails {
-    /// A task is done at `now` after so long.
+    /// Records a task that completed at `now` with the given `turnaround` time.
     #[inline]
-    pub fn record(&mut self, now: Time, took: Duration) {
+    pub fn record(&mut self, now: Time, turnaround: Duration) {
         if now >= self.end {
             self.close(now);
         }
-        let step = Histogram::bucket(took.0);
-        add_count(&mut self.open, step / COARSE, 1);
-        add_count(&mut self.bars, step / BAR, 1);
+        let fine_bin = Histogram::bucket(turnaround.0);
+        add_count(&mut self.open, fine_bin / COARSE, 1);
+        add_count(&mut self.bars, fine_bin / BAR, 1);
     }
 
     #[cold]
@@ -72,56 +70,56 @@ impl Tails {
         }
     }
 
-    /// The course of things until `now`, the open bucket last, and the distribution of all.
+    /// Returns the percentiles over time up to `now`, with the open bucket last, and the distribution over the whole run.
     pub fn latency(&self, now: Time) -> Latency {
         let mut tails = self.clone();
         tails.close(now);
         if now.0 > tails.end.0 - tails.width.0 {
             tails.buckets.push(Bucket::of(&tails.open));
         }
-        let rank = |n: usize| tails.buckets.iter().map(|bucket| (bucket.percentiles[n] as f64 / 1e6) as f32).collect();
+        let percentile_series = |n: usize| tails.buckets.iter().map(|bucket| (bucket.percentiles[n] as f64 / 1e6) as f32).collect();
         let bars = tails.bars.iter().enumerate().filter(|(_, count)| **count > 0);
         let bars = bars.map(|(bar, count)| (Histogram::upper(bar * BAR + BAR - 1) as f64 / 1e6, *count));
-        Latency { width: tails.width, p50: rank(0), p95: rank(1), p99: rank(2), bars: bars.collect() }
+        Latency { width: tails.width, p50: percentile_series(0), p95: percentile_series(1), p99: percentile_series(2), bars: bars.collect() }
     }
 }
 
 impl Bucket {
-    /// The bucket of values that fell into these steps.
-    fn of(counts: &[u32]) -> Self {
-        let steps = (0..).zip(counts).filter(|(_, count)| **count > 0).map(|(step, count)| (step, *count));
-        let steps: Steps = steps.collect();
-        let total: u64 = steps.iter().map(|(_, count)| u64::from(*count)).sum();
-        let ranked = |percent: u64| {
+    /// Creates a bucket from the number of values in each bin.
+    /*>>from_counts*/ fn of(counts: &[u32]) -> Self {
+        let bins = (0..).zip(counts).filter(|(_, count)| **count > 0).map(|(bin, count)| (bin, *count));
+        let bins: Steps = bins.collect();
+        let total: u64 = bins.iter().map(|(_, count)| u64::from(*count)).sum();
+        let percentile = |percent: u64| {
             let rank = nearest_rank(total, percent);
             let mut seen = 0;
-            let step = steps.iter().find(|(_, count)| {
+            let bin = bins.iter().find(|(_, count)| {
                 seen += u64::from(*count);
                 seen >= rank
             });
-            step.map_or(0, |(step, _)| Histogram::upper(usize::from(*step) * COARSE + COARSE - 1))
+            bin.map_or(0, |(bin, _)| Histogram::upper(usize::from(*bin) * COARSE + COARSE - 1))
         };
-        let percentiles = [50, 95, 99].map(ranked);
-        Self { steps, percentiles }
+        let percentiles = [50, 95, 99].map(percentile);
+        Self { steps: bins, percentiles }
     }
 
-    /// This bucket and the one after it as one.
+    /// Returns this bucket merged with `next`.
     fn joined(&self, next: &Self) -> Self {
         let mut counts = Vec::new();
-        for (step, more) in self.steps.iter().chain(next.steps.iter()) {
-            add_count(&mut counts, usize::from(*step), *more);
+        for (bin, count) in self.steps.iter().chain(next.steps.iter()) {
+            add_count(&mut counts, usize::from(*bin), *count);
         }
         Self::of(&counts)
     }
 }
 
-/// So many more at a place.
+/// Adds `count` to `counts[index]`, growing the vector if necessary.
 #[inline]
-fn add_count(counts: &mut Vec<u32>, place: usize, more: u32) {
-    if counts.len() <= place {
-        counts.resize(place + 1, 0);
+fn add_count(counts: &mut Vec<u32>, index: usize, count: u32) {
+    if counts.len() <= index {
+        counts.resize(index + 1, 0);
     }
-    counts[place] += more;
+    counts[index] += count;
 }
 
 #[cfg(test)]
@@ -130,33 +128,33 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     #[test]
-    fn percentiles_of_each_stretch_are_within_a_step_of_the_truth() {
+    fn percentiles_of_each_interval_are_within_one_bin_of_the_exact_value() {
         let mut rng = Rng::stream(5, "tails");
         let mut tails = Tails::default();
         let mut all = Vec::new();
         for n in 0..40_000_u64 {
-            let took = 1_000 + rng.below(1 + n * 50);
-            all.push((n * 250, took));
-            tails.record(Time(n * 250), Duration(took));
+            let turnaround = 1_000 + rng.below(1 + n * 50);
+            all.push((n * 250, turnaround));
+            tails.record(Time(n * 250), Duration(turnaround));
         }
         let now = Time(10_000_000);
         let latency = tails.latency(now);
         assert!(latency.p50.len() <= LATENCY_BUCKETS);
         assert!(latency.p50.len() >= LATENCY_BUCKETS / 2 - 1);
         assert_eq!(latency.bars.iter().map(|(_, count)| *count).sum::<u32>(), 40_000);
-        for (place, found) in latency.p95.iter().enumerate() {
-            let from = place as u64 * latency.width.0;
-            let to = (place as u64 + 1) * latency.width.0;
-            let mut here: Vec<u64> = all.iter().filter(|it| it.0 >= from && it.0 < to).map(|it| it.1).collect();
-            here.sort_unstable();
-            let truth = here[nearest_rank(here.len() as u64, 95) as usize - 1] as f64 / 1e6;
-            assert!(f64::from(*found) >= truth * 0.999, "{truth} {found}");
-            assert!(f64::from(*found) <= truth * (1.0 + 1.0 / 15.0), "{truth} {found}");
+        for (index, found) in latency.p95.iter().enumerate() {
+            let from = index as u64 * latency.width.0;
+            let to = (index as u64 + 1) * latency.width.0;
+            let mut values: Vec<u64> = all.iter().filter(|sample| sample.0 >= from && sample.0 < to).map(|sample| sample.1).collect();
+            values.sort_unstable();
+            let exact = values[nearest_rank(values.len() as u64, 95) as usize - 1] as f64 / 1e6;
+            assert!(f64::from(*found) >= exact * 0.999, "{exact} {found}");
+            assert!(f64::from(*found) <= exact * (1.0 + 1.0 / 15.0), "{exact} {found}");
         }
     }
 
     #[test]
-    fn a_stretch_without_tasks_has_no_percentiles() {
+    fn interval_without_tasks_has_zero_percentiles() {
         let mut tails = Tails::default();
         tails.record(Time(0), Duration(500_000));
         let latency = tails.latency(Time(440_000));

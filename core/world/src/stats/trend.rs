@@ -1,26 +1,26 @@
-//! Gathers a [`Trend`] in bounded memory: when the run outgrows the buckets, each two become one.
+//! Builds a [`Trend`], a set of time series, in bounded memory: when the run outgrows the buckets, adjacent pairs are merged.
 
 use crate::view::Trend;
 use switchyard_base::clock::{Duration, Time};
 
-/// The most buckets of a line.
+/// The maximum number of buckets in a time series.
 const BUCKETS: u64 = 128;
 
-/// A trend as it grows.
+/// A builder that accumulates values into a [`Trend`].
 #[derive(Clone, Debug)]
 pub struct TrendBuilder {
     trend: Trend,
-    /// Two values of one bucket as one: their sum, or the larger.
+    /// The function that combines two values of one bucket, such as the sum or the maximum.
     merge: fn(f32, f32) -> f32,
 }
 
 impl TrendBuilder {
-    /// Begins with so many lines, and buckets of this width, which is above zero.
+    /// Creates a builder with `lines` time series and an initial bucket `width`, which must be positive.
     pub fn new(lines: usize, width: Duration, merge: fn(f32, f32) -> f32) -> Self {
         Self { trend: Trend { width, lines: vec![Vec::new(); lines] }, merge }
     }
 
-    /// Takes a value into a line, if there is such a line.
+    /// Adds `value` to the time series with index `line`. Does nothing if there is no such series.
     pub fn add(&mut self, now: Time, line: usize, value: f32) {
         if line < self.trend.lines.len() {
             let bucket = self.extend_to(now);
@@ -29,7 +29,7 @@ impl TrendBuilder {
         }
     }
 
-    /// The buckets that are complete.
+    /// Returns the trend with only the buckets that are complete at `now`.
     pub fn until(&self, now: Time) -> Trend {
         let mut copy = self.clone();
         let complete = copy.extend_to(now);
@@ -37,7 +37,7 @@ impl TrendBuilder {
         copy.trend
     }
 
-    /// Makes the bucket of a moment.
+    /// Extends every series up to the bucket that contains `now`, and returns that bucket's index.
     fn extend_to(&mut self, now: Time) -> usize {
         let Trend { width, lines } = &mut self.trend;
         while now.0 / width.0 >= BUCKETS {

@@ -1,7 +1,6 @@
 //! CPU utilisation over time, in as many equal buckets as [`super::Flow`] keeps.
 //!
-//! Workers integrate what they use themselves. At the end of each bucket their sums are read, and the differences kept:
-//! nothing is measured twice, and a bucket is exact.
+//! Each worker integrates its own CPU use. At the end of each bucket the workers' totals are read and the differences are kept, so nothing is measured twice and each bucket is exact.
 
 use crate::view::SERIES_BUCKETS;
 use switchyard_base::clock::{Duration, Time};
@@ -20,7 +19,7 @@ impl Meters {
         Self { used: self.used - earlier.used, owned: self.owned - earlier.owned }
     }
 
-    /// The share that was in use; 0 where there was nothing to use.
+    /// Returns the fraction of the capacity that was in use, or 0 if there was no capacity.
     fn share(self) -> f32 {
         if self.owned == 0 { 0.0 } else { (self.used as f64 / self.owned as f64) as f32 }
     }
@@ -30,7 +29,7 @@ impl Meters {
 #[derive(Clone, Debug)]
 pub struct Usage {
     buckets: Vec<Meters>,
-    /// What the meters said where the open bucket began.
+    /// The meter readings at the start of the open bucket.
     last: Meters,
     end: Time,
     width: Duration,
@@ -44,13 +43,13 @@ impl Default for Usage {
 }
 
 impl Usage {
-    /// Where the open bucket ends: the meters have to be read there.
+    /// Returns the end time of the open bucket, at which the meters must be read.
     #[inline]
     pub fn end(&self) -> Time {
         self.end
     }
 
-    /// Closes every bucket that ends until `now`; `read` tells what the meters say at a moment.
+    /// Closes every bucket that ends at or before `now`. `read` returns the meter readings at a given time.
     pub fn close(&mut self, now: Time, read: impl Fn(Time) -> Meters) {
         while now >= self.end {
             let meters = read(self.end);
@@ -66,7 +65,7 @@ impl Usage {
         }
     }
 
-    /// The share in use in each bucket until `now`, the open one last.
+    /// Returns the utilisation in each bucket up to `now`, with the open bucket last.
     pub fn shares(&self, now: Time, read: impl Fn(Time) -> Meters) -> Vec<f32> {
         let mut usage = self.clone();
         usage.close(now, &read);
@@ -82,8 +81,8 @@ impl Usage {
 mod tests {
     use super::*;
 
-    /// One processor of two is in use from 15 ms on, forever.
-    fn half(at: Time) -> Meters {
+    /// Returns the readings for two processors, one of which is in use from 15 ms on.
+    /*>>half_busy*/ fn half(at: Time) -> Meters {
         Meters { used: u128::from(at.0.saturating_sub(15_000)) * 1_000, owned: u128::from(at.0) * 2_000 }
     }
 
@@ -95,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn it_does_not_matter_when_the_meters_are_read() {
+    fn shares_do_not_depend_on_when_the_meters_are_read() {
         let mut usage = Usage::default();
         for at in (0..40_000_000).step_by(7_003) {
             usage.close(Time(at), half);

@@ -7,23 +7,23 @@ use switchyard_base::ids::ClassId;
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct BatchView {
-    /// In the order of the scenario.
+    /// The jobs, in scenario order.
     pub jobs: Vec<BatchJobView>,
-    /// In the order of the scenario.
+    /// The queues, in scenario order.
     pub queues: Vec<BatchQueueView>,
-    /// Jobs that are done.
+    /// The number of completed jobs.
     pub done: u32,
-    /// Their mean time from arrival to end, seconds.
+    /// The mean time from arrival to completion of the completed jobs, in seconds.
     pub turnaround: Option<f64>,
-    /// Tasks that were recalled for another queue's share.
+    /// The number of tasks that were preempted for another queue's guaranteed share.
     pub preempted: u64,
     /// Processor seconds of work that was lost: since a checkpoint, or to a faster copy.
     pub wasted: f64,
     /// Speculative copies that were launched.
     pub copies: u32,
-    /// Those that finished before their original.
+    /// The number of speculative copies that finished before their original.
     pub copies_won: u32,
-    /// Of the starts of tasks with input, the share on a node that holds it.
+    /// The fraction of task starts that were on a node holding the task's input, among tasks that have input.
     pub locality: Option<f64>,
 }
 
@@ -31,34 +31,34 @@ pub struct BatchView {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct BatchJobView {
-    /// Its name.
+    /// The name of the job.
     pub name: String,
-    /// How far it is.
+    /// The status of the job.
     pub status: BatchStatus,
-    /// Seconds from its arrival to its first task's start, or until now.
+    /// The seconds from the job's arrival to the start of its first task, or until now if none has started.
     pub wait: f64,
-    /// Seconds from its arrival to its end.
+    /// The seconds from the job's arrival to its end.
     pub turnaround: Option<f64>,
-    /// For how many members it holds room that it does not use yet.
+    /// The number of gang members for which the job holds capacity that it does not use yet.
     pub held: u32,
-    /// Its stages.
+    /// The stages of the job.
     pub stages: Vec<BatchStageView>,
 }
 
-/// How far a job is.
+/// The status of a batch job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum BatchStatus {
-    /// It has not arrived.
+    /// The job has not arrived yet.
     Expected,
-    /// None of its tasks runs.
+    /// None of the job's tasks is running.
     Waiting,
-    /// Some do.
+    /// At least one of the job's tasks is running.
     Running,
-    /// All are done.
+    /// All of the job's tasks are completed.
     Done,
-    /// One was rejected.
+    /// One of the job's tasks was rejected.
     Failed,
 }
 
@@ -66,32 +66,32 @@ pub enum BatchStatus {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct BatchStageView {
-    /// The class of its tasks.
+    /// The class of the stage's tasks.
     pub class: ClassId,
-    /// How many it has.
+    /// The total number of tasks in the stage.
     pub tasks: u32,
-    /// How many are done.
+    /// The number of completed tasks.
     pub done: u32,
-    /// How many are at their work.
+    /// The number of tasks that are doing their work.
     pub running: u32,
-    /// How many fetch their input.
+    /// The number of tasks that are fetching their input.
     pub fetching: u32,
-    /// How many copies run besides.
+    /// The number of speculative copies that are running in addition.
     pub copies: u32,
 }
 
-/// One queue; shares are of the whole cluster.
+/// One job queue. Its shares are fractions of the whole cluster.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct BatchQueueView {
-    /// Its name.
+    /// The name of the queue.
     pub name: String,
-    /// How many queues it is a part of.
+    /// The number of ancestors in the queue hierarchy.
     pub depth: u32,
-    /// The share that it is guaranteed.
+    /// The share that the queue is guaranteed.
     pub guaranteed: f64,
-    /// The share that its running tasks hold.
+    /// The share that the queue's running tasks hold.
     pub share: f64,
-    /// The longest time for which it had tasks waiting that its guarantee covers, seconds.
+    /// The longest time for which the queue had waiting tasks that fit within its guarantee, in seconds.
     pub starved: f64,
 }

@@ -11,32 +11,32 @@ use switchyard_trace::trace::{StopReason, Verdict};
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ContainerStatus {
-    /// It waits for a node.
+    /// The container waits for a node.
     Pending,
-    /// A node was chosen, which has not begun yet.
+    /// A node has been chosen, but has not begun to start the container.
     Placed,
-    /// Its node fetches the image.
+    /// The node is pulling the container's image.
     Pulling,
-    /// It runs, and a check that it has to pass has not yet, or does not any more.
+    /// The container runs, but a required check has not passed yet or no longer passes.
     Started,
-    /// It runs, and passes its health check if it has one.
+    /// The container runs, and passes its health check if it has one.
     Ready,
-    /// It fails its health check: it is being stopped, or goes on marked so.
+    /// The container fails its health check. It is either being stopped or keeps running with this status.
     Unhealthy,
-    /// It failed, and its node waits before it starts it again.
+    /// The container failed, and its node is waiting before restarting it.
     BackingOff,
-    /// It was told to end.
+    /// The container has been ordered to stop.
     Stopping,
-    /// Its work is done.
+    /// The container has finished its work.
     Completed,
-    /// It failed and is not started again.
+    /// The container failed and will not be restarted.
     Failed,
-    /// Its node was declared dead, and it stays bound to it for now.
+    /// The container's node was declared dead, and the container stays bound to it for now.
     Lost,
 }
 
 impl ContainerStatus {
-    /// True when nothing more happens to it by itself.
+    /// Returns whether the status is terminal: `Completed` or `Failed`.
     pub fn is_over(self) -> bool {
         matches!(self, Self::Completed | Self::Failed)
     }
@@ -46,35 +46,35 @@ impl ContainerStatus {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ContainerView {
-    /// Which.
+    /// The ID of the container.
     pub id: ContainerId,
-    /// Its name: that of its service, and its number there.
+    /// The container's name, made of its service's name and its replica number.
     pub name: String,
-    /// Its service.
+    /// The service to which the container belongs.
     pub service: ServiceId,
-    /// Which version of the service it is of; 0 for that of the scenario.
+    /// The version of the service that the container runs; 0 is the scenario's initial version.
     pub version: u16,
-    /// What it runs.
+    /// The container's image.
     pub image: String,
-    /// How far it is, as the ledger knows.
+    /// The status recorded in the ledger.
     pub status: ContainerStatus,
-    /// Where it was placed.
+    /// The node on which the container was placed.
     pub node: Option<NodeId>,
-    /// How many times it was placed.
+    /// The number of times that the container has been placed.
     pub attempt: u32,
-    /// How often its node started it again.
+    /// The number of times that the container's node has restarted it.
     pub restarts: u32,
-    /// Since when it is so far.
+    /// The time at which the container entered its current status.
     pub since: Time,
-    /// When its node goes on with it: the image is there, the wait before a restart is over, it has ended.
+    /// The time of the container's next transition on its node: the image is pulled, the restart backoff ends, or the container exits.
     pub due: Option<Time>,
-    /// Checks that failed in a row.
+    /// The number of consecutive failed checks.
     pub failed_checks: u32,
-    /// Why it is to end.
+    /// The reason for stopping the container, if a stop has been requested.
     pub stop: Option<StopReason>,
-    /// Why it waits for a node: how many nodes were ruled out, for each reason.
+    /// The reasons why the container is pending, each with the number of nodes that it ruled out.
     pub ruled_out: Vec<(Verdict, u32)>,
-    /// What it holds of its node: processors, memory, disk.
+    /// The resources that the container reserves on its node: processors, memory, disk.
     pub demand: [f64; 3],
 }
 
@@ -82,79 +82,79 @@ pub struct ContainerView {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ServiceView {
-    /// Which.
+    /// The ID of the service.
     pub id: ServiceId,
-    /// Its name.
+    /// The name of the service.
     pub name: String,
-    /// Whether its containers go on for ever.
+    /// The kind of service, which determines whether its containers run indefinitely.
     pub kind: ServiceKind,
-    /// In which wave it starts: 0 when it depends on nothing.
+    /// The startup wave in dependency order; 0 for a service without dependencies.
     pub wave: u16,
-    /// What its containers are to run.
+    /// The desired container image.
     pub image: String,
-    /// Which version they are to be of; 0 for that of the scenario.
+    /// The desired version; 0 is the scenario's initial version.
     pub version: u16,
-    /// How many containers it is to have; of a job, how many have to complete.
+    /// The desired number of containers or, for a job, the required number of completions.
     pub desired: u16,
-    /// How many there are, those that are to end included.
+    /// The number of existing containers, including those that are being stopped.
     pub containers: u16,
-    /// How many of them were started.
+    /// The number of containers that have started.
     pub started: u16,
-    /// How many of them are ready.
+    /// The number of ready containers.
     pub ready: u16,
-    /// How many of them have completed.
+    /// The number of completed containers.
     pub completed: u16,
-    /// How many of them failed for good.
+    /// The number of containers that failed permanently.
     pub failed: u16,
-    /// How many are of the version that they are to be of.
+    /// The number of containers that have the desired version.
     pub updated: u16,
-    /// How often containers were started again.
+    /// The number of container restarts.
     pub restarts: u64,
-    /// Seconds from the start of the run until all its containers were ready (of a job, completed) for the first time.
+    /// The seconds from the start of the run until all of the service's containers were first ready or, for a job, completed.
     pub time_to_ready: Option<f64>,
-    /// True once what it depends on was far enough.
+    /// Whether the service's dependencies have been met, so that it could start.
     pub opened: bool,
-    /// True for a job that has failed, because too many of its containers did.
+    /// Whether the service is a job that failed because too many of its containers did.
     pub gave_up: bool,
-    /// What it depends on.
+    /// The dependencies of the service.
     pub depends_on: Vec<DependencyView>,
 }
 
-/// Something that a service depends on.
+/// A dependency of one service on another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct DependencyView {
-    /// Which service.
+    /// The service that is depended on.
     pub service: ServiceId,
-    /// How far it has to be.
+    /// The condition that `service` must meet.
     pub condition: Condition,
-    /// Whether it is.
+    /// Whether the condition is met.
     pub met: bool,
 }
 
-/// All containers, in numbers.
+/// Container counts across all services.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ContainerTally {
-    /// How many there are to be.
+    /// The desired number of containers.
     pub desired: u64,
-    /// How many there are.
+    /// The number of existing containers.
     pub present: u64,
-    /// How many of them are ready.
+    /// The number of ready containers.
     pub ready: u64,
-    /// How many have completed.
+    /// The number of completed containers.
     pub completed: u64,
-    /// How many failed for good.
+    /// The number of containers that failed permanently.
     pub failed: u64,
-    /// How many wait for a node.
+    /// The number of containers that wait for a node.
     pub pending: u64,
-    /// How often containers were started again.
+    /// The number of container restarts.
     pub restarts: u64,
-    /// How often a container was taken away from a node that is lost.
+    /// The number of times that a container was taken away from a lost node.
     pub displaced: u64,
-    /// How often a container was moved off a node that is drained.
+    /// The number of times that a container was evicted from a draining node.
     pub evicted: u64,
-    /// How many keep a node from being drained.
+    /// The number of containers that keep a node from being drained.
     pub blocked: u64,
 }
 
@@ -162,12 +162,12 @@ pub struct ContainerTally {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ProtectedView {
-    /// Which.
+    /// The ID of the container.
     pub container: ContainerId,
-    /// Where it is.
+    /// The node on which the container runs.
     pub node: NodeId,
-    /// How many containers of its service are ready.
+    /// The number of ready containers in the same service.
     pub ready: u16,
-    /// How many have to stay ready.
+    /// The number of the service's containers that must stay ready.
     pub must_stay: u16,
 }

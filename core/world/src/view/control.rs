@@ -10,11 +10,11 @@ use switchyard_consensus::{Details, Index, Numbering, ReplicaView, Term};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ProtocolView {
-    /// How scenarios spell it.
+    /// The name of the protocol in scenario files.
     pub key: &'static str,
-    /// How its periods fit into the terms of a view.
+    /// The mapping from the protocol's leadership periods to the term numbers in this view.
     pub numbering: Numbering,
-    /// The rule that is broken on purpose.
+    /// The protocol rule that is deliberately broken, if any.
     pub mistake: Option<&'static str>,
 }
 
@@ -22,89 +22,89 @@ pub struct ProtocolView {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ControlView {
-    /// Which.
+    /// The ID of the node.
     pub id: ReplicaId,
-    /// Its name.
+    /// The name of the node.
     pub name: String,
-    /// Where it is.
+    /// The region of the node.
     pub region: RegionId,
     /// The region's name; empty when the scenario has none.
     pub region_name: String,
-    /// How it is.
+    /// The health of the node.
     pub health: Health,
-    /// Its replica of the protocol. While it is down, what will be there when it restarts.
+    /// The state of the node's consensus replica. While the node is down, this is the state with which it will restart.
     pub replica: ReplicaView,
-    /// The same in its protocol's own words, where those of `replica` are not.
+    /// The replica's state in its protocol's own terminology, if that differs from the terminology of `replica`.
     pub details: Option<Details>,
-    /// The lease that it holds or has given.
+    /// The lease that the node holds or has granted.
     pub lease: Option<TimerView>,
-    /// True while its dispatcher decides: it leads, and its ledger is complete.
+    /// Whether the node's dispatcher is making decisions: the node is the leader, and its ledger is up to date.
     pub serving: bool,
-    /// True while it believes to lead and a later leader has been elected.
+    /// Whether the node believes that it is the leader although a later leader has been elected.
     pub stale: bool,
-    /// The timer that makes it campaign.
+    /// The election timer, which makes the node campaign.
     pub election: Option<TimerView>,
-    /// The timer that makes it, as a leader, be heard.
+    /// The heartbeat timer of a leader.
     pub heartbeat: Option<TimerView>,
-    /// The last entries of its log, at most [`switchyard_consensus::LOG_SHOWN`]; the last is that of `replica.last_index`.
+    /// The last entries of the node's log, at most [`switchyard_consensus::LOG_SHOWN`], ending at `replica.last_index`.
     pub log: Vec<EntryView>,
-    /// How fast its clock runs; 1 is right.
+    /// The rate of the node's clock; 1 is accurate.
     pub clock_rate: f64,
-    /// How long it takes over each message and timer that it handles; 0 unless it is slow.
+    /// The processing time for each message and timer; 0 unless the node is slow.
     pub delay: Duration,
-    /// Messages and timers that it has not got to yet.
+    /// The number of messages and timers that wait to be processed.
     pub unread: u32,
-    /// Writes that its disk has not made durable yet.
+    /// The number of writes that the node's disk has not made durable yet.
     pub unsynced: u32,
-    /// True while its disk takes no writes.
+    /// Whether the node's disk is full and accepts no writes.
     pub disk_full: bool,
-    /// How many writes its disk may call durable that are not; 0 while it tells the truth.
+    /// The maximum number of writes that the disk may falsely report as durable; 0 for a correct disk.
     pub disk_lies: u32,
-    /// How many of them there are now: its next crash takes them.
+    /// The number of writes that are currently falsely reported as durable. The next crash loses them.
     pub disk_owes: u32,
-    /// Writes that it had called durable and that a crash took.
+    /// The number of writes that were reported as durable and then lost in a crash.
     pub disk_forgot: u32,
-    /// The entries on its disk that are corrupted, ascending.
+    /// The indices of the corrupted entries on the node's disk, in ascending order.
     pub disk_corrupted: Vec<Index>,
-    /// Corrupted entries that it read without checksums, and believed.
+    /// The number of corrupted entries that the node accepted because it read them without checksums.
     pub disk_misread: u32,
-    /// Entries that it cut off its log at a failed checksum, whether they were committed or not.
+    /// The number of entries, committed or not, that the node truncated from its log after a failed checksum.
     pub disk_truncated: u64,
-    /// True while it is down and asks its peers for corrupted entries.
+    /// Whether the node is down and asking its peers for intact copies of corrupted entries.
     pub repairing: bool,
-    /// Client sessions that its copy of the ledger keeps open.
+    /// The number of open client sessions in the node's copy of the ledger.
     pub sessions: u32,
-    /// Tasks that its copy of the ledger knows and that are not done.
+    /// The number of unfinished tasks in the node's copy of the ledger.
     pub open: u32,
 }
 
-/// What has become of a replicated control plane, in numbers; all 0 with the control plane `none`.
+/// The counters of a replicated control plane; all 0 with the control plane `none`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ControlTally {
     /// The latest term that a node that is up has seen.
     pub term: u64,
-    /// Leaders elected: times a leader began to serve.
+    /// The number of leaders elected, counted each time that a leader begins to serve.
     pub offices: u64,
     /// Orders of deposed leaders that workers refused.
     pub refused: u64,
-    /// Reads that were answered out of the past.
+    /// The number of reads that returned stale data.
     pub stale_reads: u64,
-    /// The last entry that was applied anywhere.
+    /// The index of the last log entry that any node has applied.
     pub entries: u64,
-    /// Safety violations.
+    /// The number of safety violations.
     pub broken: u64,
     /// Microseconds in which no leader served, or only paused ones. A leader that is cut off counts until it steps down.
     pub leaderless_us: u64,
 }
 
-/// A timer that is set. How far it is: (now − set) / (due − set).
+/// A running timer. Its progress is (now − set) / (due − set).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TimerView {
-    /// When it was set.
+    /// The time at which the timer was set.
     pub set: Time,
-    /// When it is due.
+    /// The time at which the timer fires.
     pub due: Time,
 }
 
@@ -112,25 +112,25 @@ pub struct TimerView {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct EntryView {
-    /// Its place.
+    /// The index of the entry in the log.
     pub index: Index,
-    /// Its term.
+    /// The term of the entry.
     pub term: Term,
-    /// What it says.
+    /// The kind of entry.
     pub what: EntryKind,
-    /// The task it is about.
+    /// The task that the entry is about.
     pub task: Option<TaskId>,
-    /// The worker it is about.
+    /// The worker that the entry is about.
     pub node: Option<NodeId>,
-    /// The container it is about.
+    /// The container that the entry is about.
     pub container: Option<ContainerId>,
-    /// The service it is about.
+    /// The service that the entry is about.
     pub service: Option<ServiceId>,
-    /// The letter that a script wrote.
+    /// The one-character name of a scripted write.
     pub letter: Option<char>,
 }
 
-/// What an entry of a log says.
+/// The kind of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// What disks corrupted, and what came of it.
+/// Counts of disk corruptions and their consequences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct DiskFigures {
@@ -10,7 +10,7 @@ pub struct DiskFigures {
     pub corrupted: u64,
     /// Corrupted entries that a peer's copy or snapshot replaced.
     pub repaired: u64,
-    /// Entries that were cut off logs, from a corrupted one on.
+    /// Entries that were truncated from logs, starting at a corrupted entry.
     pub truncated: u64,
     /// Control nodes that found a corrupted entry and have not started since.
     pub down: u64,
@@ -18,6 +18,6 @@ pub struct DiskFigures {
     pub discarded_results: u64,
     /// Tasks that were recorded as done with a corrupted result.
     pub wrong_results: u64,
-    /// Safety violations.
+    /// The number of safety violations.
     pub broken: u64,
 }

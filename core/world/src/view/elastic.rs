@@ -3,27 +3,27 @@
 use super::Trend;
 use serde::Serialize;
 
-/// The size, the bill and the data of a cluster. A part that the run does not use is absent.
+/// The scaling, cost and sharded data of a cluster. A part that the run does not use is absent.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ElasticView {
     /// The horizontal autoscalers, in the order of the scenario.
     pub autoscalers: Vec<AutoscalerView>,
-    /// What the node autoscaler did.
+    /// The metrics of the node autoscaler.
     pub pools: Option<PoolFigures>,
-    /// What the nodes cost.
+    /// The cost of the nodes.
     pub bill: Bill,
-    /// What became of the data.
+    /// The metrics of the sharded data.
     pub data: Option<DataFigures>,
-    /// At the start of each bucket: containers wanted and ready, nodes in service, the bill, data moved, copies to make.
+    /// Time series sampled at the start of each bucket: desired containers, ready containers, nodes in service, the bill, data moved, and pending shard copies.
     pub trend: Trend,
 }
 
 impl super::Metrics {
-    /// The 99th percentile that stands beside the bill: of the clients' answers where clients wait, else of the turnaround.
+    /// Returns the 99th percentile to show next to the bill: that of the clients' latency if any request was answered, and otherwise that of the turnaround time.
     pub fn p99(&self) -> Option<f64> {
-        let answers = self.clients().filter(|clients| clients.answered > 0).map(|clients| clients.latency.p99);
-        answers.or((self.all.tasks > 0).then_some(self.all.turnaround.p99))
+        let client_p99 = self.clients().filter(|clients| clients.answered > 0).map(|clients| clients.latency.p99);
+        client_p99.or((self.all.tasks > 0).then_some(self.all.turnaround.p99))
     }
 }
 
@@ -31,25 +31,25 @@ impl super::Metrics {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct AutoscalerView {
-    /// Its service.
+    /// The name of the scaled service.
     pub name: String,
-    /// Containers that there are to be.
+    /// The desired number of containers.
     pub replicas: u16,
-    /// The most that there were to be.
+    /// The highest desired number of containers so far.
     pub peak: u16,
-    /// How often it changed their number.
+    /// The number of times that the autoscaler changed the desired number.
     pub changes: u32,
-    /// How often a change went the other way than the one before.
+    /// The number of changes in the opposite direction to the previous change.
     pub reversals: u32,
-    /// The processors that a container should request by its use so far, with the lower and the upper bound.
+    /// The recommended CPU request per container, based on usage so far, with its lower and upper bounds.
     pub cpu: Option<RequestAdvice>,
 }
 
-/// A vertical recommendation, in processors.
+/// A vertical autoscaling recommendation for a CPU request, in processors.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RequestAdvice {
-    /// What to request.
+    /// The recommended request.
     pub target: f64,
     /// A request below this is too small.
     pub lower: f64,
@@ -61,57 +61,57 @@ pub struct RequestAdvice {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PoolFigures {
-    /// In service.
+    /// The number of nodes in service.
     pub nodes: u32,
-    /// The most in service at a time.
+    /// The highest number of nodes in service at once.
     pub peak: u32,
-    /// That have joined.
+    /// The number of nodes that have joined.
     pub added: u32,
-    /// Removed as unneeded.
+    /// The number of nodes that were removed as unneeded.
     pub removed: u32,
-    /// Removed for a cheaper one.
+    /// The number of nodes that were replaced by a cheaper one.
     pub replaced: u32,
-    /// Taken back by their provider.
+    /// The number of spot nodes that their provider reclaimed.
     pub reclaimed: u32,
 }
 
-/// Node hours times price.
+/// The cost of the nodes: node hours multiplied by price.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Bill {
-    /// The sum of its lines.
+    /// The total cost of all lines.
     pub total: f64,
     /// The hours of all nodes.
     pub node_hours: f64,
-    /// One for each pool that had a node, and for each price of the other nodes.
+    /// One line for each pool that had a node, and one for each price among the other nodes.
     pub lines: Vec<BillLine>,
 }
 
-/// The nodes of one type.
+/// A line of the bill, covering the nodes of one type.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct BillLine {
-    /// Their pool; empty for nodes of no pool.
+    /// The name of the nodes' pool, or empty for nodes outside any pool.
     pub pool: String,
-    /// How long they were in service, together.
+    /// The total hours for which the nodes were in service.
     pub hours: f64,
-    /// What an hour of one costs.
+    /// The price per node hour.
     pub price: f64,
 }
 
-/// Figures of the shards.
+/// The metrics of the shards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct DataFigures {
-    /// How much data was copied in full.
+    /// The amount of data in completed shard copies.
     pub moved: f64,
-    /// That over all data, replicas included.
+    /// The ratio of `moved` to all data, including replicas.
     pub moved_share: f64,
     /// Copies that are still to be made.
     pub pending: u32,
-    /// Copies that were begun and broken off.
+    /// Copies that were started and then aborted.
     pub aborted: u32,
-    /// Shards with fewer copies than they are to have.
+    /// Shards with fewer replicas than desired.
     pub under_replicated: u32,
     /// Shards whose last copy is gone.
     pub lost: u32,
@@ -119,6 +119,6 @@ pub struct DataFigures {
     pub failed_reads: u32,
     /// Reads that came to a node without their shard, and were routed again.
     pub misdirected: u32,
-    /// The copies on the fullest node over the mean.
+    /// The number of shard replicas on the fullest node divided by the mean per node.
     pub imbalance: f64,
 }

@@ -4,50 +4,50 @@ use serde::Serialize;
 use switchyard_algorithms::kube::{Filter, Outcome, Plugin, Tie};
 use switchyard_base::ids::{NodeId, Seq};
 
-/// Why a container or a task was placed where it was, or could not be.
+/// The explanation of why a container or a task was placed on its node, or could not be placed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct FunnelView {
-    /// The event that told of the decision.
+    /// The event that reported the decision.
     pub seq: Seq,
-    /// In a line what keeps it waiting, as the kube-scheduler puts it; `None` when it was placed.
+    /// A one-line reason for staying pending, in the kube-scheduler's wording; `None` if the placement succeeded.
     pub pending: Option<String>,
-    /// How many nodes there were.
+    /// The number of nodes considered.
     pub looked_at: u32,
-    /// What each filter left of them, in the order in which they are asked.
+    /// The result of each filter, in the order in which the filters run.
     pub stages: Vec<FunnelStage>,
-    /// The plugins that scored what was left, with their weights.
+    /// The plugins that scored the remaining nodes, with their weights.
     pub plugins: Vec<(Plugin, i64)>,
     /// The node that was chosen.
     pub chosen: Option<NodeId>,
-    /// Its total.
+    /// The total score of the chosen node.
     pub score: i64,
-    /// How many nodes had that total.
+    /// The number of nodes with the winning score.
     pub ties: u32,
-    /// What decided among them.
+    /// The rule that broke the tie among the best nodes.
     pub tie: Tie,
-    /// What became of each node. Amounts are in thousandths of the scenario's units.
+    /// The outcome for each node. Amounts are in thousandths of the scenario's units.
     pub nodes: Vec<FunnelNode>,
 }
 
-/// What one filter did.
+/// The result of one filter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct FunnelStage {
-    /// Which.
+    /// The filter that ran.
     pub filter: Filter,
-    /// How many nodes it was the first to rule out.
+    /// The number of nodes that this filter was the first to rule out.
     pub out: u32,
-    /// How many were left after it.
+    /// The number of nodes that remained after this filter.
     pub left: u32,
 }
 
-/// What became of one node.
+/// The outcome of a placement decision for one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct FunnelNode {
-    /// Which.
+    /// The ID of the node.
     pub node: NodeId,
-    /// Every reason why it was ruled out, or what each plugin gave it.
+    /// Every reason why the node was ruled out, or its score from each plugin.
     pub outcome: Outcome,
 }

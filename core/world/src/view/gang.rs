@@ -1,9 +1,9 @@
-//! The view of a gang that waits for capacity.
+//! The view of a gang (tasks of a job that must start together) that waits for capacity.
 
 use switchyard_base::clock::Time;
 use switchyard_base::ids::NodeId;
 
-/// The room that a job asks for at once, and what it has of it.
+/// The capacity that a job needs all at once, and the part of it that the job already holds.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct GangView {
@@ -15,27 +15,27 @@ pub struct GangView {
 }
 
 impl GangView {
-    /// The job's place in the scenario.
+    /// Returns the index of the job in the scenario.
     pub fn job(&self) -> usize {
         self.job
     }
 
-    /// How many tasks have to start together.
+    /// Returns the number of tasks that must start together.
     pub fn members(&self) -> usize {
         self.members
     }
 
-    /// What each of them needs: processors, memory, disk.
+    /// Returns the resources that each member needs: processors, memory, disk.
     pub fn demand(&self) -> [f64; 3] {
         self.demand
     }
 
-    /// A node for each member that room is held for.
+    /// Returns the nodes on which capacity is held, with one entry for each member that has some.
     pub fn holds(&self) -> &[NodeId] {
         &self.holds
     }
 
-    /// When its reservation begins. Only one job has one, and only with backfilling.
+    /// Returns the start time of the job's reservation. Only one job has a reservation, and only with backfilling.
     pub fn reservation(&self) -> Option<Time> {
         self.reservation
     }

@@ -13,22 +13,22 @@ pub struct JobTask {
 }
 
 impl JobTask {
-    /// Which task.
+    /// Returns the ID of the task.
     pub fn id(self) -> TaskId {
         self.id
     }
 
-    /// The places of its job in the scenario, of its stage in the job, and its own in the stage. A copy has its original's.
-    pub fn place(self) -> [usize; 3] {
+    /// Returns the indices of the job in the scenario, of the stage in the job, and of the task in the stage. A speculative copy has the indices of its original.
+    /*>>indices*/ pub fn place(self) -> [usize; 3] {
         self.indices
     }
 
-    /// True for a speculative copy.
+    /// Returns whether the task is a speculative copy.
     pub fn is_copy(self) -> bool {
         self.is_copy
     }
 
-    /// Its work over what the scheduler expects: more than 1 for a straggler.
+    /// Returns the ratio of the task's work to the work that the scheduler expects, which is above 1 for a straggler.
     pub fn slowdown(self) -> f64 {
         self.slowdown
     }

@@ -11,34 +11,34 @@ pub struct ProbeFigures {
     pub answered: u64,
     /// The longest outage: from the sending of a write that got no answer in time to the next answer.
     pub longest_outage: f64,
-    /// All outages together.
+    /// The total duration of all outages.
     pub total_outage: f64,
-    /// The last outage, or the one that is going on.
+    /// The duration of the latest outage, which may be ongoing.
     pub last_outage: f64,
-    /// True while an outage is going on.
+    /// Whether an outage is ongoing.
     pub unavailable: bool,
     /// Messages between control nodes for each committed command, heartbeats and elections included.
     pub messages: f64,
     /// Disk writes of all control nodes for each committed command.
     pub disk_writes: f64,
-    /// The mean time to an answer that came in time, without the client's own way, in mean round trips between control nodes.
+    /// The mean latency of writes that were answered in time, excluding the client's own network delay, in units of the mean round trip between control nodes.
     pub round_trips: f64,
     /// Answered writes that a later leader does not have.
     pub lost: u64,
-    /// True once safety is violated.
+    /// Whether safety has been violated.
     pub broken: bool,
-    /// The last time that the leader was struck by a fault.
+    /// The timeline of the most recent leader fault.
     pub failover: Option<Failover>,
 }
 
-/// The way from a fault of the leader to the next answer.
+/// The timeline from a fault of the leader to the next answered write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Failover {
-    /// When the leader crashed, froze or was cut off.
+    /// The time at which the leader crashed, froze or was cut off.
     pub fault: Time,
-    /// When another node first was a pre-candidate, a candidate, and the leader.
+    /// The times at which another node first became a pre-candidate, a candidate, and the leader.
     pub phases: [Option<Time>; 3],
-    /// When a write that was sent after the fault was first answered.
+    /// The time of the first answer to a write that was sent after the fault.
     pub answered: Option<Time>,
 }

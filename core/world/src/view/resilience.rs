@@ -12,85 +12,85 @@ use switchyard_scenario::{Errors, Policies};
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ResilienceView {
-    /// What the clients saw.
+    /// The metrics observed by the clients.
     pub clients: Option<ClientFigures>,
-    /// How the failure detector did.
+    /// The metrics of the failure detector.
     pub detector: Option<DetectorFigures>,
-    /// What the healing rules did.
+    /// The counts of self-healing actions.
     pub healing: Option<HealingFigures>,
     /// The alarms, in the order of the scenario.
     pub alarms: Vec<AlarmView>,
-    /// How available the redundant service was.
+    /// The availability of the redundant service.
     pub availability: Option<AvailabilityFigures>,
     /// The workers that are ejected.
     pub ejected: Vec<NodeId>,
     /// The workers that wait as spares.
     pub spares: Vec<NodeId>,
-    /// The policies in force.
+    /// The active resilience policies.
     #[serde(skip)]
     pub policies: Policies,
-    /// The errors in force.
+    /// The active error injection settings.
     #[serde(skip)]
     pub errors: Errors,
 }
 
 impl super::Metrics {
-    /// What the clients saw, where they wait for answers.
+    /// Returns the client metrics, if the run has clients that wait for answers.
     pub fn clients(&self) -> Option<&ClientFigures> {
         self.resilience.as_ref()?.clients.as_ref()
     }
 
-    /// The figures of a detector of the family.
+    /// Returns the failure detector's metrics, if the run uses a detector policy.
     pub fn detector(&self) -> Option<&DetectorFigures> {
         self.resilience.as_ref()?.detector.as_ref()
     }
 
-    /// Those of a redundant service.
+    /// Returns the availability metrics, if the run has a redundant service.
     pub fn availability(&self) -> Option<&AvailabilityFigures> {
         self.resilience.as_ref()?.availability.as_ref()
     }
 }
 
-/// Lines over the whole run, in buckets of equal width.
+/// Time series over the whole run, in buckets of equal width.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Trend {
     /// The width of a bucket.
     pub width: Duration,
-    /// By line, then by bucket.
+    /// The values, indexed by series and then by bucket.
     pub lines: Vec<Vec<f32>>,
 }
 
-/// Figures of the outermost clients, unless said otherwise.
+/// Client metrics. Unless stated otherwise, they cover only the outermost clients, not calls between tiers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ClientFigures {
-    /// Requests that were begun.
+    /// The number of requests started.
     pub requests: u64,
-    /// Those answered in time.
+    /// The number of requests answered in time.
     pub answered: u64,
-    /// Those given up.
+    /// The number of requests that the clients gave up on.
     pub failed: u64,
-    /// Attempts at them.
+    /// The total number of attempts across all requests.
     pub attempts: u64,
-    /// Answers in time, per second after the warm-up.
+    /// The number of requests answered in time per second, after the warm-up.
     pub goodput: f64,
     /// The share of answered requests among those that began after the warm-up and have ended, are stalled or are in a
     /// backlog.
     pub success: f64,
-    /// Attempts for each request.
+    /// The mean number of attempts per request.
     pub amplification: f64,
     /// The share of the work of all layers that led to no answer in time.
     pub wasted: f64,
-    /// From the start of a request to its answer.
+    /// The time from the start of a request to its answer.
     pub latency: Stat,
-    /// Whole seconds in which more than 10 % of the requests failed or stalled, and those after them until the next answer.
+    /// The total outage: the whole seconds in which more than 10 % of the requests failed or stalled, and the seconds that follow until the next answer.
     pub outage: f64,
-    /// How long ago the last such second ended; the length of the run if there was none.
+    /// The time since the last second of outage ended, or the length of the run if there was no outage.
     pub calm: f64,
     /// The failed requests by their reason.
     pub failures: Vec<FailureCount>,
-    /// By source.
+    /// The metrics of each workload source.
     pub layers: Vec<LayerFigures>,
     /// The first clients of each source.
     pub each: Vec<ClientView>,
@@ -102,9 +102,10 @@ pub struct ClientFigures {
 }
 
 impl ClientFigures {
-    /// True when none of the last five seconds was one of outage.
+    /// Returns whether there was no outage in the last five seconds.
     pub fn has_recovered(&self) -> bool {
-        self.outage == 0.0 || self.calm >= 5.0
+        const RECOVERY_SECONDS: f64 = 5.0;
+self.outage == 0.0 || self.calm >= RECOVERY_SECONDS
     }
 }
 
@@ -114,34 +115,34 @@ impl ClientFigures {
 pub struct FailureCount {
     /// The reason.
     pub reason: Failure,
-    /// How many.
+    /// The number of requests that failed for this reason.
     pub requests: u64,
-    /// The event that told of the last one.
+    /// The event that reported the most recent of these failures.
     pub last: Option<Seq>,
 }
 
-/// The clients of one source.
+/// The metrics of the clients of one workload source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LayerFigures {
     /// The source's class.
     pub class: ClassId,
-    /// Requests that were begun.
+    /// The number of requests started.
     pub requests: u64,
-    /// Attempts at them.
+    /// The total number of attempts across all requests.
     pub attempts: u64,
     /// Requests answered in time.
     pub answered: u64,
-    /// Requests given up.
+    /// The number of requests that the clients gave up on.
     pub failed: u64,
     /// Open requests that have had a failure or a second attempt.
     pub retrying: u64,
-    /// Attempts for each request.
+    /// The mean number of attempts per request.
     pub amplification: f64,
 }
 
 impl LayerFigures {
-    /// Two sources of one class together.
+    /// Combines the metrics of two sources of the same class.
     pub(crate) fn merged(self, other: Self) -> Self {
         let requests = self.requests + other.requests;
         let attempts = self.attempts + other.attempts;
@@ -161,19 +162,19 @@ impl LayerFigures {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ClientView {
-    /// Its source's class.
+    /// The task class of the client's source.
     pub class: ClassId,
-    /// Its number in its source, from 0.
+    /// The index of the client within its source, from 0.
     pub number: u32,
-    /// Its open requests.
+    /// The number of the client's open requests.
     pub open: u32,
-    /// Those of them that have had a failure or a second attempt.
+    /// The number of open requests that have had a failure or a second attempt.
     pub retrying: u32,
-    /// Whether it gave up the last request that ended.
+    /// Whether the client gave up on its most recently ended request.
     pub gave_up: bool,
-    /// The state of its breaker, the most open of several.
+    /// The state of the client's circuit breaker or, if it has several, of the most open one.
     pub circuit: Option<Circuit>,
-    /// The most attempts that it allows itself in flight.
+    /// The client's concurrency limit: the maximum number of attempts in flight.
     pub limit: Option<u32>,
 }
 
@@ -183,26 +184,26 @@ pub struct ClientView {
 pub struct DetectorFigures {
     /// Crashed or paused workers that were declared dead.
     pub detected: u64,
-    /// Working ones that were.
+    /// Healthy workers that were declared dead.
     pub false_alarms: u64,
     /// The mean time from a failure until its worker was declared dead.
     pub time_to_detect: f64,
-    /// The same until any member suspected it.
+    /// The mean time from a failure until any member suspected the worker.
     pub time_to_suspect: f64,
     /// Messages per second for each node that takes part.
     pub messages: f64,
-    /// The highest suspicion of each of the first workers: it is declared dead at 1.
+    /// The peak suspicion level over time for each of the first workers. A worker is declared dead at level 1.
     pub trend: Trend,
 }
 
-/// How often each remedy was applied.
+/// The number of times that each self-healing remedy was applied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[allow(missing_docs)]
 pub struct HealingFigures {
     pub restarts: u64,
     pub replacements: u64,
-    /// Tasks that were called back to be moved.
+    /// Tasks that were recalled in order to move them.
     pub migrations: u64,
     pub ejections: u64,
     pub quarantines: u64,
@@ -214,7 +215,7 @@ pub struct HealingFigures {
 }
 
 impl HealingFigures {
-    /// Each with its name.
+    /// Returns each counter with its name.
     pub fn named(&self) -> [(&'static str, u64); 9] {
         [
             ("restarts", self.restarts),
@@ -234,15 +235,15 @@ impl HealingFigures {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct AlarmView {
-    /// Its name.
+    /// The name of the alarm.
     pub name: String,
-    /// Its metric at the last evaluation; a ratio of nothing has no value.
+    /// The value of the alarm's metric at the last evaluation; `None` for a ratio without samples.
     pub value: Option<f64>,
-    /// Whether its rule holds.
+    /// Whether the alarm's condition is true.
     pub holds: bool,
-    /// Whether it has held for long enough.
+    /// Whether the condition has been true for long enough to fire the alarm.
     pub firing: bool,
-    /// How often it has fired.
+    /// The number of times that the alarm has fired.
     pub fired: u64,
 }
 
@@ -250,31 +251,31 @@ pub struct AlarmView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct AvailabilityFigures {
-    /// Whether enough units serve.
+    /// Whether enough units are serving for the service to be up.
     pub up: bool,
-    /// The share of the run in which they did.
+    /// The fraction of the run in which the service was up.
     pub measured: f64,
-    /// What the formula expects. Takeovers and common causes enter it to the first order.
+    /// The availability predicted by the analytic formula, which includes failovers and common-cause failures to first order.
     pub formula: f64,
-    /// The measured figure in nines; none without an outage.
+    /// The measured availability in nines; `None` if there was no outage.
     pub nines: Option<f64>,
-    /// The same in minutes down a year.
+    /// The measured availability as minutes of downtime per year.
     pub downtime: f64,
-    /// How many outages began.
+    /// The number of outages that began.
     pub outages: u64,
-    /// Their mean length.
+    /// The mean time to recover, which is the mean length of an outage.
     pub mttr: f64,
-    /// How often a spare took over.
+    /// The number of times that a spare took over.
     pub failovers: u64,
     /// The longest span of writes that a spare lacked.
     pub rpo: f64,
-    /// The price of an hour.
+    /// The price per hour.
     pub price: f64,
-    /// The formula for fewer and more spares.
+    /// The formula's predictions for smaller and larger numbers of spares.
     pub options: Vec<SpareOption>,
 }
 
-/// What a number of spares buys.
+/// The predicted availability and price for one number of spares.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct SpareOption {
@@ -282,8 +283,8 @@ pub struct SpareOption {
     pub spares: u32,
     /// The availability in nines.
     pub nines: f64,
-    /// Minutes down a year.
+    /// The minutes of downtime per year.
     pub downtime: f64,
-    /// The price of an hour.
+    /// The price per hour.
     pub price: f64,
 }

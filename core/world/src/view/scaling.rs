@@ -3,7 +3,7 @@
 use switchyard_base::clock::Time;
 use switchyard_trace::trace::{ScaleBasis, ScaleLimit};
 
-/// What an autoscaler measured and decided. The trace has only the turns that changed something.
+/// The measurement and decision of one autoscaler iteration. The trace contains only the iterations that changed something.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct ScalingTurn {
@@ -16,32 +16,32 @@ pub struct ScalingTurn {
 }
 
 impl ScalingTurn {
-    /// When it measured.
+    /// Returns the time of the measurement.
     pub fn at(&self) -> Time {
         self.at
     }
 
-    /// How many containers it counted, and the metric for each, in the unit of the target.
+    /// Returns the number of containers counted and the metric's value per container, in the unit of the target.
     pub fn measured(&self) -> (u32, f64) {
         self.measured
     }
 
-    /// The containers that the metric asks for, after the tolerance and the allowance for containers without metrics.
+    /// Returns the replica count that the metric calls for, after the tolerance and the allowance for containers without metrics.
     pub fn by_metric(&self) -> u32 {
         self.by_metric
     }
 
-    /// The largest of what metric, forecast and schedule ask for, and which of them does.
+    /// Returns the largest of the replica counts from the metric, the forecast and the schedule, together with its source.
     pub fn recommended(&self) -> (u32, ScaleBasis) {
         self.recommended
     }
 
-    /// The number of containers before and after.
+    /// Returns the number of containers before and after the iteration.
     pub fn replicas(&self) -> (u16, u16) {
         self.replicas
     }
 
-    /// What kept it from following the recommendation.
+    /// Returns the limit that kept the autoscaler from following the recommendation, if any.
     pub fn limit(&self) -> Option<ScaleLimit> {
         self.limit
     }

@@ -1,20 +1,18 @@
-//! Batch jobs: stages of tasks, gangs, queues with guaranteed shares, checkpoints and speculative copies.
+//! Batch jobs: stages of tasks, gangs (tasks that must start together), queues with guaranteed shares, checkpoints and speculative copies.
 //!
-//! A job's tasks are ordinary tasks in the ledger and on workers, but wait in the batch scheduler's books instead of the central
-//! queue, and take the room that this queue leaves. A new leader makes its books anew from the ledger. How far jobs are, their
-//! checkpoints and the progress of running tasks are known everywhere at once.
+//! A job's tasks are ordinary tasks in the ledger and on workers, but they wait in a `BatchLedger` instead of the central queue, and use the capacity that the central queue leaves. A new leader rebuilds its `BatchLedger` from the replicated ledger. As a simplification, job progress, checkpoints and the progress of running tasks are visible everywhere at once.
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `plan` | what the scenario's jobs come to before the first step |
+//! | `plan` | the tasks and queues, precomputed before the first step |
 //! | `stages` | the life of a job: its stages, their tasks, its end |
-//! | `batch_ledger` | what a leader has waiting and given out, and its recalls |
-//! | `scheduler` | which tasks go where next |
-//! | `reclaim` | which tasks make way for a queue's guaranteed share |
+//! | `batch_ledger` | a leader's waiting and assigned tasks, and their recalls from workers |
+//! | `scheduler` | the choice of the next tasks and their nodes |
+//! | `reclaim` | preemption for a queue's guaranteed share |
 //! | `execution` | a task on its worker: its input and its checkpoints |
-//! | `gangs` | the view of jobs that wait for room |
+//! | `gangs` | the view of jobs that wait for capacity |
 //! | `speculation` | copies of slow tasks |
-//! | `metrics` | the view |
+//! | `metrics` | the metrics of jobs and queues, and their view |
 //! | `job_tasks` | the view of single tasks |
 
 mod plan;
@@ -37,21 +35,21 @@ use switchyard_base::pending::TimerId;
 use switchyard_scenario::{self as scenario, Shared};
 use switchyard_trace::trace::{AnySink, Incident, JobEvent, Site};
 
-/// The state of all parts.
+/// The state of all batch jobs in a run.
 #[derive(Clone)]
 pub(super) struct Batch {
     plan: Arc<BatchPlan>,
-    /// Every task that a job has submitted, in the order of their numbers.
+    /// Every task that a job has submitted, sorted by task ID.
     tasks: Vec<BatchTask>,
-    /// By job.
+    /// The progress of each job, indexed by job.
     jobs: Vec<stages::JobProgress>,
-    /// By control node.
+    /// The scheduler's bookkeeping, indexed by control node.
     ledgers: Vec<batch_ledger::BatchLedger>,
-    /// Tasks that are cancelled and have not ended, each with the event that told so.
+    /// The tasks that are cancelled and have not ended, each with its cancellation event.
     cancelled: Vec<(TaskId, Option<Seq>)>,
-    /// By node, as of the last look for slow tasks.
+    /// Whether each node was slow at the last check for stragglers, indexed by node.
     slow_nodes: Vec<bool>,
-    /// When the scheduler looks again by itself.
+    /// The timer that runs the scheduler again if no event does.
     wake_timer: TimerId,
     counts: metrics::BatchCounts,
 }
@@ -62,10 +60,10 @@ struct BatchTask {
     task: TaskId,
     job: usize,
     stage: usize,
-    /// Its place in its stage.
+    /// The index of the task within its stage.
     index: usize,
     is_copy: bool,
-    /// The work up to its last checkpoint.
+    /// The work saved by the task's last checkpoint.
     checkpointed_work: Duration,
 }
 
@@ -75,23 +73,25 @@ impl Batch {
     }
 
     fn batch_task(&self, task: TaskId) -> Option<BatchTask> {
-        self.index_of(task).map(|place| self.tasks[place])
+        self.index_of(task).map(|index| self.tasks[index])
     }
 
-    /// The event that told so, for a task that is cancelled.
+    /// Returns the cancellation event of `task`, or `None` if it is not cancelled. The inner option is `None` if no event was recorded.
     fn cancellation(&self, task: TaskId) -> Option<Option<Seq>> {
         self.cancelled.iter().find(|(cancelled, _)| *cancelled == task).map(|(_, cause)| *cause)
     }
 
-    /// About how many bytes a copy takes.
+    /// Returns the approximate size of a clone in bytes.
     #[inline(never)]
     pub fn size_bytes(&self) -> usize {
-        self.tasks.len() * 96 + self.jobs.len() * 256 * (1 + self.ledgers.len())
+        const TASK_BYTES: usize = 96;
+const JOB_BYTES: usize = 256;
+self.tasks.len() * TASK_BYTES + self.jobs.len() * JOB_BYTES * (1 + self.ledgers.len())
     }
 }
 
 impl World {
-    /// Comes after the control plane is founded. `seed` is that of the tasks.
+    /// Sets up the batch jobs. Must be called after the control plane is created. `seed` is the seed for generating tasks.
     #[inline(never)]
     pub(super) fn init_batch(&mut self, spec: &Shared<scenario::Batch>, seed: u64) -> Result<(), String> {
         let plan = BatchPlan::new(spec.clone(), &self.setup, self.workers.len(), seed)?;
@@ -105,8 +105,8 @@ impl World {
             counts: metrics::BatchCounts::new(spec.queues.len()),
             plan: Arc::new(plan),
         }));
-        for (place, job) in (0..).zip(&spec.jobs) {
-            self.set_timer_at(job.arrival, Timer::BeginStage(place));
+        for (index, job) in (0..).zip(&spec.jobs) {
+            self.set_timer_at(job.arrival, Timer::BeginStage(index));
         }
         if spec.speculate {
             self.set_timer_at(Time::ZERO + spec.late.every, Timer::Speculate);
@@ -122,17 +122,17 @@ impl World {
         Arc::make_mut(self.batch.as_mut().expect("hooks test for it"))
     }
 
-    /// True for a task of a job.
+    /// Returns whether `task` belongs to a batch job.
     #[inline]
     pub(super) fn is_batch_task(&self, task: TaskId) -> bool {
         #[inline(never)]
-        fn has(batch: &Batch, task: TaskId) -> bool {
+        /*>>contains_task*/ fn has(batch: &Batch, task: TaskId) -> bool {
             batch.index_of(task).is_some()
         }
         self.batch.as_deref().is_some_and(|batch| has(batch, task))
     }
 
-    /// True for a task of a job that was withdrawn.
+    /// Returns whether `task` belongs to a batch job and has been cancelled.
     pub(super) fn batch_task_cancelled(&self, task: TaskId) -> bool {
         self.batch.as_deref().is_some_and(|batch| batch.cancellation(task).is_some())
     }
@@ -156,8 +156,8 @@ impl World {
         sink: &mut AnySink<'_>,
         site: Site,
         cause: Option<Seq>,
-        what: JobEvent,
+        event: JobEvent,
     ) -> Option<Seq> {
-        self.emit_incident(sink, site, cause, Incident::Batch(what))
+        self.emit_incident(sink, site, cause, Incident::Batch(event))
     }
 }

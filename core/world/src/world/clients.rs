@@ -4,9 +4,9 @@
 //! | --- | --- |
 //! | `source` | classes of arrivals, and every task of the run |
 //! | `timing` | the parts of a task's turnaround time |
-//! | `keys` | the keys that tasks are about |
+//! | `keys` | the routing keys of tasks |
 //! | `dependencies` | tasks that wait for others |
-//! | `gateway` | the clients' side of a replicated control plane: sessions, patience, repeated requests |
+//! | `gateway` | the clients' side of a replicated control plane: sessions, timeouts, retries |
 //! | `probe` | the client that measures a control plane |
 
 pub(super) mod source;

@@ -2,8 +2,8 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `services` | what was asked for, by service and version |
-//! | `orchestrate` | the controller: from what was asked for and what there is to the next change |
+//! | `services` | the desired state, by service and version |
+//! | `orchestrate` | the controller, which compares desired and actual state to decide the next change |
 //! | `apply` | container commands of the ledger, and their orders to workers |
 //! | `eviction` | containers of lost workers |
 

@@ -2,18 +2,18 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `node` | a control node: what it holds in memory |
-//! | `disk` | what it has made durable |
+//! | `node` | a control node's in-memory state |
+//! | `disk` | a control node's durable state |
 //! | `corruption` | entries that a disk corrupts, and the reactions to them |
-//! | `repair` | the reaction that fetches them from peers |
-//! | `inbox` | what it received and has not read, and the timers of its protocol |
+//! | `repair` | fetching intact copies of corrupted entries from peers |
+//! | `inbox` | a control node's unprocessed messages and protocol timers |
 //! | `host` | the state of a replicated control plane, and the start of its replicas |
-//! | `effects` | performs what the protocol wants done |
-//! | `propose` | proposals, and what follows from them |
+//! | `effects` | execution of the effects that the protocol requests |
+//! | `propose` | proposals, and the side effects of applied commands |
 //! | `apply` | committed entries become commands of the ledger |
 //! | `congestion` | group commit and the suppression of repeated commands, under overload |
-//! | `leadership` | who serves, and what a new leader recovers |
-//! | `not_serving` | what a primary remembers until its lease is renewed |
+//! | `leadership` | starting and stopping to serve as leader, and a new leader's recovery |
+//! | `not_serving` | the state that a primary keeps until its lease is renewed |
 //! | `membership` | control nodes that join and leave |
 //! | `leader_search` | how a client finds the leader in spite of outdated redirects |
 

@@ -1,19 +1,17 @@
 //! Elasticity: autoscalers, the bill, and the rebalancing of shards.
 //!
-//! The state lives within that of `resilience` and is reached from its hooks, so a run that uses neither tests one pointer
-//! for both. Controllers act only while a control node serves, and through the ledger. What they measure and remember is known
-//! everywhere at once, and outlives a change of leader.
+//! The state is stored inside that of `resilience` and is reached from its hooks, so a run that uses neither needs only one pointer check for both. Controllers act only while a control node is serving, and only through the ledger. As a simplification, their measurements and history are visible everywhere at once and survive a change of leader.
 //!
 //! | module | holds |
 //! | --- | --- |
 //! | `endpoints` | the containers that serve a class |
-//! | `horizontal` | from meters to a number of containers |
-//! | `pools` | nodes that are ordered, join, and are taken back |
-//! | `shrink` | nodes that are unneeded or too dear |
+//! | `horizontal` | the horizontal autoscaler, which turns measurements into a replica count |
+//! | `pools` | provisioning of pool nodes, and reclaiming of spot nodes |
+//! | `shrink` | removal of nodes that are unneeded or too expensive |
 //! | `controllers` | the view of what both autoscalers are doing |
 //! | `store` | the copies of shards, and reads |
-//! | `migration` | from the copies that there are to those that there are to be |
-//! | `sharding` | the shards, for pictures |
+//! | `migration` | moving shard replicas to their target nodes |
+//! | `sharding` | the view of individual shards, for visualisation |
 //! | `metrics` | the bill, the trend and the view |
 
 mod endpoints;
@@ -38,29 +36,29 @@ use switchyard_base::order::Gather as _;
 use switchyard_scenario::{Additions, Autoscale, Scenario, Shared};
 use switchyard_trace::trace::{Adjustment, AnySink, Incident, Site};
 
-/// The state of all parts.
+/// The state of autoscalers, service endpoints, node pools and shards.
 #[derive(Clone)]
 pub(super) struct Elastic {
     spec: Shared<Autoscale>,
-    /// In the order of `spec.services`.
+    /// The horizontal autoscalers, in the order of `spec.services`.
     scalers: Vec<horizontal::Scaler>,
-    /// Of the services that serve a class without an autoscaler.
+    /// The endpoints of the services that serve a task class but have no autoscaler.
     fixed_endpoints: Vec<endpoints::Endpoints>,
     pools: pools::Pools,
     store: Option<store::ShardStore>,
     trend: Trend,
 }
 
-/// The state, which is there wherever this folder's code runs. A macro borrows this field alone.
+/// Borrows a world's `Elastic` state mutably. The state exists whenever this module's code runs. Unlike a method, a macro borrows only that field.
 macro_rules! state {
     ($world:ident) => {
-        $world.resilience.as_mut().and_then(|host| host.elastic.as_deref_mut()).expect("hooks test for it")
+        $world.resilience.as_mut().and_then(|resilience| resilience.elastic.as_deref_mut()).expect("hooks test for it")
     };
 }
 use state;
 
 impl World {
-    /// Comes before the control plane is founded, whose ledgers all begin with the shard map.
+    /// Sets up the elastic state. Must be called before the control plane is created, so that every ledger starts with the shard map.
     #[inline(never)]
     pub(super) fn init_elastic(&mut self, scenario: &Scenario, additions: &Additions) {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
@@ -84,8 +82,8 @@ impl World {
         };
         self.host_elastic(elastic);
         self.sync_endpoints();
-        for (place, scaler) in (0..).zip(&spec.services) {
-            self.set_timer_after(scaler.every, Timer::ScaleService(place));
+        for (index, scaler) in (0..).zip(&spec.services) {
+            self.set_timer_after(scaler.every, Timer::ScaleService(index));
         }
         if !spec.pools.is_empty() {
             self.set_timer_at(Time::ZERO, Timer::ScaleNodes);
@@ -94,19 +92,19 @@ impl World {
     }
 
     fn elastic(&self) -> &Elastic {
-        self.resilience.as_ref().and_then(|host| host.elastic.as_deref()).expect("hooks test for it")
+        self.resilience.as_ref().and_then(|resilience| resilience.elastic.as_deref()).expect("hooks test for it")
     }
 
-    /// True in a run with autoscalers, data, or containers that serve a class.
+    /// Returns whether the run has autoscalers, sharded data, or containers that serve a task class.
     #[inline]
     pub(super) fn is_elastic(&self) -> bool {
-        self.resilience.as_ref().is_some_and(|host| host.elastic.is_some())
+        self.resilience.as_ref().is_some_and(|resilience| resilience.elastic.is_some())
     }
 
     #[inline(never)]
-    pub(super) fn on_elastic_timer(&mut self, due: Timer, sink: &mut AnySink<'_>) {
-        match due {
-            Timer::ScaleService(place) => self.scale_service(place, sink),
+    pub(super) fn on_elastic_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
+        match timer {
+            Timer::ScaleService(index) => self.scale_service(index, sink),
             Timer::ScaleNodes => self.scale_nodes(sink),
             Timer::Provisioned => self.on_provisioned(sink),
             Timer::SpotNotice(node) => self.on_spot_notice(node, sink),
@@ -118,7 +116,7 @@ impl World {
         }
     }
 
-    /// A command was applied for the first time.
+    /// Updates backlogs, endpoints and the shard store for a command that is applied for the first time.
     #[inline(never)]
     pub(super) fn note_elastic(&mut self, command: Command) {
         match command {
@@ -141,10 +139,10 @@ impl World {
         self.set_timer_at(self.now + delay, timer);
     }
 
-    /// Tells what a controller decided.
-    fn emit_control_adjustment(&mut self, sink: &mut AnySink<'_>, cause: Option<Seq>, what: Adjustment) -> Option<Seq> {
+    /// Emits the event for a controller's decision.
+    fn emit_control_adjustment(&mut self, sink: &mut AnySink<'_>, cause: Option<Seq>, adjustment: Adjustment) -> Option<Seq> {
         let site = self.serving_control().map_or(Site::Gateway, Site::Control);
-        self.emit_incident(sink, site, cause, Incident::Elastic(what))
+        self.emit_incident(sink, site, cause, Incident::Elastic(adjustment))
     }
 
     fn emit_adjustment(
@@ -152,15 +150,16 @@ impl World {
         sink: &mut AnySink<'_>,
         node: NodeId,
         cause: Option<Seq>,
-        what: Adjustment,
+        adjustment: Adjustment,
     ) -> Option<Seq> {
-        self.emit_incident(sink, Site::Worker(node), cause, Incident::Elastic(what))
+        self.emit_incident(sink, Site::Worker(node), cause, Incident::Elastic(adjustment))
     }
 }
 
 impl Elastic {
-    /// About how many bytes a copy takes.
+    /// Returns the approximate size of a clone in bytes.
     pub fn size_bytes(&self) -> usize {
-        self.scalers.len() * 6_144 + self.store.as_ref().map_or(0, store::ShardStore::size_bytes)
+        const SCALER_BYTES: usize = 6_144;
+self.scalers.len() * SCALER_BYTES + self.store.as_ref().map_or(0, store::ShardStore::size_bytes)
     }
 }

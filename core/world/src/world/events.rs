@@ -6,7 +6,7 @@ use switchyard_consensus::AnyNote;
 use switchyard_trace::trace::{AnySink, Event, EventKind, Site};
 
 impl World {
-    /// Tells what happened, and returns the event's number as the cause of what follows; `None` when the sink is off.
+    /// Emits an event and returns its sequence number, for use as the cause of later events. Returns `None` if the sink is off.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit(
         &mut self,
@@ -18,7 +18,7 @@ impl World {
         if sink.on { Some(self.emit_whole(sink, site, cause, kind)) } else { None }
     }
 
-    /// The same for an event that every task or message has. It is faster, and several times as much code.
+    /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a fingerprint. It generates several times as much code, so it is meant for events that every task or message has.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit_routine(
         &mut self,
@@ -36,7 +36,7 @@ impl World {
         Some(self.count_event())
     }
 
-    /// The same for the decision of a protocol, which makes notes only for a sink that is on.
+    /// Emits a consensus protocol's `note` about a decision, with the fast path of [`Self::emit_routine`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: &AnyNote) -> Seq {
         let Some(fingerprint) = sink.fingerprint() else { return self.emit_whole(sink, site, cause, (*note).into()) };
@@ -47,12 +47,12 @@ impl World {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn emit_whole(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
+    /*>>emit_to_sink*/ fn emit_whole(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
         sink.emit(Event { seq: self.next_seq, at: self.now, site, cause, kind }, &self.candidates);
         self.count_event()
     }
 
-    /// An event was emitted; returns its number.
+    /// Advances the sequence number and resets the decision state after an event was emitted. Returns that event's number.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn count_event(&mut self) -> Seq {
         let seq = self.next_seq;
@@ -66,8 +66,8 @@ impl World {
 
     #[cold]
     fn keep_decision(&mut self, seq: Seq) {
-        if let Some(attempt) = self.decision.take() {
-            self.recent_decisions.keep(seq, attempt);
+        if let Some(decision) = self.decision.take() {
+            self.recent_decisions.keep(seq, decision);
         }
     }
 }

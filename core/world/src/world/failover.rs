@@ -15,7 +15,7 @@ use switchyard_consensus::{ReplicaSet, Settings as _, Term};
 pub(super) struct Failovers {
     /// The leader of the highest term in which a node has served.
     leader: Option<(ReplicaId, Term)>,
-    /// The time of that leader's failure, or `None` while it works.
+    /// The time at which `leader` failed, or `None` while it works.
     pub failed_at: Option<Time>,
     completed: ClassStats,
 }
@@ -36,7 +36,7 @@ impl Failovers {
         durations
     }
 
-    /// Takes note of the node that last began to serve, and returns the leader of the highest term.
+    /// Records `latest` as the node that last began to serve, and returns the leader of the highest term.
     fn observe_leader(&mut self, latest: (ReplicaId, Term), now: Time) -> (ReplicaId, Term) {
         if let Some(current) = self.leader.filter(|current| *current == latest || current.1 > latest.1) {
             return current;
@@ -70,7 +70,7 @@ impl World {
         }
     }
 
-    /// Returns true if most nodes have left this term. A leader that returns so late has not recovered.
+    /// Returns whether a majority of the nodes have moved past `term`. A leader that comes back that late does not count as recovered.
     fn is_superseded(&self, term: Term) -> bool {
         let count = self.control_nodes.len();
         (0..count as u8).filter(|index| self.term_of(ReplicaId(*index)) > term).count() > count / 2

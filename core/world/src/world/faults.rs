@@ -2,7 +2,7 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `input` | what is allowed, and which handler an input goes to; faults of workers |
+//! | `input` | validation of inputs, and their dispatch to handlers; faults of workers |
 //! | `selectors` | inputs that name nodes by a label, a group or a region |
 //! | `crash` | crashes and partitions of control nodes |
 //! | `inject` | timers, disks, clocks and messages |

@@ -1,6 +1,6 @@
-//! The leader's accounting of waiting and assigned batch tasks, and the recalls that follow from it.
+//! The leader's accounting of waiting and assigned batch tasks, and the resulting recalls (orders to a worker to stop a task and return it).
 //!
-//! Recalls follow from the state, not from an event: a new leader finds cancelled tasks and broken gangs by itself.
+//! Recalls are derived from state rather than triggered by events, so a new leader finds cancelled tasks and incomplete gangs by itself.
 
 use super::Batch;
 use crate::view::{QueueView, SHOWN};
@@ -11,29 +11,29 @@ use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
 use switchyard_policies::batch::hierarchy::Amounts;
 use switchyard_trace::trace::{AnySink, EventKind, JobEvent, RejectReason, Site};
 
-/// A recall may overtake its order. It is repeated after so long, and sent so often at most.
-const RECALL_AGAIN: Duration = Duration::SECOND;
-const RECALLS: u8 = 3;
+/// The delay before a recall is repeated. Repeats are needed because a recall may overtake the order that assigns its task.
+/*>>RECALL_RETRY_DELAY*/ const RECALL_AGAIN: Duration = Duration::SECOND;
+/*>>MAX_RECALL_SENDS*/ const RECALLS: u8 = 3;
 
 #[derive(Clone, Default)]
 pub(super) struct BatchLedger {
-    /// By job; empty until a task is known.
+    /// The state of each job, indexed by job. Empty until the first use.
     pub jobs: Vec<JobLedger>,
-    /// Copies that wait.
+    /// The speculative copies that wait for a node.
     pub copies: Vec<TaskId>,
     pub claim: Option<Claim>,
 }
 
 #[derive(Clone, Default)]
 pub(super) struct JobLedger {
-    /// With their places in the stage.
+    /// The waiting tasks, each with its index in the stage.
     pub waiting: VecDeque<(TaskId, usize)>,
     pub assignments: Vec<Assignment>,
-    /// What those take together.
+    /// The total resources of `assignments`.
     pub used: Amounts,
-    /// A node for each member that room is held for.
+    /// The nodes on which capacity is held, with one entry per gang member.
     pub held_nodes: Vec<NodeId>,
-    /// Since when it passes up nodes without its input.
+    /// The time since which the job has been skipping nodes that lack its input.
     pub skipping_since: Option<Time>,
 }
 
@@ -45,7 +45,6 @@ pub(super) struct Assignment {
     pub stage: usize,
     pub is_copy: bool,
     pub since: Time,
-    /// When it is expected to end.
     pub expected_end: Time,
     pub recall: Option<Recall>,
 }
@@ -57,12 +56,12 @@ pub(super) struct Recall {
     due: Time,
 }
 
-/// Room that is being made for a job. Other jobs get none of its nodes meanwhile.
+/// Capacity that is being freed for a job by preemption. Meanwhile other jobs get none of `nodes`.
 #[derive(Clone)]
 pub(super) struct Claim {
     pub job: usize,
     pub nodes: Vec<NodeId>,
-    /// Those that have not come back yet.
+    /// The preempted tasks that their workers have not returned yet.
     pub victims: Vec<TaskId>,
 }
 
@@ -73,9 +72,9 @@ impl Assignment {
 }
 
 impl JobLedger {
-    /// The originals of one stage that have a node.
+    /// Returns the assignments of `stage`, excluding speculative copies.
     pub fn placed_originals(&self, stage: usize) -> impl Iterator<Item = &Assignment> {
-        self.assignments.iter().filter(move |given| given.stage == stage && !given.is_copy)
+        self.assignments.iter().filter(move |assignment| assignment.stage == stage && !assignment.is_copy)
     }
 }
 
@@ -84,20 +83,20 @@ impl Batch {
         if self.ledgers.len() <= control.index() {
             self.ledgers.resize(control.index() + 1, BatchLedger::default());
         }
-        let ledgers = &mut self.ledgers[control.index()];
-        ledgers.jobs.resize(self.jobs.len(), JobLedger::default());
-        ledgers
+        let batch_ledger = &mut self.ledgers[control.index()];
+        batch_ledger.jobs.resize(self.jobs.len(), JobLedger::default());
+        batch_ledger
     }
 }
 
 impl World {
-    /// A control node becomes the leader.
+    /// Resets the batch ledger of a control node that becomes the leader.
     #[inline(never)]
     pub(in crate::world) fn open_batch_ledger(&mut self, control: ReplicaId) {
         *self.batch_mut().batch_ledger_mut(control) = BatchLedger::default();
     }
 
-    /// A task of a job was recorded, or came back.
+    /// Queues a batch task that has just been recorded or has come back from a worker. Rejects it if it is cancelled.
     #[inline(never)]
     pub(in crate::world) fn queue_batch_task(
         &mut self,
@@ -106,23 +105,23 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(member) = self.batch().batch_task(task) else { return };
+        let Some(batch_task) = self.batch().batch_task(task) else { return };
         if let Some(cause) = self.batch().cancellation(task) {
             return self.reject(control, task, RejectReason::Dropped, cause, sink);
         }
-        let ledgers = self.batch_mut().batch_ledger_mut(control);
-        let waiting = &mut ledgers.jobs[member.job].waiting;
-        if member.is_copy {
-            ledgers.copies.push(task)
+        let batch_ledger = self.batch_mut().batch_ledger_mut(control);
+        let waiting = &mut batch_ledger.jobs[batch_task.job].waiting;
+        if batch_task.is_copy {
+            batch_ledger.copies.push(task)
         } else {
-            waiting.insert(waiting.partition_point(|(other, _)| *other < task), (task, member.index))
+            waiting.insert(waiting.partition_point(|(other, _)| *other < task), (task, batch_task.index))
         }
-        let length = waiting.len() as u32 + u32::from(member.is_copy);
+        let length = waiting.len() as u32 + u32::from(batch_task.is_copy);
         self.control_nodes[control.index()].dispatcher.needs_decision = true;
         self.emit(sink, Site::Control(control), cause, EventKind::TaskQueued { task, length });
     }
 
-    /// A task is given to a node, of which it takes `need`.
+    /// Records that `task` is assigned to `node`, where it reserves the resources in `need`.
     #[inline(never)]
     pub(in crate::world) fn record_batch_assignment(
         &mut self,
@@ -131,102 +130,102 @@ impl World {
         node: NodeId,
         need: Resources,
     ) {
-        let Some(member) = self.batch().batch_task(task) else { return };
+        let Some(batch_task) = self.batch().batch_task(task) else { return };
         let speed = self.control_nodes[control.index()].dispatcher.nodes[node.index()].speed;
         let since = self.now;
         let batch = self.batch_mut();
-        let expected_end = batch.expected_end(member, speed, since);
-        let ledgers = &mut batch.batch_ledger_mut(control).jobs[member.job];
-        ledgers.assignments.push(Assignment {
+        let expected_end = batch.expected_end(batch_task, speed, since);
+        let job_ledger = &mut batch.batch_ledger_mut(control).jobs[batch_task.job];
+        job_ledger.assignments.push(Assignment {
             task,
             node,
             need,
-            stage: member.stage,
-            is_copy: member.is_copy,
+            stage: batch_task.stage,
+            is_copy: batch_task.is_copy,
             since,
             expected_end,
             recall: None,
         });
-        ledgers.used = std::array::from_fn(|resource| ledgers.used[resource] + need.amounts::<i64>()[resource]);
+        job_ledger.used = std::array::from_fn(|resource| job_ledger.used[resource] + need.amounts::<i64>()[resource]);
     }
 
-    /// A task left its node.
+    /// Removes the assignment of a task that has left its node.
     #[inline(never)]
     pub(in crate::world) fn remove_batch_assignment(&mut self, control: ReplicaId, task: TaskId) {
-        let Some(member) = self.batch().batch_task(task) else { return };
+        let Some(batch_task) = self.batch().batch_task(task) else { return };
         let BatchLedger { jobs, claim, .. } = self.batch_mut().batch_ledger_mut(control);
-        let ledgers = &mut jobs[member.job];
-        if let Some(place) = ledgers.assignments.iter().position(|given| given.task == task) {
-            let need: Amounts = ledgers.assignments.remove(place).need.amounts();
-            ledgers.used = std::array::from_fn(|resource| ledgers.used[resource] - need[resource]);
+        let job_ledger = &mut jobs[batch_task.job];
+        if let Some(index) = job_ledger.assignments.iter().position(|assignment| assignment.task == task) {
+            let need: Amounts = job_ledger.assignments.remove(index).need.amounts();
+            job_ledger.used = std::array::from_fn(|resource| job_ledger.used[resource] - need[resource]);
         }
         if let Some(claim) = claim {
             claim.victims.retain(|victim| *victim != task);
         }
     }
 
-    /// Rejects the cancelled tasks that wait, and marks those with a node.
+    /// Rejects the cancelled tasks that are waiting, and marks the assigned ones for recall.
     pub(super) fn withdraw_cancelled(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for (task, cause) in self.batch().cancelled.clone() {
-            let Some(member) = self.batch().batch_task(task) else { continue };
+            let Some(batch_task) = self.batch().batch_task(task) else { continue };
             let BatchLedger { jobs, copies, .. } = self.batch_mut().batch_ledger_mut(control);
-            let ledgers = &mut jobs[member.job];
-            ledgers
+            let job_ledger = &mut jobs[batch_task.job];
+            job_ledger
                 .assignments
                 .iter_mut()
-                .filter(|given| given.task == task)
-                .for_each(|given| given.request_recall(cause));
-            let place = ledgers.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
-            let original = place.and_then(|place| ledgers.waiting.remove(place));
-            let copy = copies.iter().position(|copy| *copy == task).map(|place| copies.remove(place));
+                .filter(|assignment| assignment.task == task)
+                .for_each(|assignment| assignment.request_recall(cause));
+            let index = job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
+            let original = index.and_then(|index| job_ledger.waiting.remove(index));
+            let copy = copies.iter().position(|copy| *copy == task).map(|index| copies.remove(index));
             if original.is_some() || copy.is_some() {
                 self.reject(control, task, RejectReason::Dropped, cause, sink);
             }
         }
     }
 
-    /// Marks what is left of gangs below their minimum.
-    pub(super) fn stop_broken_gangs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    /// Marks for recall the remaining tasks of each gang that has fallen below its minimum size.
+    /*>>stop_incomplete_gangs*/ pub(super) fn stop_broken_gangs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for job in 0..self.batch().jobs.len() {
             let batch = self.batch();
             let progress = &batch.jobs[job];
-            let ledgers = &batch.ledgers[control.index()].jobs[job];
+            let job_ledger = &batch.ledgers[control.index()].jobs[job];
             let stage = progress.stage;
-            let gang = batch.plan.stages[job][progress.stage].gang_size;
-            if gang == 1 || ledgers.placed_originals(stage).count() + progress.done >= gang {
+            let gang_size = batch.plan.stages[job][progress.stage].gang_size;
+            if gang_size == 1 || job_ledger.placed_originals(stage).count() + progress.done >= gang_size {
                 continue;
             }
-            let members = ledgers.placed_originals(stage).filter(|given| given.recall.is_none()).count() as u32;
+            let members = job_ledger.placed_originals(stage).filter(|assignment| assignment.recall.is_none()).count() as u32;
             if members > 0 {
                 let stopped = JobEvent::GangStopped { job: job as u16, members };
                 let cause = self.emit_job_event(sink, Site::Control(control), None, stopped);
                 self.batch_mut().batch_ledger_mut(control).jobs[job]
                     .assignments
                     .iter_mut()
-                    .for_each(|given| given.request_recall(cause));
+                    .for_each(|assignment| assignment.request_recall(cause));
             }
         }
     }
 
-    /// Sends the recalls that are due, and says when the next is.
+    /// Sends the recalls that are due, and returns the time at which the next one is due.
     pub(super) fn send_recalls(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) -> Time {
         let now = self.now;
         let mut next = Time::NEVER;
         let mut due = Vec::new();
         let Some(batch) = &mut self.batch else { return next };
         let node = &mut self.control_nodes[control.index()];
-        for given in std::sync::Arc::make_mut(batch)
+        for assignment in std::sync::Arc::make_mut(batch)
             .batch_ledger_mut(control)
             .jobs
             .iter_mut()
             .flat_map(|job| &mut job.assignments)
         {
-            let Some(recall) = given.recall.as_mut().filter(|recall| recall.sent < RECALLS) else { continue };
+            let Some(recall) = assignment.recall.as_mut().filter(|recall| recall.sent < RECALLS) else { continue };
             if recall.due <= now {
-                let Some(attempt) = node.recallable(given.task, given.node) else { continue };
+                let Some(attempt) = node.recallable(assignment.task, assignment.node) else { continue };
                 recall.sent += 1;
                 recall.due = now + RECALL_AGAIN;
-                due.push((given.node, given.task, attempt, recall.cause));
+                due.push((assignment.node, assignment.task, attempt, recall.cause));
             }
             next = next.min(recall.due);
         }
@@ -236,14 +235,14 @@ impl World {
         next
     }
 
-    /// Shows the tasks of jobs that wait at the leader behind those of the central queue.
+    /// Appends the batch tasks that wait at the leader to the `view` of the central queue.
     #[inline(never)]
     pub(in crate::world) fn show_batch_tasks(&self, view: &mut QueueView) {
-        let Some(ledgers) = self.serving_batch_ledger() else { return };
-        let originals = ledgers.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
-        let shown = originals.chain(&ledgers.copies).take(SHOWN.saturating_sub(view.tasks.len()));
+        let Some(batch_ledger) = self.serving_batch_ledger() else { return };
+        let originals = batch_ledger.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
+        let shown = originals.chain(&batch_ledger.copies).take(SHOWN.saturating_sub(view.tasks.len()));
         view.tasks.extend(shown.filter_map(|task| Some(self.task_detail(*task)?.task)));
-        view.length += ledgers.jobs.iter().map(|job| job.waiting.len()).sum::<usize>() + ledgers.copies.len();
+        view.length += batch_ledger.jobs.iter().map(|job| job.waiting.len()).sum::<usize>() + batch_ledger.copies.len();
     }
 
     pub(super) fn serving_batch_ledger(&self) -> Option<&BatchLedger> {

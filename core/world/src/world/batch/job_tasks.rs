@@ -6,12 +6,12 @@ use crate::world::World;
 use switchyard_base::ids::TaskId;
 
 impl World {
-    /// Every task that a batch job has submitted, in the order of their numbers.
+    /// Returns every task that a batch job has submitted, sorted by task ID.
     pub fn job_tasks(&self) -> impl DoubleEndedIterator<Item = JobTask> {
         self.batch.iter().flat_map(|batch| batch.tasks.iter().map(|member| batch.job_task(*member)))
     }
 
-    /// One of them; `None` for a task of no job.
+    /// Returns the role of `task` in its batch job, or `None` if it belongs to no job.
     pub fn job_task(&self, task: TaskId) -> Option<JobTask> {
         let batch = self.batch.as_ref()?;
         Some(batch.job_task(batch.batch_task(task)?))
@@ -21,7 +21,7 @@ impl World {
 impl Batch {
     fn job_task(&self, BatchTask { task, job, stage, index, is_copy, .. }: BatchTask) -> JobTask {
         let split = &self.plan.stages[job][stage].tasks[index];
-        let slowdown = split.work[usize::from(is_copy)].0 as f64 / split.expected_work.0.max(1) as f64;
+        let slowdown = split.work(is_copy).0 as f64 / split.expected_work.0.max(1) as f64;
         JobTask { id: task, indices: [job, stage, index], is_copy, slowdown }
     }
 }

@@ -10,13 +10,15 @@ use switchyard_scenario::Shared;
 #[derive(Clone, Default)]
 pub(super) struct BatchCounts {
     pub preempted: u64,
-    /// Processor seconds.
+    /// The lost work, in processor seconds.
     pub wasted: f64,
     pub copies: u32,
     pub copies_won: u32,
-    /// Starts of tasks with input: away from it, and beside it.
-    pub starts_by_locality: [u64; 2],
-    /// By queue: since when it waits for its guarantee, and the longest such wait that is over.
+    /// The number of task starts on a node that lacks the task's input.
+    pub remote_starts: u64,
+/// The number of task starts on a node that holds the task's input.
+pub local_starts: u64,
+    /// The start of the current wait for the guaranteed share, if any, and the longest such wait recorded so far, indexed by queue.
     starved: Vec<(Option<Time>, Duration)>,
 }
 
@@ -27,23 +29,23 @@ impl BatchCounts {
 }
 
 impl World {
-    /// After the scheduler's work: which queues have tasks waiting that their guarantee covers.
+    /// Records, after a scheduling pass, which queues are starved: they have waiting tasks that fit within their guaranteed share.
     pub(super) fn note_starved(&mut self, control: ReplicaId) {
-        let mut starves = vec![false; self.batch().counts.starved.len()];
-        if starves.is_empty() {
+        let mut is_starved = vec![false; self.batch().counts.starved.len()];
+        if is_starved.is_empty() {
             return;
         }
         let scheduler = self.batch_scheduler(control);
         let plan = &self.batch().plan;
         let now = self.now;
-        for ask in scheduler.requests() {
-            for queue in plan.queues.path(plan.queue_of[ask.job]) {
-                starves[queue] |= scheduler.usage.is_owed(queue, ask.total());
+        for request in scheduler.requests() {
+            for queue in plan.queues.path(plan.queue_of[request.job]) {
+                is_starved[queue] |= scheduler.usage.is_owed(queue, request.total());
             }
         }
-        for ((since, longest), starves) in self.batch_mut().counts.starved.iter_mut().zip(starves) {
+        for ((since, longest), is_starved) in self.batch_mut().counts.starved.iter_mut().zip(is_starved) {
             *longest = (*longest).max(now.since(since.unwrap_or(now)));
-            *since = starves.then_some(since.unwrap_or(now));
+            *since = is_starved.then_some(since.unwrap_or(now));
         }
     }
 
@@ -53,38 +55,39 @@ impl World {
         let counts = &self.batch().counts;
         let mut jobs: Vec<_> = (0..plan.stages.len()).map(|job| self.job_view(job)).collect();
         let usage = self.count_running(&mut jobs);
-        let queue = |(place, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
-            name: plan.spec.queues[place].name.clone(),
-            depth: plan.queues.path(place).count() as u32 - 1,
-            guaranteed: plan.queues.guaranteed(place),
-            share: usage.share(place),
+        let queue = |(index, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
+            name: plan.spec.queues[index].name.clone(),
+            depth: plan.queues.path(index).count() as u32 - 1,
+            guaranteed: plan.queues.guaranteed(index),
+            share: usage.share(index),
             starved: (*longest).max(self.now.since(since.unwrap_or(self.now))).as_secs_f64(),
         };
-        let done = || jobs.iter().filter(|job| job.status == BatchStatus::Done).filter_map(|job| job.turnaround);
-        let ratio = |part: f64, whole: f64| (whole > 0.0).then(|| part / whole);
-        let [away, beside] = counts.starts_by_locality.map(|starts| starts as f64);
+        let turnarounds = || jobs.iter().filter(|job| job.status == BatchStatus::Done).filter_map(|job| job.turnaround);
+        let ratio = |part: f64, total: f64| (total > 0.0).then(|| part / total);
+        let remote_starts = counts.remote_starts as f64;
+let local_starts = counts.local_starts as f64;
         Shared::from(BatchView {
             queues: counts.starved.iter().enumerate().map(queue).collect(),
-            done: done().count() as u32,
-            turnaround: ratio(done().sum(), done().count() as f64),
+            done: turnarounds().count() as u32,
+            turnaround: ratio(turnarounds().sum(), turnarounds().count() as f64),
             preempted: counts.preempted,
             wasted: counts.wasted,
             copies: counts.copies,
             copies_won: counts.copies_won,
-            locality: ratio(beside, away + beside),
+            locality: ratio(local_starts, remote_starts + local_starts),
             jobs,
         })
     }
 
-    /// A job as if none of its tasks ran.
+    /// Returns the view of `job` without its running tasks, which `count_running` adds.
     fn job_view(&self, job: usize) -> BatchJobView {
         let batch = self.batch();
         let spec = &batch.plan.spec.jobs[job];
         let progress = &batch.jobs[job];
-        let stage = |(place, stage): (usize, &super::plan::StagePlan)| {
+        let stage = |(index, stage): (usize, &super::plan::StagePlan)| {
             let tasks = stage.tasks.len() as u32;
             let done =
-                if place < progress.stage { tasks } else { progress.done as u32 * u32::from(place == progress.stage) };
+                if index < progress.stage { tasks } else { progress.done as u32 * u32::from(index == progress.stage) };
             BatchStageView { class: stage.class, tasks, done, running: 0, fetching: 0, copies: 0 }
         };
         BatchJobView {
@@ -105,36 +108,36 @@ impl World {
             turnaround: progress.ended.map(|ended| ended.since(spec.arrival).as_secs_f64()),
             held: self
                 .serving_batch_ledger()
-                .and_then(|ledgers| ledgers.jobs.get(job))
-                .map_or(0, |it| it.held_nodes.len() as u32),
+                .and_then(|batch_ledger| batch_ledger.jobs.get(job))
+                .map_or(0, |job_ledger| job_ledger.held_nodes.len() as u32),
             stages: batch.plan.stages[job].iter().enumerate().map(stage).collect(),
         }
     }
 
-    /// Counts what the workers run among the jobs, and among the queues.
+    /// Adds the tasks that run on workers to the counts in `jobs`, and returns the resource usage of the queues.
     fn count_running(&self, jobs: &mut [BatchJobView]) -> Usage<'_> {
         let batch = self.batch();
-        let up = self
+        let capacities = self
             .workers
             .iter()
             .filter(|worker| worker.is_reachable())
             .map(|worker| worker.own_server.capacity.amounts::<i64>());
         let mut usage =
-            batch.plan.queues.usage(up.fold([0; 3], |sum: Amounts, it| std::array::from_fn(|at| sum[at] + it[at])));
+            batch.plan.queues.usage(capacities.fold([0; 3], |sum: Amounts, capacity| std::array::from_fn(|resource| sum[resource] + capacity[resource])));
         for running in self.workers.iter().flat_map(|worker| &worker.own_server.running) {
-            let Some(member) = batch.batch_task(running.item.task) else { continue };
-            usage.add(batch.plan.queue_of[member.job], running.item.demand.amounts(), 1);
+            let Some(batch_task) = batch.batch_task(running.item.task) else { continue };
+            usage.add(batch.plan.queue_of[batch_task.job], running.item.demand.amounts(), 1);
             let is_current = self
                 .tasks
-                .get(member.task)
-                .is_some_and(|it| it.attempt == running.item.attempt && it.ended_at.is_none());
-            if !is_current || batch.cancellation(member.task).is_some() {
+                .get(batch_task.task)
+                .is_some_and(|task| task.attempt == running.item.attempt && task.ended_at.is_none());
+            if !is_current || batch.cancellation(batch_task.task).is_some() {
                 continue;
             }
-            let job = &mut jobs[member.job];
+            let job = &mut jobs[batch_task.job];
             job.status = BatchStatus::Running;
-            let stage = &mut job.stages[member.stage];
-            if member.is_copy {
+            let stage = &mut job.stages[batch_task.stage];
+            if batch_task.is_copy {
                 stage.copies += 1;
             } else if running.since > self.now {
                 stage.fetching += 1;

@@ -1,6 +1,6 @@
 //! The precomputed plan of a scenario's jobs: every task's work and input block, and the tree of queues.
 //!
-//! All of it is drawn here, a copy's luck included, so that lanes of a race with other rules have the same jobs.
+//! All random values are drawn here, including whether a speculative copy would straggle, so that runs compared under different policies have identical jobs.
 
 use crate::world::setup::{Setup, TaskAttributes};
 use switchyard_base::clock::{Duration, LONGEST};
@@ -13,13 +13,13 @@ use switchyard_scenario::{Batch, BatchJob, Checkpoints, Shared};
 
 pub(super) struct BatchPlan {
     pub spec: Shared<Batch>,
-    /// Of one queue where the scenario has none.
+    /// The queue hierarchy, which has a single queue if the scenario defines none.
     pub queues: Hierarchy,
-    /// By job: its queue.
+    /// The queue of each job, indexed by job.
     pub queue_of: Vec<usize>,
-    /// By queue: its jobs in the order in which they are served.
+    /// The jobs of each queue in scheduling order, indexed by queue.
     pub jobs_by_queue: Vec<Vec<usize>>,
-    /// By job.
+    /// The stages of each job, indexed by job.
     pub stages: Vec<Vec<StagePlan>>,
 }
 
@@ -29,25 +29,34 @@ pub(super) struct StagePlan {
     pub gang_size: usize,
     pub tasks: Vec<Split>,
     /// The work from one checkpoint's end to the next one's.
-    period: Option<Duration>,
-    /// `replicas` nodes for each task.
+    /*>>checkpoint_period*/ period: Option<Duration>,
+    /// The nodes that hold the input blocks, with `replicas` consecutive entries per task.
     blocks: Vec<NodeId>,
     replicas: usize,
 }
 
 /// One task's part of a stage.
 pub(super) struct Split {
-    /// Its size beside the mean of its stage.
+    /// The size of the task relative to the mean of its stage.
     pub weight: f64,
-    /// Its work unless it straggles: what the scheduler expects.
+    /// The work that the scheduler expects, which is the actual work unless the task straggles.
     pub expected_work: Duration,
-    /// The work of the original, and of its copy.
-    pub work: [Duration; 2],
+    /// The actual work of the original task.
+    original_work: Duration,
+/// The actual work of a speculative copy.
+copy_work: Duration,
+}
+
+impl Split {
+/// Returns the actual work of the original task or of its speculative copy.
+pub fn work(&self, is_copy: bool) -> Duration {
+if is_copy { self.copy_work } else { self.original_work }
+}
 }
 
 impl BatchPlan {
-    /// Blocks lie on the first `nodes` nodes.
-    pub fn new(spec: Shared<Batch>, setup: &Setup, nodes: usize, seed: u64) -> Result<Self, String> {
+    /// Builds the plan. Input blocks are placed on the first `node_count` nodes.
+    pub fn new(spec: Shared<Batch>, setup: &Setup, node_count: usize, seed: u64) -> Result<Self, String> {
         let mut queues = Vec::new();
         for queue in &spec.queues {
             queues.push(Queue { parent: spec.queue(queue.parent.as_deref()), weight: queue.weight, max: queue.max });
@@ -62,7 +71,7 @@ impl BatchPlan {
         order.into_iter().for_each(|job| jobs_by_queue[queue_of[job]].push(job));
         let mut stages = Vec::new();
         for job in &spec.jobs {
-            let stage = |place| StagePlan::new(&spec, (job, place), setup, nodes, seed);
+            let stage = |stage_index| StagePlan::new(&spec, (job, stage_index), setup, node_count, seed);
             stages.push((0..job.stages.len()).map(stage).collect::<Result<_, _>>()?);
         }
         Ok(Self { queues: Hierarchy::new(queues), queue_of, jobs_by_queue, stages, spec })
@@ -72,30 +81,30 @@ impl BatchPlan {
 impl StagePlan {
     fn new(
         batch: &Batch,
-        (job, place): (&BatchJob, usize),
+        (job, stage_index): (&BatchJob, usize),
         setup: &Setup,
-        nodes: usize,
+        node_count: usize,
         seed: u64,
     ) -> Result<Self, String> {
-        let spec = &job.stages[place];
-        let [mut services, mut luck, mut disks] =
-            ["service", "stragglers", "blocks"].map(|what| Rng::stream(seed, &format!("{what}/{}/{place}", job.name)));
+        let spec = &job.stages[stage_index];
+        let [mut service_rng, mut straggler_rng, mut block_rng] =
+            ["service", "stragglers", "blocks"].map(|stream| Rng::stream(seed, &format!("{stream}/{}/{stage_index}", job.name)));
         let sampler = Sampler::new(&spec.service)?;
         let zipf = |rank: u32| libm::pow(rank.into(), -spec.skew);
         let mean = (1..=spec.tasks).map(zipf).sum::<f64>() / f64::from(spec.tasks);
         let mut tasks = Vec::new();
         for rank in 1..=spec.tasks {
             let weight = zipf(rank) / mean;
-            let plain = sampler.sample(&mut services).0 as f64 * weight;
+            let base_work = sampler.sample(&mut service_rng).0 as f64 * weight;
             let work =
-                |slowdown: f64| with_checkpoints(((plain * slowdown + 0.5) as u64).min(LONGEST), spec.checkpoint);
-            let mut draw = || batch.stragglers.filter(|it| luck.unit() < it.share).map_or(1.0, |it| it.slowdown);
-            tasks.push(Split { weight, expected_work: work(1.0), work: [work(draw()), work(draw())] });
+                |slowdown: f64| with_checkpoints(((base_work * slowdown + 0.5) as u64).min(LONGEST), spec.checkpoint);
+            let mut draw_slowdown = || batch.stragglers.filter(|stragglers| straggler_rng.unit() < stragglers.share).map_or(1.0, |stragglers| stragglers.slowdown);
+            tasks.push(Split { weight, expected_work: work(1.0), original_work: work(draw_slowdown()), copy_work: work(draw_slowdown()) });
         }
-        let replicas = spec.input.map_or(0, |input| usize::from(input.replicas).min(nodes));
+        let replicas = spec.input.map_or(0, |input| usize::from(input.replicas).min(node_count));
         let mut blocks = Vec::new();
         while blocks.len() < tasks.len() * replicas {
-            let node = NodeId(disks.below(nodes as u64) as u16);
+            let node = NodeId(block_rng.below(node_count as u64) as u16);
             if !blocks[blocks.len() / replicas * replicas..].contains(&node) {
                 blocks.push(node);
             }
@@ -112,19 +121,19 @@ impl StagePlan {
         })
     }
 
-    /// The nodes that hold a task's block; none for a stage without input.
+    /// Returns the nodes that hold the input block of task `index`. The slice is empty for a stage without input.
     pub fn block_holders(&self, index: usize) -> &[NodeId] {
         &self.blocks[index * self.replicas..][..self.replicas]
     }
 
-    /// How much of so much work a checkpoint has saved.
+    /// Returns the part of the work `done` that the last completed checkpoint has saved.
     pub fn checkpointed_work(&self, done: Duration) -> Duration {
         self.period.map_or(Duration::ZERO, |period| Duration(done.0 / period.0 * period.0))
     }
 }
 
-/// Work with the checkpoints within it. There is none at its end.
+/// Returns `work` plus the cost of the checkpoints within it. No checkpoint is taken at its end.
 fn with_checkpoints(work: u64, checkpoints: Option<Checkpoints>) -> Duration {
-    let cost = checkpoints.map_or(0, |it| work.saturating_sub(1) / it.every.0 * it.cost.0);
+    let cost = checkpoints.map_or(0, |checkpoint| work.saturating_sub(1) / checkpoint.every.0 * checkpoint.cost.0);
     Duration((work + cost).min(LONGEST))
 }

@@ -1,7 +1,6 @@
 //! Preemption for a queue's guaranteed share: the choice of victims.
 //!
-//! The queue that is served last gives first, and of its tasks those that lose the least: copies, then what has done the least
-//! since its last checkpoint. The minimum of a gang goes as one. Then, backwards, whatever need not go stays.
+//! Victims come first from the queue that is last in scheduling order. Within a queue, the tasks that lose the least work go first: speculative copies, then those that have done the least since their last checkpoint. The minimum members of a gang are preempted as a unit. A second pass in reverse order spares every victim that turns out not to be needed.
 
 use super::batch_ledger::{Assignment, Claim};
 use super::scheduler::{BatchScheduler, TaskRequest};
@@ -11,91 +10,92 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Sort as _;
 use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
-/// Tasks that go together, with the processor time that they lose.
+/// The processor time that a group of tasks would lose, and those tasks, which must be preempted together.
 type Victims = (u128, Vec<Assignment>);
 
 impl BatchScheduler<'_> {
-    /// The room that a job may take from other queues; `None` when that is not enough.
-    pub fn claim(&mut self, ask: TaskRequest) -> Option<Claim> {
-        let own = self.batch.plan.queue_of[ask.job];
-        let count = ask.count as u64;
-        let mut room = self.free_capacity.clone();
+    /// Returns the tasks of other queues to preempt for `request` and the nodes that this frees, or `None` if preemption cannot free enough.
+    pub fn claim(&mut self, request: TaskRequest) -> Option<Claim> {
+        let requesting_queue = self.batch.plan.queue_of[request.job];
+        let count = request.count as u64;
+        let mut capacity = self.free_capacity.clone();
         let mut usage = self.usage.clone();
         let mut taken = Vec::new();
         let mut candidates: Vec<Option<Vec<Victims>>> = vec![None; self.batch.plan.jobs_by_queue.len()];
-        let mut fit = room.count(&ask.need);
-        while fit < count {
-            let mut owing = usage.order().into_iter().rev().filter(|queue| usage.may_take(own, ask.total(), *queue));
-            let (queue, victims) = owing.find_map(|queue| {
+        let mut fitting_tasks = capacity.count(&request.need);
+        while fitting_tasks < count {
+            let mut donor_queues = usage.order().into_iter().rev().filter(|queue| usage.may_take(requesting_queue, request.total(), *queue));
+            let (queue, victims) = donor_queues.find_map(|queue| {
                 Some((queue, candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?.1))
             })?;
-            for given in &victims {
-                fit += room.give(given.node, &given.need, &ask.need);
-                usage.add(queue, given.need.amounts(), -1);
+            for assignment in &victims {
+                fitting_tasks += capacity.give(assignment.node, &assignment.need, &request.need);
+                usage.add(queue, assignment.need.amounts(), -1);
             }
             taken.push(victims);
         }
         let mut victims = Vec::new();
-        for together in taken.into_iter().rev() {
-            for given in &together {
-                fit -= room.on(given.node, &ask.need);
-                room.take(given.node, &given.need);
-                fit += room.on(given.node, &ask.need);
+        // Try to spare each group, and keep it as a victim only if the request no longer fits.
+        for group in taken.into_iter().rev() {
+            for assignment in &group {
+                fitting_tasks -= capacity.on(assignment.node, &request.need);
+                capacity.take(assignment.node, &assignment.need);
+                fitting_tasks += capacity.on(assignment.node, &request.need);
             }
-            if fit < count {
-                fit += together.iter().map(|given| room.give(given.node, &given.need, &ask.need)).sum::<u64>();
-                victims.extend(together.iter().map(|given| given.task));
+            if fitting_tasks < count {
+                fitting_tasks += group.iter().map(|assignment| capacity.give(assignment.node, &assignment.need, &request.need)).sum::<u64>();
+                victims.extend(group.iter().map(|assignment| assignment.task));
             }
         }
-        let nodes = room.nodes().filter(|node| room.on(*node, &ask.need) > 0).collect();
-        Some(Claim { job: ask.job, nodes, victims })
+        let nodes = capacity.nodes().filter(|node| capacity.on(*node, &request.need) > 0).collect();
+        Some(Claim { job: request.job, nodes, victims })
     }
 
-    /// What a queue can give, the cheapest last.
+    /// Returns the groups of tasks that can be preempted in `queue`, with the cheapest last.
     fn candidates(&mut self, queue: usize) -> Vec<Victims> {
-        let mut all = Vec::new();
+        let mut groups = Vec::new();
         for &job in &self.batch.plan.jobs_by_queue[queue] {
             let stage = self.stage(job);
             let progress = &self.batch.jobs[job];
             let mut running: Vec<_> =
-                self.ledger.jobs[job].assignments.iter().filter(|it| it.recall.is_none()).copied().collect();
-            // Two queues could take the same room from each other for ever without the clock moving.
-            if running.iter().any(|given| given.since == self.now) {
+                self.ledger.jobs[job].assignments.iter().filter(|assignment| assignment.recall.is_none()).copied().collect();
+            // Skip a job that has only just started a task. Otherwise two queues could preempt each other forever without the clock advancing.
+            if running.iter().any(|assignment| assignment.since == self.now) {
                 self.wake_at = self.wake_at.min(self.now + Duration::SECOND);
                 continue;
             }
-            let loss = |given: &Assignment| {
-                let ran = self.now.since(given.since);
+            let loss = |assignment: &Assignment| {
+                let ran = self.now.since(assignment.since);
                 u128::from(ran.saturating_sub(stage.checkpointed_work(ran)).0)
-                    * u128::from(given.need.cpu)
-                    * u128::from(!given.is_copy)
+                    * u128::from(assignment.need.cpu)
+                    * u128::from(!assignment.is_copy)
             };
             running.order_by_key(loss);
-            let whole = running.iter().map(loss).sum::<u128>() + 1;
+            let gang_loss = running.iter().map(loss).sum::<u128>() + 1;
             let minimum = stage.gang_size.saturating_sub(progress.done);
-            let core = if minimum > 1 { running.split_off(running.len().saturating_sub(minimum)) } else { Vec::new() };
-            all.extend(running.iter().map(|given| (loss(given), vec![*given])));
-            all.extend(Some((whole, core)).filter(|(_, core)| !core.is_empty()));
+            let gang_members = if minimum > 1 { running.split_off(running.len().saturating_sub(minimum)) } else { Vec::new() };
+            groups.extend(running.iter().map(|assignment| (loss(assignment), vec![*assignment])));
+            groups.extend(Some((gang_loss, gang_members)).filter(|(_, gang_members)| !gang_members.is_empty()));
         }
         // On ties the job that is served last goes first.
-        all.order_by_key(|(loss, _)| !*loss);
-        all
+        groups.order_by_key(|(loss, _)| !*loss);
+        groups
     }
 }
 
 impl World {
-    /// Marks the victims of a claim.
+    /// Marks the victims of `claim` for recall and stores the claim.
     pub(super) fn mark_victims(&mut self, control: ReplicaId, mut claim: Claim, sink: &mut AnySink<'_>) {
         let reclaimed = JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
         let cause = self.emit_job_event(sink, Site::Control(control), None, reclaimed);
         let batch = self.batch_mut();
         batch.counts.preempted += claim.victims.len() as u64;
         claim.victims.order_by_key(|task| *task);
-        let ledgers = batch.batch_ledger_mut(control);
-        let given = ledgers.jobs.iter_mut().flat_map(|job| &mut job.assignments);
-        given
-            .filter(|given| claim.victims.binary_search(&given.task).is_ok())
-            .for_each(|given| given.request_recall(cause));
-        ledgers.claim = Some(claim);
+        let batch_ledger = batch.batch_ledger_mut(control);
+        let assignments = batch_ledger.jobs.iter_mut().flat_map(|job| &mut job.assignments);
+        assignments
+            .filter(|assignment| claim.victims.binary_search(&assignment.task).is_ok())
+            .for_each(|assignment| assignment.request_recall(cause));
+        batch_ledger.claim = Some(claim);
     }
 }

@@ -1,11 +1,8 @@
 //! The batch scheduler: picks the next tasks of jobs, and their nodes.
 //!
-//! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A job asks for one task, or
-//! for its gang's minimum at once. A task goes to a node that holds its block; for `locality_wait` its job passes up the others
-//! (delay scheduling: Zaharia et al. 2010). Copies get what no job can use.
+//! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A job requests one task, or its gang's minimum number of tasks at once. A task goes to a node that holds its input block, and its job skips other nodes for up to `locality_wait` (delay scheduling: Zaharia et al. 2010). Speculative copies get the capacity that no job can use.
 //!
-//! Without latency a message is handled within its sending, so [`BatchScheduler`] decides one step from the books as they are, and
-//! the world takes it before the next is decided.
+//! On a network without latency, a message is handled during the call that sends it. So [`BatchScheduler`] decides only one step from the current state, and the world executes that step before the next is decided.
 
 use super::batch_ledger::{BatchLedger, Claim};
 use super::plan::StagePlan;
@@ -22,30 +19,30 @@ use switchyard_policies::batch::room::{FreeCapacity, Reservation};
 use switchyard_scenario::GangAdmission;
 use switchyard_trace::trace::{AnySink, JobEvent, Rule, Site};
 
-/// So many of a job's first waiting tasks are searched for one whose block is on a node with room.
-const WINDOW: usize = 4_096;
+/// The number of a job's first waiting tasks that are searched for one whose input block is on a node with free capacity.
+/*>>LOCALITY_WINDOW*/ const WINDOW: usize = 4_096;
 
-/// One look at the books.
+/// A short-lived view of the leader's state, from which one scheduling step is decided.
 pub(super) struct BatchScheduler<'a> {
     pub batch: &'a Batch,
     pub ledger: &'a BatchLedger,
     dispatcher: &'a Dispatcher,
     pub now: Time,
-    /// What is free and not held for a gang.
+    /// The capacity that is free and not held for a gang.
     pub free_capacity: FreeCapacity,
     pub usage: Usage<'a>,
-    /// Jobs that pass up nodes without their input.
+    /// The jobs that are skipping nodes that lack their input.
     skipping: Vec<usize>,
-    /// When another look may decide otherwise, although nothing has happened.
+    /// The earliest time at which the decision may change even if no event occurs.
     pub wake_at: Time,
 }
 
-/// What a job asks for: so many tasks at once.
+/// A job's request to start `count` tasks at once.
 #[derive(Clone, Copy)]
 pub(super) struct TaskRequest {
     pub job: usize,
     pub count: usize,
-    /// Of each task.
+    /// The resources that each task needs.
     pub need: Resources,
 }
 
@@ -56,25 +53,25 @@ impl TaskRequest {
 }
 
 pub(super) enum Step {
-    /// Tasks of a job get their nodes.
+    /// Assigns tasks of the job with this index to nodes.
     Place(usize, Vec<(TaskId, NodeId)>),
-    /// A gang holds room on one more node.
+    /// Holds capacity on a node for one more member of a gang.
     Hold(TaskRequest, NodeId),
     Reclaim(Claim),
 }
 
 impl Batch {
-    /// When a task is expected to end that starts now on a node of this speed.
-    pub(super) fn expected_end(&self, member: BatchTask, speed: u32, now: Time) -> Time {
-        let left = self.plan.stages[member.job][member.stage].tasks[member.index]
+    /// Returns the expected end time of a task that starts at `now` on a node whose `speed` is given in thousandths.
+    pub(super) fn expected_end(&self, batch_task: BatchTask, speed: u32, now: Time) -> Time {
+        let remaining = self.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index]
             .expected_work
-            .saturating_sub(member.checkpointed_work);
-        now + Duration((left.0 as f64 * 1_000.0 / f64::from(speed)).min(Duration::LONGEST.0 as f64) as u64)
+            .saturating_sub(batch_task.checkpointed_work);
+        now + Duration((remaining.0 as f64 * 1_000.0 / f64::from(speed)).min(Duration::LONGEST.0 as f64) as u64)
     }
 }
 
 impl Dispatcher {
-    /// What is free on the nodes that take tasks.
+    /// Returns the free capacity of the nodes that accept tasks.
     fn free_capacity(&self) -> FreeCapacity {
         let rule = self.eligibility(&Resources::default());
         FreeCapacity(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
@@ -83,14 +80,14 @@ impl Dispatcher {
 
 impl<'a> BatchScheduler<'a> {
     pub fn new(batch: &'a Batch, ledger: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
-        let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
-        let total = up.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|it| sum[it] + node[it]));
+        let capacities = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
+        let total = capacities.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|resource| sum[resource] + node[resource]));
         let free_capacity = dispatcher.free_capacity();
         let usage = batch.plan.queues.usage(total);
         let mut scheduler =
             Self { batch, ledger, dispatcher, now, free_capacity, usage, skipping: Vec::new(), wake_at: Time::NEVER };
         for (job, ledger) in
-            ledger.jobs.iter().enumerate().filter(|(_, it)| it.assignments.len() + it.held_nodes.len() > 0)
+            ledger.jobs.iter().enumerate().filter(|(_, job_ledger)| job_ledger.assignments.len() + job_ledger.held_nodes.len() > 0)
         {
             scheduler.usage.add(batch.plan.queue_of[job], ledger.used, 1);
             let need = scheduler.need(job);
@@ -109,47 +106,46 @@ impl<'a> BatchScheduler<'a> {
         self.dispatcher.need(&self.stage(job).attributes.demand)
     }
 
-    /// `None` for a job that has nothing to start.
+    /// Returns the next request of `job`, or `None` if it has nothing to start.
     pub fn request(&self, job: usize) -> Option<TaskRequest> {
-        let ledgers = &self.ledger.jobs[job];
+        let job_ledger = &self.ledger.jobs[job];
         let progress = &self.batch.jobs[job];
-        ledgers.waiting.front()?;
+        job_ledger.waiting.front()?;
         let missing = self.stage(job).gang_size.saturating_sub(progress.done);
-        let count = match if missing > 1 { ledgers.placed_originals(progress.stage).count() } else { missing } {
+        let count = match if missing > 1 { job_ledger.placed_originals(progress.stage).count() } else { missing } {
             placed if placed >= missing => 1,
             0 => missing,
-            _ => return None, // a broken gang, whose members are on their way back
+            _ => return None, // an incomplete gang, whose remaining members are being recalled
         };
-        (ledgers.waiting.len() >= count).then(|| TaskRequest { job, count, need: self.need(job) })
+        (job_ledger.waiting.len() >= count).then(|| TaskRequest { job, count, need: self.need(job) })
     }
 
-    /// What jobs ask for and their queues may hold, in the order in which they are served. A job that waits for its queue to
-    /// fall below its `max` is not passed within that queue, unless every job may pass.
+    /// Returns the jobs' requests that their queues' limits admit, in scheduling order. A job that waits for its queue to fall below its `max` blocks the later jobs of that queue, except with `GangAdmission::Skip`.
     pub fn requests(&self) -> Vec<TaskRequest> {
         let plan = &self.batch.plan;
-        let mut asks = Vec::new();
+        let mut requests = Vec::new();
         for queue in self.usage.order() {
-            for ask in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
-                if self.usage.admits(queue, ask.total()) {
-                    asks.push(ask);
-                } else if plan.spec.gangs != GangAdmission::Skip && self.usage.could_admit(queue, ask.total()) {
+            for request in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
+                if self.usage.admits(queue, request.total()) {
+                    requests.push(request);
+                } else if plan.spec.gangs != GangAdmission::Skip && self.usage.could_admit(queue, request.total()) {
                     break;
                 }
             }
         }
         if self.batch.plan.spec.gangs == GangAdmission::OneByOne {
-            asks.order_by_key(|ask| self.ledger.jobs[ask.job].held_nodes.len());
+            requests.order_by_key(|request| self.ledger.jobs[request.job].held_nodes.len());
         }
-        asks
+        requests
     }
 
     fn next(&mut self) -> Option<Step> {
         let spec = &self.batch.plan.spec;
-        let asks = self.requests();
+        let requests = self.requests();
         if let Some(claim) = &self.ledger.claim {
-            let own = asks.iter().find(|ask| ask.job == claim.job);
-            if let Some(places) = own.and_then(|ask| self.choose(*ask, None, false)) {
-                return Some(Step::Place(claim.job, places));
+            let claimant = requests.iter().find(|request| request.job == claim.job);
+            if let Some(placements) = claimant.and_then(|request| self.choose(*request, None, false)) {
+                return Some(Step::Place(claim.job, placements));
             }
             if !claim.victims.is_empty() {
                 claim.nodes.iter().for_each(|node| self.free_capacity.0[node.index()] = None);
@@ -159,36 +155,36 @@ impl<'a> BatchScheduler<'a> {
         let mut blocked = Vec::new();
         let mut reservation = None;
         let mut claimed = Vec::new();
-        // Jobs that are alike are many, and each count goes over all nodes.
-        let mut counted: Option<(Resources, u64)> = None;
-        for ask in asks {
-            if spec.gangs == GangAdmission::OneByOne && ask.count > 1 {
-                match self.hold(ask) {
+        // Cache the last count, because many jobs have the same demand and each count visits all nodes.
+        let mut cached_count: Option<(Resources, u64)> = None;
+        for request in requests {
+            if spec.gangs == GangAdmission::OneByOne && request.count > 1 {
+                match self.hold(request) {
                     Some(step) => return Some(step),
                     None => continue,
                 }
             }
-            let fit =
-                counted.filter(|it| it.0 == ask.need).map_or_else(|| self.free_capacity.count(&ask.need), |it| it.1);
-            counted = Some((ask.need, fit));
-            if fit >= ask.count as u64 {
+            let fitting_tasks =
+                cached_count.filter(|cached| cached.0 == request.need).map_or_else(|| self.free_capacity.count(&request.need), |cached| cached.1);
+            cached_count = Some((request.need, fitting_tasks));
+            if fitting_tasks >= request.count as u64 {
                 reservation = reservation.or_else(|| self.reserve(&std::mem::take(&mut blocked)));
-                match self.choose(ask, reservation.clone(), true) {
-                    Some(places) => return Some(Step::Place(ask.job, places)),
+                match self.choose(request, reservation.clone(), true) {
+                    Some(placements) => return Some(Step::Place(request.job, placements)),
                     None => continue,
                 }
             }
-            let queue = self.batch.plan.queue_of[ask.job];
-            // A claim goes over all running tasks: one for each size that a queue asks for.
-            if may_claim && !claimed.contains(&(queue, ask.total())) {
-                claimed.push((queue, ask.total()));
-                if let Some(claim) = self.claim(ask) {
+            let queue = self.batch.plan.queue_of[request.job];
+            // Computing a claim visits all running tasks, so try it only once per queue and request size.
+            if may_claim && !claimed.contains(&(queue, request.total())) {
+                claimed.push((queue, request.total()));
+                if let Some(claim) = self.claim(request) {
                     return Some(Step::Reclaim(claim));
                 }
             }
             match spec.gangs {
-                GangAdmission::Strict if self.could_fit(ask) => return None,
-                GangAdmission::Backfill => blocked.push(ask),
+                GangAdmission::Strict if self.could_fit(request) => return None,
+                GangAdmission::Backfill => blocked.push(request),
                 _ => {}
             }
         }
@@ -196,109 +192,109 @@ impl<'a> BatchScheduler<'a> {
         self.place_copy(reservation.or_else(|| self.reserve(&blocked)).as_ref())
     }
 
-    /// Whether it would fit if no task of a job ran. One that would not holds no other back.
-    fn could_fit(&self, ask: TaskRequest) -> bool {
-        self.reserve(&[ask]).is_some()
+    /// Returns whether `request` would fit if no batch task were running. A request that would not fit blocks no others.
+    fn could_fit(&self, request: TaskRequest) -> bool {
+        self.reserve(&[request]).is_some()
     }
 
-    /// Room for the first of these that will ever have some.
+    /// Returns a reservation for the first request in `blocked` that will fit once enough running tasks have ended.
     pub fn reserve(&self, blocked: &[TaskRequest]) -> Option<Reservation> {
-        blocked.iter().find_map(|ask| {
-            let given = self.ledger.jobs.iter().flat_map(|job| &job.assignments);
-            let ending = given.map(|given| (given.expected_end.max(self.now), given.node, given.need)).collect();
-            Reservation::new(self.free_capacity.clone(), ending, ask.need, ask.count as u64)
+        blocked.iter().find_map(|request| {
+            let assignments = self.ledger.jobs.iter().flat_map(|job| &job.assignments);
+            let ending = assignments.map(|assignment| (assignment.expected_end.max(self.now), assignment.node, assignment.need)).collect();
+            Reservation::new(self.free_capacity.clone(), ending, request.need, request.count as u64)
         })
     }
 
-    fn end_on(&self, task: TaskId, node: NodeId) -> Time {
+    /*>>expected_end_on*/ fn end_on(&self, task: TaskId, node: NodeId) -> Time {
         let speed = self.dispatcher.nodes[node.index()].speed;
-        self.batch.batch_task(task).map_or(Time::NEVER, |member| self.batch.expected_end(member, speed, self.now))
+        self.batch.batch_task(task).map_or(Time::NEVER, |batch_task| self.batch.expected_end(batch_task, speed, self.now))
     }
 
-    /// The best of some nodes for a task.
+    /// Returns the best of the `candidates` for a task, respecting `reservation`.
     fn node_for(
         &self,
         (task, need): (TaskId, &Resources),
-        among: &mut dyn Iterator<Item = NodeId>,
-        room: &FreeCapacity,
+        candidates: &mut dyn Iterator<Item = NodeId>,
+        capacity: &FreeCapacity,
         reservation: Option<&Reservation>,
     ) -> Option<NodeId> {
         let is_allowed = |node: &NodeId| {
-            reservation.is_none_or(|it| room.on(*node, need) > 0 && it.allows(*node, need, self.end_on(task, *node)))
+            reservation.is_none_or(|reserved| capacity.on(*node, need) > 0 && reserved.allows(*node, need, self.end_on(task, *node)))
         };
-        room.widest(&mut among.filter(is_allowed), need)
+        capacity.widest(&mut candidates.filter(is_allowed), need)
     }
 
-    /// Nodes for all that a job asks for, or for none.
+    /// Chooses a node for every task of `request`. Returns `None` unless all of them can be placed.
     fn choose(
         &mut self,
-        ask: TaskRequest,
+        request: TaskRequest,
         mut reservation: Option<Reservation>,
-        may_pass: bool,
+        may_wait_for_locality: bool,
     ) -> Option<Vec<(TaskId, NodeId)>> {
-        let stage = self.stage(ask.job);
-        let ledgers = &self.ledger.jobs[ask.job];
-        let need = &ask.need;
-        let local = |(task, index): (TaskId, usize), room: &FreeCapacity, reservation: Option<&Reservation>| {
-            self.node_for((task, need), &mut stage.block_holders(index).iter().copied(), room, reservation)
+        let stage = self.stage(request.job);
+        let job_ledger = &self.ledger.jobs[request.job];
+        let need = &request.need;
+        let local_node = |(task, index): (TaskId, usize), capacity: &FreeCapacity, reservation: Option<&Reservation>| {
+            self.node_for((task, need), &mut stage.block_holders(index).iter().copied(), capacity, reservation)
         };
-        if ask.count == 1 && !stage.block_holders(0).is_empty() {
-            let found = |waiting: &(TaskId, usize)| {
-                Some((waiting.0, local(*waiting, &self.free_capacity, reservation.as_ref())?))
+        if request.count == 1 && !stage.block_holders(0).is_empty() {
+            let local_placement = |waiting: &(TaskId, usize)| {
+                Some((waiting.0, local_node(*waiting, &self.free_capacity, reservation.as_ref())?))
             };
-            if let Some(place) = ledgers.waiting.iter().take(WINDOW).find_map(found) {
-                return Some(vec![place]);
+            if let Some(placement) = job_ledger.waiting.iter().take(WINDOW).find_map(local_placement) {
+                return Some(vec![placement]);
             }
-            let until = ledgers.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
-            if may_pass && self.now < until {
-                self.skipping.push(ask.job);
+            let until = job_ledger.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
+            if may_wait_for_locality && self.now < until {
+                self.skipping.push(request.job);
                 self.wake_at = self.wake_at.min(until);
                 return None;
             }
         }
-        let mut room = self.free_capacity.clone();
-        let mut places = Vec::new();
-        for &(task, index) in ledgers.waiting.iter().take(ask.count) {
-            let anywhere = || self.node_for((task, need), &mut room.nodes(), &room, reservation.as_ref());
-            let node = local((task, index), &room, reservation.as_ref()).or_else(anywhere)?;
-            room.take(node, need);
+        let mut capacity = self.free_capacity.clone();
+        let mut placements = Vec::new();
+        for &(task, index) in job_ledger.waiting.iter().take(request.count) {
+            let anywhere = || self.node_for((task, need), &mut capacity.nodes(), &capacity, reservation.as_ref());
+            let node = local_node((task, index), &capacity, reservation.as_ref()).or_else(anywhere)?;
+            capacity.take(node, need);
             if let Some(reservation) = &mut reservation {
                 reservation.pass(node, need, self.end_on(task, node));
             }
-            places.push((task, node));
+            placements.push((task, node));
         }
-        Some(places)
+        Some(placements)
     }
 
-    /// A gang that is placed one by one holds one more place, or starts on those that it has.
-    fn hold(&self, ask: TaskRequest) -> Option<Step> {
-        let ledgers = &self.ledger.jobs[ask.job];
-        if ledgers.held_nodes.len() < ask.count {
-            return Some(Step::Hold(ask, self.free_capacity.widest(&mut self.free_capacity.nodes(), &ask.need)?));
+    /// Returns the next step of a gang that acquires capacity one member at a time: hold one more slot, or start on the held ones.
+    fn hold(&self, request: TaskRequest) -> Option<Step> {
+        let job_ledger = &self.ledger.jobs[request.job];
+        if job_ledger.held_nodes.len() < request.count {
+            return Some(Step::Hold(request, self.free_capacity.widest(&mut self.free_capacity.nodes(), &request.need)?));
         }
         Some(Step::Place(
-            ask.job,
-            ledgers.waiting.iter().map(|(task, _)| *task).zip(ledgers.held_nodes.clone()).collect(),
+            request.job,
+            job_ledger.waiting.iter().map(|(task, _)| *task).zip(job_ledger.held_nodes.clone()).collect(),
         ))
     }
 
-    /// A copy goes to a node that is not slow and does not have its original.
+    /// Places a speculative copy on a node that is not slow and is not running the original.
     fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
         self.ledger.copies.iter().filter_map(|copy| self.batch.batch_task(*copy)).find_map(|copy| {
             let need = self.need(copy.job);
             let is_original =
-                |task| self.batch.batch_task(task).is_some_and(|it| (it.stage, it.index) == (copy.stage, copy.index));
-            let taken = self.ledger.jobs[copy.job]
+                |task| self.batch.batch_task(task).is_some_and(|other| (other.stage, other.index) == (copy.stage, copy.index));
+            let original_node = self.ledger.jobs[copy.job]
                 .assignments
                 .iter()
-                .find(|given| is_original(given.task))
-                .map(|given| given.node);
-            let is_fit = |node: &NodeId| Some(*node) != taken && self.batch.slow_nodes.get(node.index()) != Some(&true);
+                .find(|assignment| is_original(assignment.task))
+                .map(|assignment| assignment.node);
+            let is_eligible = |node: &NodeId| Some(*node) != original_node && self.batch.slow_nodes.get(node.index()) != Some(&true);
             let holders = self.stage(copy.job).block_holders(copy.index);
-            let on = |among: &mut dyn Iterator<Item = NodeId>| {
-                self.node_for((copy.task, &need), &mut among.filter(is_fit), &self.free_capacity, reservation)
+            let best_node = |candidates: &mut dyn Iterator<Item = NodeId>| {
+                self.node_for((copy.task, &need), &mut candidates.filter(is_eligible), &self.free_capacity, reservation)
             };
-            let node = on(&mut holders.iter().copied()).or_else(|| on(&mut self.free_capacity.nodes()))?;
+            let node = best_node(&mut holders.iter().copied()).or_else(|| best_node(&mut self.free_capacity.nodes()))?;
             let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], need.amounts());
             is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
         })
@@ -316,25 +312,25 @@ impl World {
         )
     }
 
-    /// Why no job can start, in a cluster where nothing runs; `None` when one could.
+    /// Returns the reason why no job can start in an idle cluster, or `None` if one could.
     pub(in crate::world) fn gang_obstacle(&self) -> Option<Cause> {
         let (control, dispatcher) = self.acting_dispatcher()?;
-        let ledgers = self.batch().ledgers.get(control.index()).filter(|ledgers| !ledgers.jobs.is_empty())?;
-        let scheduler = BatchScheduler::new(self.batch(), ledgers, dispatcher, self.now);
-        let is_asked = (0..ledgers.jobs.len()).any(|job| scheduler.request(job).is_some());
-        let is_short = |ask: &TaskRequest| {
-            scheduler.free_capacity.count(&ask.need)
-                < ask.count.saturating_sub(ledgers.jobs[ask.job].held_nodes.len()) as u64
+        let batch_ledger = self.batch().ledgers.get(control.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty())?;
+        let scheduler = BatchScheduler::new(self.batch(), batch_ledger, dispatcher, self.now);
+        let has_requests = (0..batch_ledger.jobs.len()).any(|job| scheduler.request(job).is_some());
+        let lacks_capacity = |request: &TaskRequest| {
+            scheduler.free_capacity.count(&request.need)
+                < request.count.saturating_sub(batch_ledger.jobs[request.job].held_nodes.len()) as u64
         };
-        let holders = ledgers.jobs.iter().filter(|job| !job.held_nodes.is_empty()).count();
-        let is_stuck = is_asked
+        let holders = batch_ledger.jobs.iter().filter(|job| !job.held_nodes.is_empty()).count();
+        let is_stuck = has_requests
             && dispatcher.central_queue.is_empty()
             && dispatcher.nodes.iter().all(|node| node.active == 0)
-            && scheduler.requests().iter().all(is_short);
+            && scheduler.requests().iter().all(lacks_capacity);
         is_stuck.then_some(if holders > 1 { Cause::GangDeadlock } else { Cause::GangTooLarge })
     }
 
-    /// Gives out what can be given out of jobs, and recalls what has to stop.
+    /// Assigns all batch tasks that can start now, and recalls those that must stop.
     #[inline(never)]
     pub(in crate::world) fn schedule_jobs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         if self.replicated_plane.is_some() && !self.control_nodes[control.index()].serving {
@@ -344,26 +340,26 @@ impl World {
         self.withdraw_cancelled(control, sink);
         self.stop_broken_gangs(control, sink);
         self.drop_stale_holds(control);
-        let mut wake = self.send_recalls(control, sink);
-        // The room that the central queue makes is its own.
+        let mut next_wake = self.send_recalls(control, sink);
+        // Wait while the central queue is preempting tasks, because the freed capacity is meant for that queue.
         while self.control_nodes[control.index()].dispatcher.recalled.is_empty() {
             let mut scheduler = self.batch_scheduler(control);
             let step = scheduler.next();
-            let BatchScheduler { skipping, wake_at: again, .. } = scheduler;
+            let BatchScheduler { skipping, wake_at: retry_at, .. } = scheduler;
             let now = self.now;
-            let ledgers = self.batch_mut().batch_ledger_mut(control);
+            let batch_ledger = self.batch_mut().batch_ledger_mut(control);
             for job in skipping {
-                ledgers.jobs[job].skipping_since.get_or_insert(now);
+                batch_ledger.jobs[job].skipping_since.get_or_insert(now);
             }
-            ledgers.claim.take_if(|claim| claim.victims.is_empty());
+            batch_ledger.claim.take_if(|claim| claim.victims.is_empty());
             match step {
-                Some(Step::Place(job, places)) => self.place_batch_tasks(control, job, &places, sink),
-                Some(Step::Hold(ask, node)) => {
-                    let holds = &mut ledgers.jobs[ask.job].held_nodes;
+                Some(Step::Place(job, placements)) => self.place_batch_tasks(control, job, &placements, sink),
+                Some(Step::Hold(request, node)) => {
+                    let holds = &mut batch_ledger.jobs[request.job].held_nodes;
                     holds.push(node);
-                    let job = ask.job as u16;
+                    let job = request.job as u16;
                     let held = holds.len() as u32;
-                    let needed = ask.count as u32;
+                    let needed = request.count as u32;
                     self.emit_job_event(
                         sink,
                         Site::Control(control),
@@ -373,31 +369,31 @@ impl World {
                 }
                 Some(Step::Reclaim(claim)) => {
                     self.mark_victims(control, claim, sink);
-                    wake = wake.min(self.send_recalls(control, sink));
+                    next_wake = next_wake.min(self.send_recalls(control, sink));
                 }
                 None => {
-                    wake = wake.min(again);
+                    next_wake = next_wake.min(retry_at);
                     break;
                 }
             }
         }
         self.note_starved(control);
-        let last = std::mem::replace(&mut self.batch_mut().wake_timer, TimerId::NONE);
-        self.event_queue.cancel(last);
-        self.batch_mut().wake_timer = self.set_timer_at(wake, Timer::Reschedule);
+        let previous_timer = std::mem::replace(&mut self.batch_mut().wake_timer, TimerId::NONE);
+        self.event_queue.cancel(previous_timer);
+        self.batch_mut().wake_timer = self.set_timer_at(next_wake, Timer::Reschedule);
     }
 
-    /// Room that is held is lost with its node, to a task of the central queue, or with its job.
+    /// Drops held capacity if its node is gone, a task of the central queue has taken it, or its job no longer needs it.
     fn drop_stale_holds(&mut self, control: ReplicaId) {
         if self.batch().plan.spec.gangs != GangAdmission::OneByOne {
             return;
         }
-        let mut room = self.control_nodes[control.index()].dispatcher.free_capacity();
+        let mut capacity = self.control_nodes[control.index()].dispatcher.free_capacity();
         let scheduler = self.batch_scheduler(control);
-        let asks: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.request(job)).collect();
-        for (ledgers, ask) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(asks) {
-            ledgers.held_nodes.truncate(ask.filter(|ask| ask.count > 1).map_or(0, |ask| ask.count));
-            ledgers.held_nodes.retain(|node| ask.is_some_and(|ask| room.take(*node, &ask.need)));
+        let requests: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.request(job)).collect();
+        for (job_ledger, request) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(requests) {
+            job_ledger.held_nodes.truncate(request.filter(|request| request.count > 1).map_or(0, |request| request.count));
+            job_ledger.held_nodes.retain(|node| request.is_some_and(|request| capacity.take(*node, &request.need)));
         }
     }
 
@@ -405,25 +401,25 @@ impl World {
         &mut self,
         control: ReplicaId,
         job: usize,
-        places: &[(TaskId, NodeId)],
+        placements: &[(TaskId, NodeId)],
         sink: &mut AnySink<'_>,
     ) {
-        let admitted = JobEvent::GangAdmitted { job: job as u16, members: places.len() as u32 };
+        let admitted = JobEvent::GangAdmitted { job: job as u16, members: placements.len() as u32 };
         let cause =
-            (places.len() > 1).then(|| self.emit_job_event(sink, Site::Control(control), None, admitted)).flatten();
-        for &(task, node) in places {
+            (placements.len() > 1).then(|| self.emit_job_event(sink, Site::Control(control), None, admitted)).flatten();
+        for &(task, node) in placements {
             let batch = self.batch_mut();
             let is_local = batch
                 .batch_task(task)
-                .is_some_and(|it| batch.plan.stages[job][it.stage].block_holders(it.index).contains(&node));
+                .is_some_and(|batch_task| batch.plan.stages[job][batch_task.stage].block_holders(batch_task.index).contains(&node));
             let BatchLedger { jobs, copies, claim } = batch.batch_ledger_mut(control);
-            let ledgers = &mut jobs[job];
-            match ledgers.waiting.binary_search_by_key(&task, |(task, _)| *task) {
-                Ok(place) => drop(ledgers.waiting.remove(place)),
+            let job_ledger = &mut jobs[job];
+            match job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task) {
+                Ok(index) => drop(job_ledger.waiting.remove(index)),
                 Err(_) => copies.retain(|copy| *copy != task),
             }
-            ledgers.held_nodes.clear();
-            ledgers.skipping_since.take_if(|_| is_local || ledgers.waiting.is_empty());
+            job_ledger.held_nodes.clear();
+            job_ledger.skipping_since.take_if(|_| is_local || job_ledger.waiting.is_empty());
             claim.take_if(|claim| claim.job == job);
             let Some(item) = self.queue_item(control, task).map(|item| self.resume_from_checkpoint(item)) else {
                 continue;

@@ -1,4 +1,4 @@
-//! The life of a job: a stage submits all its tasks, and the next begins when the ledger has each of them, or its copy, as done.
+//! The lifecycle of a batch job. A stage submits all its tasks, and the next stage begins when the ledger has recorded each of them, or its speculative copy, as completed.
 
 use super::BatchTask;
 use crate::ledger::Command;
@@ -8,30 +8,30 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
-/// How far a job is.
+/// The progress of a batch job.
 #[derive(Clone, Default)]
 pub(super) struct JobProgress {
     /// The stage that runs or begins next; the last one for a job that has ended.
     pub stage: usize,
-    /// By task of that stage; empty before it begins and once the job has ended.
+    /// One slot per task of the current stage. Empty before the stage begins and after the job has ended.
     pub slots: Vec<Slot>,
     pub done: usize,
-    /// One over the seconds that each of those took.
+    /// The progress rate of each completed task of the stage: the reciprocal of its duration in seconds.
     pub rates: Vec<f64>,
-    /// By node, how much of the stage's output lies there, in tasks of mean size.
+    /// The amount of the stage's output on each node, in units of one average task's output, indexed by node.
     outputs: Vec<f64>,
-    /// The same of the stage before.
+    /// The `outputs` of the previous stage.
     pub previous_outputs: Vec<f64>,
     pub started: Option<Time>,
     pub ended: Option<Time>,
     pub failed: bool,
-    /// The event that ended the stage before.
+    /// The event that ended the previous stage.
     cause: Option<Seq>,
 }
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Slot {
-    /// The original and its copy, until they have ended or are cancelled.
+    /// The original task and its speculative copy, indexed by `is_copy`, until they have ended or are cancelled.
     live: [Option<TaskId>; 2],
     pub is_copied: bool,
 }
@@ -52,7 +52,7 @@ impl World {
         }
     }
 
-    /// Submits a task of a job's present stage, or its copy.
+    /// Submits task `index` of the job's current stage, or its speculative copy.
     pub(super) fn submit_batch_task(
         &mut self,
         job: usize,
@@ -77,14 +77,14 @@ impl World {
         });
         let stage = &batch.plan.stages[job][progress.stage];
         let class = stage.class;
-        let work = stage.tasks[index].work[usize::from(is_copy)];
-        let traits = stage.attributes;
-        self.submit(class, work, traits, None, cause, sink);
+        let work = stage.tasks[index].work(is_copy);
+        let attributes = stage.attributes;
+        self.submit(class, work, attributes, None, cause, sink);
     }
 
-    /// A command was applied for the first time, at this control node, and told as the event `cause`.
+    /// Updates job progress for a command that `control` was the first to apply. `cause` is the event that reported the command.
     #[inline(never)]
-    pub(in crate::world) fn note_batch(
+    /*>>update_job_progress*/ pub(in crate::world) fn note_batch(
         &mut self,
         control: ReplicaId,
         command: Command,
@@ -96,41 +96,41 @@ impl World {
             Command::Reject { task } => (task, None),
             _ => return,
         };
-        let Some(member) = self.batch().batch_task(task) else { return };
-        let Some(known) = self.tasks.get(task) else { return };
-        let work = known.work;
-        let took = self.now.since(known.dispatched_at);
+        let Some(batch_task) = self.batch().batch_task(task) else { return };
+        let Some(task_state) = self.tasks.get(task) else { return };
+        let work = task_state.work;
+        let duration = self.now.since(task_state.dispatched_at);
         let batch = self.batch_mut();
         if batch.cancellation(task).is_some() {
             batch.cancelled.retain(|(cancelled, _)| *cancelled != task);
-            return batch.record_waste(member, if done_on.is_some() { work } else { member.checkpointed_work });
+            return batch.record_waste(batch_task, if done_on.is_some() { work } else { batch_task.checkpointed_work });
         }
-        let progress = &mut batch.jobs[member.job];
-        let slot = progress.slots.get_mut(member.index).filter(|slot| slot.live.contains(&Some(task)));
-        // Where a disk lied, the end of a task may be recorded twice.
+        let progress = &mut batch.jobs[batch_task.job];
+        let slot = progress.slots.get_mut(batch_task.index).filter(|slot| slot.live.contains(&Some(task)));
+        // If a disk lost writes that it had acknowledged, the end of a task may be recorded twice.
         let Some(slot) = slot else { return };
-        slot.live[usize::from(member.is_copy)] = None;
+        slot.live[usize::from(batch_task.is_copy)] = None;
         let site = Site::Control(control);
         let Some(node) = done_on else {
             if slot.live == [None; 2] {
-                self.end_job(site, member.job, true, cause, sink);
+                self.end_job(site, batch_task.job, true, cause, sink);
             }
             return;
         };
         let loser = std::mem::take(&mut slot.live).into_iter().flatten().next();
         progress.done += 1;
-        progress.rates.push(1.0 / took.as_secs_f64());
+        progress.rates.push(1.0 / duration.as_secs_f64());
         if progress.outputs.len() <= node.index() {
             progress.outputs.resize(node.index() + 1, 0.0);
         }
-        progress.outputs[node.index()] += batch.plan.stages[member.job][member.stage].tasks[member.index].weight;
-        batch.counts.copies_won += u32::from(member.is_copy);
+        progress.outputs[node.index()] += batch.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index].weight;
+        batch.counts.copies_won += u32::from(batch_task.is_copy);
         let is_last = progress.done == progress.slots.len();
         if let Some(loser) = loser {
             self.cancel_batch_task(site, loser, Some(task), cause, sink);
         }
         if is_last {
-            self.end_stage(site, member.job, cause, sink);
+            self.end_stage(site, batch_task.job, cause, sink);
         }
     }
 
@@ -155,7 +155,7 @@ impl World {
         let stage = progress.stage + 1;
         let previous_outputs = std::mem::take(&mut progress.outputs);
         *progress = JobProgress { stage, previous_outputs, cause, started: progress.started, ..JobProgress::default() };
-        // Not from within the record of a command.
+        // Use a timer so that the next stage does not submit tasks while a command is still being applied.
         self.set_timer_at(self.now, Timer::BeginStage(job as u16));
     }
 
@@ -173,22 +173,22 @@ impl World {
         }
     }
 
-    /// The name of a task of a job: its class and number, the job before them where classes are shared, a prime for a copy.
+    /// Returns the name of a batch task: its class and number, prefixed with the job's name if jobs may share classes, and followed by `'` for a speculative copy.
     #[inline(never)]
     pub(in crate::world) fn batch_task_name(&self, task: TaskId) -> Option<String> {
         let batch = self.batch();
-        let member = self.batch().batch_task(task)?;
+        let batch_task = self.batch().batch_task(task)?;
         let jobs = &batch.plan.spec.jobs;
-        let job = &jobs[member.job];
-        let prime = if member.is_copy { "'" } else { "" };
-        let stage = &job.stages[member.stage];
-        let own = format!("{}-{}{prime}", job.class_of(stage), member.index + 1);
-        Some(if jobs.len() > 1 && stage.name.is_some() { format!("{}/{own}", job.name) } else { own })
+        let job = &jobs[batch_task.job];
+        let prime = if batch_task.is_copy { "'" } else { "" };
+        let stage = &job.stages[batch_task.stage];
+        let name = format!("{}-{}{prime}", job.class_of(stage), batch_task.index + 1);
+        Some(if jobs.len() > 1 && stage.name.is_some() { format!("{}/{name}", job.name) } else { name })
     }
 }
 
 impl JobProgress {
-    /// The part of the stage before's output that does not lie on this node.
+    /// Returns the amount of the previous stage's output that is not on `node`.
     pub fn remote_share(&self, node: NodeId) -> f64 {
         (self.previous_outputs.iter().sum::<f64>() - self.previous_outputs.get(node.index()).unwrap_or(&0.0)).max(0.0)
     }

@@ -1,10 +1,6 @@
-//! Task dependencies: a task is recorded when it arrives and goes to the dispatcher once all those that it
-//! names in `after` are done. The leader sees that from its own ledger, so a new leader holds back what the one
-//! before held back. When a task is not taken in, nothing that waits for it ever could be done, and that is not taken
-//! in either.
+//! Task dependencies: a task is recorded when it arrives, and goes to the dispatcher once all tasks that it names in `after` are completed. The leader determines this from its own ledger, so a new leader holds back the same tasks as its predecessor. When a task is rejected, its dependents can never run, so they are rejected too.
 //!
-//! A task that starts on another node than one it waited for first fetches that one's output from there, all outputs
-//! at once, each at the network's bandwidth.
+//! A task first fetches the output of each dependency that ran on another node. The fetches run in parallel, each at the network's full bandwidth.
 
 use crate::ledger::Ledger;
 use crate::view::{TaskStatus, VertexProgress, VertexView};
@@ -13,12 +9,12 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_trace::trace::{AnySink, EventKind, RejectReason, Site};
 
-/// How far a task of the graph is.
+/// The progress of a task in the dependency graph.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::world) struct Vertex {
-    /// Its number, once it arrived.
+    /// The ID of the task, once it has arrived.
     task: Option<TaskId>,
-    /// The node that did it, once it is done.
+    /// The node that completed the task, once it is completed.
     done_on: Option<NodeId>,
     rejected: bool,
 }
@@ -28,7 +24,7 @@ impl World {
         Some(self.setup.vertex(self.tasks.get(task)?.listed_position?))
     }
 
-    /// A task arrived: from here on its number is known.
+    /// Stores the ID of a newly arrived task in its vertex. `listed` is the index of its source and its index among that source's listed tasks.
     #[inline]
     pub(in crate::world) fn register_vertex(&mut self, task: TaskId, listed: Option<(u16, u32)>) {
         if let Some(listed) = listed.filter(|_| !self.dependencies.is_empty()) {
@@ -37,7 +33,7 @@ impl World {
         }
     }
 
-    /// A task ended: it was done by a node, or not taken in. Noted once, across leader changes.
+    /// Records that a task was completed on `done_on`, or rejected if that is `None`. Called once per task, even across leader changes.
     #[inline]
     pub(in crate::world) fn note_vertex_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
         if !self.dependencies.is_empty()
@@ -48,19 +44,19 @@ impl World {
         }
     }
 
-    /// For how many tasks one waits that are not done, as a control node knows.
+    /// Returns the number of uncompleted dependencies of `task`, according to the ledger of `control`.
     pub(in crate::world) fn unmet_dependencies(&self, control: ReplicaId, task: TaskId) -> u32 {
         self.unmet_dependencies_in(&self.control_nodes[control.index()].ledger, task)
     }
 
     pub(in crate::world) fn unmet_dependencies_in(&self, ledger: &Ledger, task: TaskId) -> u32 {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return 0 };
-        let open = |other: &&u32| !self.dependencies[**other as usize].is_done(ledger);
-        graph.before(vertex).iter().filter(open).count() as u32
+        let is_unmet = |other: &&u32| !self.dependencies[**other as usize].is_done(ledger);
+        graph.before(vertex).iter().filter(is_unmet).count() as u32
     }
 
-    /// Rejects a task that waits for one that was rejected; true when it is such a task.
-    pub(in crate::world) fn reject_if_doomed(
+    /// Rejects `task` if one of its dependencies was rejected, and returns whether it did.
+    /*>>reject_if_dependency_rejected*/ pub(in crate::world) fn reject_if_doomed(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -68,14 +64,14 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return false };
-        let is_doomed = graph.before(vertex).iter().any(|other| self.dependencies[*other as usize].rejected);
-        if is_doomed {
+        let has_rejected_dependency = graph.before(vertex).iter().any(|other| self.dependencies[*other as usize].rejected);
+        if has_rejected_dependency {
             self.reject(control, task, RejectReason::DependencyRejected, cause, sink);
         }
-        is_doomed
+        has_rejected_dependency
     }
 
-    /// A task was recorded: true when it may not run yet, or never.
+    /// Checks the dependencies of a newly recorded task, and returns whether it is held back or rejected.
     pub(in crate::world) fn hold_for_dependencies(
         &mut self,
         control: ReplicaId,
@@ -93,7 +89,7 @@ impl World {
         unfinished > 0
     }
 
-    /// A task is done: whatever waited for it alone may run.
+    /// Dispatches the tasks whose last unmet dependency was the completed `task`.
     pub(in crate::world) fn release_dependents(
         &mut self,
         control: ReplicaId,
@@ -110,7 +106,7 @@ impl World {
         }
     }
 
-    /// A task was not taken in: nor is anything that waits for it.
+    /// Rejects the tasks that depend on the rejected `task`.
     pub(in crate::world) fn reject_dependents(
         &mut self,
         control: ReplicaId,
@@ -123,58 +119,58 @@ impl World {
         }
     }
 
-    /// The recorded tasks that wait for one, and were never given out.
+    /// Returns the recorded tasks that depend on `task` and have never been assigned.
     fn dependents(&self, control: ReplicaId, task: TaskId) -> Vec<TaskId> {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return Vec::new() };
         let ledger = &self.control_nodes[control.index()].ledger;
-        let waits = |task: &TaskId| {
-            ledger.get(*task).is_some_and(|it| it.status == Some(TaskStatus::Waiting) && it.attempt == 0)
+        let is_held_back = |task: &TaskId| {
+            ledger.get(*task).is_some_and(|record| record.status == Some(TaskStatus::Waiting) && record.attempt == 0)
         };
         let arrived = graph.after(vertex).iter().filter_map(|other| self.dependencies[*other as usize].task);
-        arrived.filter(waits).collect()
+        arrived.filter(is_held_back).collect()
     }
 
-    /// How long a node needs to fetch what a task needs of others that ran elsewhere.
+    /// Returns the time that `node` needs to fetch the outputs of those dependencies of `task` that ran elsewhere.
     pub(in crate::world) fn time_to_fetch(&self, task: TaskId, node: NodeId) -> Duration {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return Duration::ZERO };
-        let away = graph.before(vertex).iter().filter(|other| {
+        let remote = graph.before(vertex).iter().filter(|other| {
             let done_on = self.dependencies[**other as usize].done_on;
-            done_on.is_some_and(|there| there != node)
+            done_on.is_some_and(|producer| producer != node)
         });
-        away.map(|other| self.setup.vertex_fetch_time[*other as usize]).max().unwrap_or_default()
+        remote.map(|other| self.setup.vertex_fetch_time[*other as usize]).max().unwrap_or_default()
     }
 
-    /// The tasks that wait for others, or others for them; nothing when no task waits for another.
+    /// Returns the vertices of the task dependency graph, or nothing if no task has dependencies.
     pub fn graph(&self) -> Vec<VertexView> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let levels = graph.levels();
-        let work: Vec<u64> = (0..graph.len()).map(|place| self.setup.listed_task(place).1.work.0).collect();
+        let work: Vec<u64> = (0..graph.len()).map(|index| self.setup.listed_task(index).1.work.0).collect();
         let mut critical = vec![false; graph.len()];
-        graph.heaviest(&work).iter().for_each(|place| critical[*place as usize] = true);
-        let view = |place: usize| {
-            let (class, listed) = self.setup.listed_task(place);
+        graph.heaviest(&work).iter().for_each(|index| critical[*index as usize] = true);
+        let view = |index: usize| {
+            let (class, listed) = self.setup.listed_task(index);
             VertexView {
                 name: listed.name.clone().unwrap_or_default(),
                 class,
                 work: listed.work,
-                after: graph.before(place).to_vec(),
-                level: levels[place],
-                critical: critical[place],
+                after: graph.before(index).to_vec(),
+                level: levels[index],
+                critical: critical[index],
             }
         };
         (0..graph.len()).map(view).collect()
     }
 
-    /// True when some task waits for another.
+    /// Returns whether any task depends on another.
     pub fn has_graph(&self) -> bool {
         self.setup.graph.is_some()
     }
 
-    /// How far the tasks of [`World::graph`] are, in the same order.
+    /// Returns the progress of the tasks of [`World::graph`], in the same order.
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
-        let progress = |place: usize| {
-            let Vertex { task, done_on, rejected } = self.dependencies[place];
+        let progress = |index: usize| {
+            let Vertex { task, done_on, rejected } = self.dependencies[index];
             let record = task.and_then(|task| self.ledger().get(task));
             VertexProgress {
                 task,
@@ -186,7 +182,7 @@ impl World {
                     record.and_then(|record| record.status)
                 },
                 running: task.and_then(|task| self.tasks.get(task)).is_some_and(|task| task.running_count > 0),
-                free: graph.before(place).iter().all(|other| self.dependencies[*other as usize].done_on.is_some()),
+                free: graph.before(index).iter().all(|other| self.dependencies[*other as usize].done_on.is_some()),
                 node: done_on.or_else(|| record.and_then(|record| record.node)),
             }
         };

@@ -1,17 +1,10 @@
 //! The gateway as the client of a replicated control plane.
 //!
-//! It asks the control node that it believes to lead. A follower says who leads, and it asks there; no answer for a
-//! while, and it asks the next one, but none that it knows to be silent: a leader that is slow to record one thing goes on
-//! answering others, and what comes next would be lost at a node that is down. It goes on asking until it hears that it is
-//! recorded.
+//! The gateway sends each request to the control node that it believes to be the leader, and follows a follower's redirect. After a timeout it tries the next node, skipping those known to be unresponsive: a leader that is slow to commit one request still answers others, whereas further requests would be lost at a node that is down. It retries until the request is acknowledged as recorded.
 //!
-//! For each class of tasks it has a session with the ledger, open from the start, and what it asks for has a number in it
-//! that stays the same through all of this: what is asked for twice is recorded once (dissertation section 6.3). A ledger
-//! that keeps too many sessions closes one; the gateway then opens another and asks anew. Renewals take turns, or each new
-//! session could close the previous one before its first command.
+//! The gateway has one session with the ledger per task class, open from the start. Each request has a serial number in its session that stays the same across retries, so a duplicate is recorded only once (Ongaro's Raft dissertation, section 6.3). A ledger with too many sessions closes one, and the gateway then opens another and resends. Renewals take turns, because otherwise each new session could evict the previous one before its first command.
 //!
-//! Tasks pass a sliding window, as segments do in TCP: beyond [`WINDOW`] they wait in a backlog, in order, and are not sent.
-//! So a session never needs more replies than the ledger keeps, and an outage costs the same in each of its seconds.
+//! Tasks pass through a sliding window, as segments do in TCP: beyond [`WINDOW`] they wait unsent in an ordered backlog. So a session never needs more replies than the ledger keeps, and the cost per second of an outage does not grow.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::world::control::host::ReplicatedPlane;
@@ -26,60 +19,65 @@ use switchyard_base::pending::{Rank, TimerId};
 use switchyard_consensus::{REPLICAS_MAX, REPLIES, ReplicaSet, SessionId, Stamp};
 use switchyard_trace::trace::{AnySink, Site};
 
-/// How long the gateway waits for an answer.
+/// The time that the gateway waits for an answer before it retries.
 const TIMEOUT: Duration = Duration::from_millis(400);
 
-/// The most commands that are open at once, and the most serials from a session's oldest open command to its newest.
+/// The maximum number of pending commands, and the maximum range of serial numbers from a session's oldest pending command to its newest.
 pub(in crate::world) const WINDOW: usize = REPLIES;
 
-/// How often it follows redirects before it waits.
-const HOPS: u8 = 3;
+/// The maximum number of redirects that a request follows before it waits for its timeout.
+/*>>MAX_REDIRECTS*/ const HOPS: u8 = 3;
 
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Gateway {
-    /// Who leads, as far as it knows.
+    /// The control node that the gateway believes to be the leader.
     pub leader: ReplicaId,
-    /// In which term it said so.
+    /// The term of the latest leader announcement.
     term: u32,
-    /// When something last came from each control node.
-    heard: [Time; REPLICAS_MAX],
-    /// Those that did not answer when they were asked, and have said nothing since.
+    /// The time of the last message from each control node.
+    /*>>last_heard*/ heard: [Time; REPLICAS_MAX],
+    /// The control nodes that did not answer a request and have sent nothing since.
     unresponsive: ReplicaSet,
-    /// What is not known to be recorded.
+    /// The requests that have not been acknowledged as recorded.
     pub requests: AscendingMap<RequestKey, PendingRequest>,
     /// Submissions that wait for room in the window, oldest first.
     backlog: VecDeque<(Command, ClassId, Option<Seq>)>,
-    /// When a command was last recorded, or the first was asked for after that.
+    /// The time at which a command was last recorded, or at which a request was opened while none was pending.
     answered_at: Time,
-    /// By class.
+    /// The sessions, indexed by task class.
     sessions: Vec<ClientSession>,
-    /// The highest number of a session so far.
+    /// The highest session ID so far.
     last_session: u32,
-    /// How many sessions the ledger keeps open.
+    /// The maximum number of sessions that the ledger keeps open.
     sessions_max: usize,
     /// The new sessions whose registration waits for its turn, oldest first.
     renewals: VecDeque<SessionId>,
     search: LeaderSearch,
 }
 
-/// A session as its client knows it.
+/// The client's side of a session.
 #[derive(Clone, Debug)]
 struct ClientSession {
     id: SessionId,
-    /// The number of its last command.
+    /// The serial number of the session's last command.
     serial: u32,
-    /// The numbers of those that it waits for.
+    /// The serial numbers of the commands that await an answer.
     unanswered: AscendingMap<u32, ()>,
-    /// True until the ledger has opened it: meanwhile its commands wait.
+    /// Whether the ledger has yet to open the session. Its commands wait until then.
     opening: bool,
-    /// True from the registration of a renewed session until one of its commands is recorded.
+    /// Whether this renewed session has sent its registration and none of its commands has been recorded yet.
     has_turn: bool,
 }
 
-/// What names something that is asked for: of which kind it is, and which.
+/// The identity of a request: the kind of its command, and an ID within that kind.
 pub(in crate::world) type RequestKey = (u8, u32);
 
-/// The kind of [`Command::Register`].
+// The kinds of command in a `RequestKey`.
+const SUBMIT: u8 = 0;
+const REMOVE_NODE: u8 = 1;
+/// The first of a range of kinds, one for each policy family.
+const SET_POLICY: u8 = 2;
+const CONTAINER: u8 = 100;
 const REGISTER: u8 = u8::MAX;
 
 #[derive(Clone, Debug)]
@@ -94,15 +92,15 @@ pub(in crate::world) struct PendingRequest {
 
 fn key_of(command: &Command) -> Option<RequestKey> {
     match *command {
-        Command::Submit { task, .. } => Some((0, task.0)),
-        Command::RemoveNode { node } => Some((1, node.0.into())),
-        Command::SetPolicy { family, choice } => Some((2 + family as u8, choice.into())),
+        Command::Submit { task, .. } => Some((SUBMIT, task.0)),
+        Command::RemoveNode { node } => Some((REMOVE_NODE, node.0.into())),
+        Command::SetPolicy { family, choice } => Some((SET_POLICY + family as u8, choice.into())),
         Command::Container(
             ContainerCommand::Scale { order, .. }
             | ContainerCommand::Update { order, .. }
             | ContainerCommand::Cordon { order, .. }
             | ContainerCommand::Power { order, .. },
-        ) => Some((100, order.into())),
+        ) => Some((CONTAINER, order.into())),
         Command::Register { session } => Some((REGISTER, session.0)),
         _ => None,
     }
@@ -113,7 +111,7 @@ impl ClientSession {
         Self { id: SessionId(id), serial: 0, unanswered: AscendingMap::default(), opening: false, has_turn: false }
     }
 
-    /// The next command of this session.
+    /// Allocates the stamp (session ID and serial number) for the session's next command.
     fn next(&mut self) -> Stamp {
         self.serial += 1;
         self.unanswered.insert(self.serial, ());
@@ -122,7 +120,7 @@ impl ClientSession {
 }
 
 impl Gateway {
-    /// A gateway with a session for each class of tasks.
+    /// Creates a gateway with one session for each task class.
     pub fn new(classes: usize, sessions_max: usize) -> Self {
         let sessions: Vec<_> = (1..=classes as u32).map(ClientSession::new).collect();
         let last_session = classes as u32;
@@ -142,12 +140,12 @@ impl Gateway {
         }
     }
 
-    /// Since when it has had nothing recorded, if a task is among what it waits for.
+    /// Returns the time since which nothing has been recorded, if `task` is pending or there is a backlog.
     pub fn waits_since(&self, task: TaskId) -> Option<Time> {
-        (!self.backlog.is_empty() || self.requests.get((0, task.0)).is_some()).then_some(self.answered_at)
+        (!self.backlog.is_empty() || self.requests.get((SUBMIT, task.0)).is_some()).then_some(self.answered_at)
     }
 
-    /// True when the window has room for the next command of a class.
+    /// Returns whether the window has room for the next command of `class`.
     fn has_capacity(&self, class: ClassId) -> bool {
         let span = |session: &ClientSession| Some(session.serial + 1 - session.unanswered.first_key()?);
         self.requests.len() < WINDOW && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
@@ -166,7 +164,7 @@ impl Gateway {
         } else {
             self.search = LeaderSearch::default();
         }
-        // A new session alone brings no task any further, and its commands have to reach the leader within its turn.
+        // Registering a session is not progress for any task, so `answered_at` stays. The session's commands must reach the leader within its turn.
         if matches!(command, Command::Register { .. }) {
             self.leader = from;
         } else {
@@ -174,17 +172,17 @@ impl Gateway {
         }
     }
 
-    /// Whom to ask after a control node that had [`TIMEOUT`] to answer.
-    fn next_target(&mut self, asked: ReplicaId, now: Time, nodes: u8) -> ReplicaId {
-        if self.heard[asked.index()] + TIMEOUT < now {
-            self.unresponsive = self.unresponsive.with(asked);
+    /// Returns the control node to try after `previous` failed to answer within [`TIMEOUT`].
+    fn next_target(&mut self, previous: ReplicaId, now: Time, node_count: u8) -> ReplicaId {
+        if self.heard[previous.index()] + TIMEOUT < now {
+            self.unresponsive = self.unresponsive.with(previous);
         }
-        let next = |step| ReplicaId((asked.0 + step) % nodes);
-        let next = (1..nodes).map(next).find(|node| !self.unresponsive.contains(*node)).unwrap_or_else(|| next(1));
-        self.search.on_timeout(next, nodes)
+        let next = |step| ReplicaId((previous.0 + step) % node_count);
+        let next = (1..node_count).map(next).find(|node| !self.unresponsive.contains(*node)).unwrap_or_else(|| next(1));
+        self.search.on_timeout(next, node_count)
     }
 
-    /// The sessions that are open before anything is asked for.
+    /// Returns the sessions that are open before the first request.
     pub fn first_sessions(&self) -> impl Iterator<Item = SessionId> {
         self.sessions.iter().map(|session| session.id)
     }
@@ -193,35 +191,35 @@ impl Gateway {
         self.sessions.iter_mut().find(|session| session.id == id)
     }
 
-    /// It is recorded: the gateway stops waiting for it.
-    fn complete(&mut self, number: RequestKey) -> Option<PendingRequest> {
-        let ask = self.requests.remove(number)?;
-        if let Some(session) = self.session(ask.stamp.session) {
-            session.unanswered.remove(ask.stamp.serial);
+    /// Removes and returns a pending request that has been recorded.
+    fn complete(&mut self, key: RequestKey) -> Option<PendingRequest> {
+        let request = self.requests.remove(key)?;
+        if let Some(session) = self.session(request.stamp.session) {
+            session.unanswered.remove(request.stamp.serial);
             session.has_turn = false;
         }
-        Some(ask)
+        Some(request)
     }
 
-    /// What is asked for within a session, in the order of its numbers.
+    /// Returns the pending requests of session `id`, ordered by serial number.
     fn requests_in(&self, id: SessionId) -> Vec<RequestKey> {
-        let asks = self.requests.iter().filter(|(_, ask)| ask.stamp.session == id && ask.stamp.serial > 0);
-        let mut asks: Vec<_> = asks.map(|(number, ask)| (ask.stamp.serial, number)).collect();
-        sort_by_key(&mut asks, |(serial, _)| (0, *serial));
-        asks.into_iter().map(|(_, number)| number).collect()
+        let pending = self.requests.iter().filter(|(_, request)| request.stamp.session == id && request.stamp.serial > 0);
+        let mut pending: Vec<_> = pending.map(|(key, request)| (request.stamp.serial, key)).collect();
+        sort_by_key(&mut pending, |(serial, _)| (0, *serial));
+        pending.into_iter().map(|(_, key)| key).collect()
     }
 
-    /// The ledger has closed a session: another takes its place, with everything that was asked for in it.
+    /// Replaces a session that the ledger has closed, moves its pending requests to the new session, and returns the new ID.
     fn renew(&mut self, closed: SessionId) -> Option<SessionId> {
-        let numbers = self.requests_in(closed);
+        let keys = self.requests_in(closed);
         let id = self.last_session + 1;
         let session = self.session(closed).filter(|session| !session.opening)?;
         *session = ClientSession { opening: true, ..ClientSession::new(id) };
-        let stamps: Vec<_> = numbers.iter().map(|_| session.next()).collect();
+        let stamps: Vec<_> = keys.iter().map(|_| session.next()).collect();
         self.last_session = id;
-        for (number, stamp) in numbers.into_iter().zip(stamps) {
-            if let Some(ask) = self.requests.get_mut(number) {
-                ask.stamp = stamp;
+        for (key, stamp) in keys.into_iter().zip(stamps) {
+            if let Some(request) = self.requests.get_mut(key) {
+                request.stamp = stamp;
             }
         }
         Some(SessionId(id))
@@ -237,7 +235,7 @@ impl Gateway {
 }
 
 impl World {
-    /// Asks for something to be recorded.
+    /// Asks the control plane to record `command`. A submission that does not fit in the window goes to the backlog.
     #[inline(never)]
     pub(in crate::world) fn send_request(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let class = match command {
@@ -264,58 +262,58 @@ impl World {
 
     fn open_request(&mut self, command: Command, class: Option<ClassId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(plane) = &mut self.replicated_plane else { return };
-        let Some(number) = key_of(&command) else { return };
+        let Some(key) = key_of(&command) else { return };
         let Gateway { requests, sessions, leader, answered_at, .. } = &mut plane.gateway;
         if requests.is_empty() {
             *answered_at = self.now;
         }
-        if requests.get(number).is_none() {
+        if requests.get(key).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
             let stamp = session.map_or_else(Stamp::default, ClientSession::next);
             requests.insert(
-                number,
+                key,
                 PendingRequest { command, stamp, target: *leader, hops: 0, timer: TimerId::NONE, cause },
             );
         }
-        self.resend_request(number, cause, sink);
+        self.resend_request(key, cause, sink);
     }
 
-    fn resend_request(&mut self, number: RequestKey, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn resend_request(&mut self, key: RequestKey, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(plane) = &mut self.replicated_plane else { return };
         let gateway = &mut plane.gateway;
         let leader = gateway.leader;
-        let Some(ask) = gateway.requests.get_mut(number) else { return };
-        self.event_queue.cancel(std::mem::replace(&mut ask.timer, TimerId::NONE));
-        let mut stamp = ask.stamp;
+        let Some(request) = gateway.requests.get_mut(key) else { return };
+        self.event_queue.cancel(std::mem::replace(&mut request.timer, TimerId::NONE));
+        let mut stamp = request.stamp;
         if let Some(session) = gateway.sessions.iter().find(|session| session.id == stamp.session) {
             if session.opening {
                 return;
             }
             stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
-        ask.timer = self.event_queue.set(self.now + TIMEOUT, Rank::Timer, Timer::GatewayTimeout(number.0, number.1));
-        ask.target = leader;
-        let command = ask.command;
+        request.timer = self.event_queue.set(self.now + TIMEOUT, Rank::Timer, Timer::GatewayTimeout(key.0, key.1));
+        request.target = leader;
+        let command = request.command;
         self.send(Site::Gateway, Site::Control(leader), MessageBody::CommandRequest { command, stamp }, cause, sink);
     }
 
-    /// No answer for a while: the next control node is asked, unless another one is believed to lead by now.
+    /// Resends a request that timed out. It goes to the next control node, unless the believed leader has changed in the meantime.
     #[inline(never)]
-    pub(in crate::world) fn on_gateway_timeout(&mut self, number: RequestKey, sink: &mut AnySink<'_>) {
-        let nodes = self.control_nodes.len() as u8;
+    pub(in crate::world) fn on_gateway_timeout(&mut self, key: RequestKey, sink: &mut AnySink<'_>) {
+        let node_count = self.control_nodes.len() as u8;
         let Some(plane) = &mut self.replicated_plane else { return };
-        let Some(ask) = plane.gateway.requests.get_mut(number) else { return };
-        ask.hops = 0;
-        ask.timer = TimerId::NONE;
-        let cause = ask.cause;
-        if ask.target == plane.gateway.leader {
-            let asked = ask.target;
-            plane.gateway.leader = plane.gateway.next_target(asked, self.now, nodes);
+        let Some(request) = plane.gateway.requests.get_mut(key) else { return };
+        request.hops = 0;
+        request.timer = TimerId::NONE;
+        let cause = request.cause;
+        if request.target == plane.gateway.leader {
+            let previous = request.target;
+            plane.gateway.leader = plane.gateway.next_target(previous, self.now, node_count);
         }
-        self.resend_request(number, cause, sink);
+        self.resend_request(key, cause, sink);
     }
 
-    /// A control node has something to say to the gateway.
+    /// Handles a message from a control node to the gateway.
     pub(in crate::world) fn on_control_answer(
         &mut self,
         from: ReplicaId,
@@ -328,14 +326,14 @@ impl World {
         gateway.on_message_from(from, self.now);
         match *body {
             MessageBody::Recorded { command: Command::Write { sent, letter: None } } => {
-                let way = self.network.mean_latency + self.region_latency(Site::Control(from), Site::Gateway, || None);
+                let one_way_latency = self.network.mean_latency + self.region_latency(Site::Control(from), Site::Gateway, || None);
                 let now = self.now;
-                self.probe().into_iter().for_each(|probe| probe.on_answer(sent, way, now));
+                self.probe().into_iter().for_each(|probe| probe.on_answer(sent, one_way_latency, now));
             }
             MessageBody::Recorded { command } => {
-                let number = key_of(&command);
-                if let Some(ask) = number.and_then(|number| gateway.complete(number)) {
-                    self.event_queue.cancel(ask.timer);
+                let key = key_of(&command);
+                if let Some(request) = key.and_then(|key| gateway.complete(key)) {
+                    self.event_queue.cancel(request.timer);
                     gateway.on_recorded(from, &command, self.now);
                 }
                 if let Command::Register { session } = command {
@@ -352,8 +350,8 @@ impl World {
                 }
             }
             MessageBody::Reply { task } => {
-                let passed = self.resilience.is_some() && self.pass_reply(task, cause, sink);
-                if let Some(class) = self.class_of(task).filter(|_| !passed) {
+                let forwarded = self.resilience.is_some() && self.pass_reply(task, cause, sink);
+                if let Some(class) = self.class_of(task).filter(|_| !forwarded) {
                     self.send(Site::Gateway, Site::Client(class), MessageBody::Reply { task }, cause, sink);
                 }
             }
@@ -361,22 +359,22 @@ impl World {
                 gateway.term = term;
                 gateway.leader = from;
                 gateway.search = LeaderSearch::default();
-                let all: Vec<_> = gateway.requests.iter().map(|(number, _)| number).collect();
-                for number in all {
-                    self.resend_request(number, cause, sink);
+                let keys: Vec<_> = gateway.requests.iter().map(|(key, _)| key).collect();
+                for key in keys {
+                    self.resend_request(key, cause, sink);
                 }
                 if self.resilience.is_some() {
                     self.pass_lost_replies(cause, sink);
                 }
             }
             MessageBody::Redirect { leader, about: Some(command) } => {
-                let Some(number) = key_of(&command) else { return };
-                let Some(ask) = gateway.requests.get_mut(number) else { return };
-                let Some(leader) = leader.filter(|_| ask.hops < HOPS && ask.target == from) else { return };
-                ask.hops += 1;
+                let Some(key) = key_of(&command) else { return };
+                let Some(request) = gateway.requests.get_mut(key) else { return };
+                let Some(leader) = leader.filter(|_| request.hops < HOPS && request.target == from) else { return };
+                request.hops += 1;
                 gateway.search.on_redirect();
                 gateway.leader = leader;
-                self.resend_request(number, cause, sink);
+                self.resend_request(key, cause, sink);
             }
             _ => {}
         }
@@ -389,13 +387,13 @@ impl World {
         }
     }
 
-    /// What waited for a session is asked for.
+    /// Sends the requests that were waiting for session `id` to open.
     fn on_session_opened(&mut self, id: SessionId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(plane) = &mut self.replicated_plane else { return };
         let Some(session) = plane.gateway.session(id).filter(|session| session.opening) else { return };
         session.opening = false;
-        for number in plane.gateway.requests_in(id) {
-            self.resend_request(number, cause, sink);
+        for key in plane.gateway.requests_in(id) {
+            self.resend_request(key, cause, sink);
         }
     }
 }

@@ -1,7 +1,6 @@
 //! Task keys, and the node that last served each.
 //!
-//! A balancer that hashes sends tasks of one key to one node, which may then have something of it at hand. How often a
-//! key finds itself on another node than before is what such balancers are measured by.
+//! A hashing load balancer sends all tasks with the same key to one node, which may then have the key's data cached. Such balancers are measured by how often a key moves to a different node.
 
 use crate::world::World;
 use std::collections::BTreeMap;
@@ -9,22 +8,22 @@ use std::sync::Arc;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_policies::balance::Key;
 
-/// What a task is about: a number for every key.
+/// The routing key of a task, in compact form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::world) enum TaskKey {
-    /// Nothing that another task is about.
-    Own,
-    /// One that its source drew.
+    /// A key that no other task shares.
+    /*>>Unique*/ Own,
+    /// A numeric key that the task's source drew at random.
     Numbered(u32),
-    /// One with a name, by its place among the names.
+    /// A named key, identified by its index in `KeyNames`.
     Named(u32),
 }
 
-/// The keys with names.
+/// The interned names of keys.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct KeyNames {
     names: Vec<Arc<str>>,
-    /// Invariant: `places[names[i]]` is i.
+    /// The index of each name. Invariant: `positions[names[i]]` is `i`.
     positions: BTreeMap<Arc<str>, u32>,
 }
 
@@ -34,23 +33,30 @@ impl KeyNames {
     }
 
     pub fn intern(&mut self, name: &str) -> TaskKey {
-        if let Some(known) = self.find(name) {
-            return known;
+        if let Some(existing) = self.find(name) {
+            return existing;
         }
         let name: Arc<str> = name.into();
-        let place = self.names.len() as u32;
+        let index = self.names.len() as u32;
         self.names.push(name.clone());
-        self.positions.insert(name, place);
-        TaskKey::Named(place)
+        self.positions.insert(name, index);
+        TaskKey::Named(index)
     }
 }
 
-/// The keys of a run, and where each was last.
+/// The keys of a run, and the node that last served each.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct KeyTable {
     names: Arc<KeyNames>,
-    /// By tier, for numbered and for named keys: the node that the last task of each key was given to.
-    last: Vec<[Vec<Option<NodeId>>; 2]>,
+    /// The node to which the last task of each key was assigned, indexed by tier.
+    last: Vec<LastNodes>,
+}
+
+/// The node that last served each key within one tier, indexed by key.
+#[derive(Clone, Debug, Default)]
+struct LastNodes {
+numbered: Vec<Option<NodeId>>,
+named: Vec<Option<NodeId>>,
 }
 
 impl KeyTable {
@@ -58,38 +64,38 @@ impl KeyTable {
         Self { names: names.clone(), last: Vec::new() }
     }
 
-    /// The key with this name, new or known.
+    /// Returns the key called `name`, adding it if it is new.
     pub fn intern(&mut self, name: &str) -> TaskKey {
         self.names.find(name).unwrap_or_else(|| Arc::make_mut(&mut self.names).intern(name))
     }
 
-    /// A task's key in words.
+    /// Converts the compact `key` of `task` to a `Key`, resolving its name.
     pub fn key(&self, task: TaskId, key: TaskKey) -> Key<'_> {
         match key {
             TaskKey::Own => Key::Task(task),
             TaskKey::Numbered(number) => Key::Numbered(number),
-            TaskKey::Named(place) => Key::Named(&self.names.names[place as usize]),
+            TaskKey::Named(index) => Key::Named(&self.names.names[index as usize]),
         }
     }
 
-    /// A task of this key is given to `node`; true when the one before was given to another.
+    /// Records that a task with `key` is assigned to `node`. Returns whether the previous task with that key went to another node.
     fn record_placement(&mut self, tier: usize, key: TaskKey, node: NodeId) -> bool {
         self.last.resize_with(self.last.len().max(tier + 1), Default::default);
-        let [numbered, named] = &mut self.last[tier];
-        let (nodes, place) = match key {
+        let LastNodes { numbered, named } = &mut self.last[tier];
+        let (nodes, index) = match key {
             TaskKey::Own => return false,
             TaskKey::Numbered(number) => (numbered, number as usize),
-            TaskKey::Named(place) => (named, place as usize),
+            TaskKey::Named(index) => (named, index as usize),
         };
-        if nodes.len() <= place {
-            nodes.resize(place + 1, None);
+        if nodes.len() <= index {
+            nodes.resize(index + 1, None);
         }
-        nodes[place].replace(node).is_some_and(|before| before != node)
+        nodes[index].replace(node).is_some_and(|previous| previous != node)
     }
 }
 
 impl World {
-    /// A task with a key is given to a node. A class with a service or nodes of its own has its own keys.
+    /// Counts a moved key if task `id` is assigned to a different node than the previous task with its key. A class with its own service or nodes is tracked as a separate tier.
     pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
         let tier = if self.is_request(id) || !self.own_workers(id).is_empty() { task.class.index() + 1 } else { 0 };

@@ -13,54 +13,56 @@ use switchyard_consensus::{Index, Protocol as _, Role, Stamp, Status, Term};
 use switchyard_scenario::Compare;
 use switchyard_trace::trace::{AnySink, Site};
 
-/// So many of the last answered writes are looked for in the log of a new leader.
-const AUDITED: usize = 1_024;
+/// The number of most recently acknowledged writes that are checked against the log of a new leader.
+/*>>AUDITED_WRITES*/ const AUDITED: usize = 1_024;
 
-/// What the control plane has spent.
+/// The work that the control plane has done.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::world) struct Costs {
     pub commands: u64,
     pub disk_writes: u64,
     pub messages: u64,
-    /// The time that those messages take, in all.
+    /// The total network transit time of `messages`.
     pub transit: Duration,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Probe {
-    every: Duration,
+    /*>>interval*/ every: Duration,
     timeout: Duration,
     pub costs: Costs,
     answered: u64,
-    /// When the write after the last answered one is sent.
-    awaited: Time,
-    /// The times to the answers that came in time, and to the others, without the client's own way.
+    /// The send time of the write that follows the last answered one.
+    /*>>next_expected_send*/ awaited: Time,
+    /// The mean commit latency of writes that were answered in time, excluding the client's own network delay.
     timely: Mean,
+    /// The mean commit latency of writes that ended an outage, measured like `timely`.
     late: Mean,
-    /// Of the answered writes that were sent after the warm-up, with that way.
+    /// The latencies of answered writes that were sent after the warm-up, including the client's network delay.
     pub latencies: ClassStats,
     warm_up_end: Time,
     outages: Outages,
-    /// Answered writes by their places in the log, ascending.
+    /// The log index and term of each acknowledged write, in ascending order.
     acknowledged: VecDeque<(Index, Term)>,
     lost: u64,
-    /// With the leader that was struck, and its period.
+    /// The most recent failover, with the leader that failed and its term.
     failover: Option<((ReplicaId, Term), Failover)>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
 struct Outages {
-    last: (Time, Time),
+    last_start: Time,
+last_end: Time,
     longest: Duration,
     total: Duration,
 }
 
 impl Outages {
-    /// Outages that overlap are one.
+    /// Returns these outages with one added between `from` and `to`. Overlapping outages are merged.
     fn with(self, from: Time, to: Time) -> Self {
-        let begin = if from <= self.last.1 { self.last.0 } else { from };
-        let total = self.total + to.since(from.max(self.last.1));
-        Self { last: (begin, to), longest: self.longest.max(to.since(begin)), total }
+        let begin = if from <= self.last_end { self.last_start } else { from };
+        let total = self.total + to.since(from.max(self.last_end));
+        Self { last_start: begin, last_end: to, longest: self.longest.max(to.since(begin)), total }
     }
 }
 
@@ -69,10 +71,10 @@ impl Probe {
         Self { every: compare.probe, timeout: compare.timeout, warm_up_end, ..Self::default() }
     }
 
-    /// The write that was sent at `sent` is answered by a node that is `way` from the client.
+    /// Records the answer to the write sent at `sent`. `one_way_latency` is the network delay between the client and the answering node.
     #[inline(never)]
-    pub fn on_answer(&mut self, sent: Time, way: Duration, now: Time) {
-        let commit = now.since(sent + way + way);
+    pub fn on_answer(&mut self, sent: Time, one_way_latency: Duration, now: Time) {
+        let commit_latency = now.since(sent + one_way_latency + one_way_latency);
         self.answered += 1;
         if sent >= self.warm_up_end {
             self.latencies.record_latency(now.since(sent));
@@ -83,9 +85,9 @@ impl Probe {
             return;
         } else if sent > self.awaited || now.since(sent) > self.timeout {
             self.outages = self.outages.with(self.awaited, now);
-            self.late.record(commit);
+            self.late.record(commit_latency);
         } else {
-            self.timely.record(commit);
+            self.timely.record(commit_latency);
         }
         self.awaited = sent + self.every;
         if let Some((_, failover)) = self.failover.as_mut().filter(|(_, failover)| sent >= failover.fault) {
@@ -93,12 +95,12 @@ impl Probe {
         }
     }
 
-    /// A control node has this role after one of its steps.
+    /// Updates the failover timeline with the role that `control` has after one of its steps.
     #[inline(never)]
     pub fn on_role(&mut self, control: ReplicaId, Status { role, term, .. }: Status, now: Time) {
-        let phase = [Role::PreCandidate, Role::Candidate, Role::Leader].iter().position(|known| *known == role);
-        if let Some((((struck, led), failover), phase)) = self.failover.as_mut().zip(phase)
-            && (*struck != control || role == Role::Leader && term > *led)
+        let phase = [Role::PreCandidate, Role::Candidate, Role::Leader].iter().position(|candidate| *candidate == role);
+        if let Some((((failed_leader, leader_term), failover), phase)) = self.failover.as_mut().zip(phase)
+            && (*failed_leader != control || role == Role::Leader && term > *leader_term)
             && failover.answered.is_none()
             && failover.phases[phase..].iter().all(Option::is_none)
         {
@@ -107,26 +109,26 @@ impl Probe {
     }
 
     #[inline(never)]
-    pub fn figures(&self, now: Time, until: Time, broken: bool) -> ProbeFigures {
-        // The first election is no outage, unless the run ends before it does.
+    /*>>metrics*/ pub fn figures(&self, now: Time, until: Time, has_violation: bool) -> ProbeFigures {
+        // The first election is not an outage, unless the run ends before it does.
         let has_begun = self.answered > 0 || now >= until && !self.every.is_zero();
         let unavailable = has_begun && now > self.awaited + self.timeout;
         let outages = if unavailable { self.outages.with(self.awaited, now) } else { self.outages };
-        let per = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
+        let ratio = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
         let Costs { commands, disk_writes, messages, transit } = self.costs;
-        let commit = if self.timely.is_empty() { self.late } else { self.timely };
-        let round_trip = 2.0 * per(transit.0, messages) / 1e6;
+        let commit_latency = if self.timely.is_empty() { self.late } else { self.timely };
+        let round_trip = 2.0 * ratio(transit.0, messages) / 1e6;
         ProbeFigures {
             answered: self.answered,
             longest_outage: outages.longest.as_secs_f64(),
             total_outage: outages.total.as_secs_f64(),
-            last_outage: outages.last.1.since(outages.last.0).as_secs_f64(),
+            last_outage: outages.last_end.since(outages.last_start).as_secs_f64(),
             unavailable,
-            messages: per(messages, commands),
-            disk_writes: per(disk_writes, commands),
-            round_trips: if round_trip > 0.0 { commit.mean() / round_trip } else { 0.0 },
+            messages: ratio(messages, commands),
+            disk_writes: ratio(disk_writes, commands),
+            round_trips: if round_trip > 0.0 { commit_latency.mean() / round_trip } else { 0.0 },
             lost: self.lost,
-            broken,
+            broken: has_violation,
             failover: self.failover.map(|(_, failover)| failover).filter(|_| self.answered > 0),
         }
     }
@@ -139,8 +141,8 @@ impl World {
     }
 
     pub(in crate::world) fn schedule_probe(&mut self) {
-        if let Some(every) = self.probe().map(|probe| probe.every).filter(|every| !every.is_zero()) {
-            self.event_queue.push(self.now + every, Rank::Timer, Timer::Probe);
+        if let Some(interval) = self.probe().map(|probe| probe.every).filter(|interval| !interval.is_zero()) {
+            self.event_queue.push(self.now + interval, Rank::Timer, Timer::Probe);
         }
     }
 
@@ -151,37 +153,37 @@ impl World {
     }
 
     /// Sends a write to the leader that the gateway knows.
-    pub(in crate::world) fn send_probe_write(&mut self, letter: Option<char>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn send_probe_write(&mut self, label: Option<char>, sink: &mut AnySink<'_>) {
         let Some(leader) = self.replicated_plane.as_ref().map(|plane| plane.gateway.leader) else { return };
         let body =
-            MessageBody::CommandRequest { command: Command::Write { sent: self.now, letter }, stamp: Stamp::default() };
+            MessageBody::CommandRequest { command: Command::Write { sent: self.now, letter: label }, stamp: Stamp::default() };
         self.send(Site::Gateway, Site::Control(leader), body, None, sink);
     }
 
-    /// A fault has struck, while `leader` led.
+    /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut off.
     pub(in crate::world) fn note_leader_fault(&mut self, leader: ReplicaId) {
         let fault = self.now;
         let site = Site::Control(leader);
-        let led = Term(self.current_term(leader));
+        let leader_term = Term(self.current_term(leader));
         let is_cut = self.network.cuts().iter().any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
         let is_down = !self.control_nodes[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_healthy());
         if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
-            probe.failover = Some(((leader, led), Failover { fault, ..Failover::default() }));
+            probe.failover = Some(((leader, leader_term), Failover { fault, ..Failover::default() }));
         }
     }
 
-    /// A serving node answers the write at this place.
+    /// Records that a serving leader acknowledges the write at this log `position`.
     #[inline(never)]
-    pub(in crate::world) fn note_write_answered(&mut self, place: (Index, Term)) {
+    pub(in crate::world) fn note_write_answered(&mut self, position: (Index, Term)) {
         let Some(probe) = self.probe() else { return };
         if probe.acknowledged.len() == AUDITED {
             probe.acknowledged.pop_front();
         }
-        probe.acknowledged.push_back(place);
+        probe.acknowledged.push_back(position);
         self.count_lost_writes();
     }
 
-    /// Counts the answered writes of earlier periods that the latest leader lacks.
+    /// Counts the acknowledged writes of earlier terms that the latest leader lacks.
     #[inline(never)]
     pub(in crate::world) fn count_lost_writes(&mut self) {
         let leader =
@@ -194,7 +196,7 @@ impl World {
         let lacks = |(index, term): (Index, Term)| {
             term < status.term && index > status.base && leader.term_at(index) != Some(term)
         };
-        while probe.acknowledged.pop_back_if(|place| lacks(*place)).is_some() {
+        while probe.acknowledged.pop_back_if(|position| lacks(*position)).is_some() {
             probe.lost += 1;
         }
     }
@@ -214,8 +216,8 @@ mod tests {
         }
         assert_eq!(probe.outages.longest.0, 480_000);
         assert_eq!(probe.outages.total.0, 480_000);
-        let activity = probe.figures(at(2_220), Time::NEVER, false);
-        assert!(activity.unavailable);
-        assert!(activity.longest_outage == 1.0);
+        let metrics = probe.figures(at(2_220), Time::NEVER, false);
+        assert!(metrics.unavailable);
+        assert!(metrics.longest_outage == 1.0);
     }
 }

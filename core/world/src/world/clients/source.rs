@@ -1,7 +1,6 @@
 //! Task sources: the arrivals of a workload.
 //!
-//! Each source of the workload is a client of its own with its own random streams. A client sends a task to the
-//! gateway the moment it arrives and goes on. Clients that wait for answers are in `resilience`.
+//! Each source of the workload is a separate client with its own random streams. A client sends each task to the gateway on arrival, without waiting for an answer (open loop). Clients that wait for answers are in `resilience`.
 
 use crate::ledger::RETAINED;
 use crate::world::clients::keys::TaskKey;
@@ -17,53 +16,53 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::queue::{Item, RemainingWork};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
-/// A task as its client made it, and what was measured of it since.
+/// A task as its client created it, with its runtime state and measurements.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Task {
     pub class: ClassId,
     pub arrival: Time,
     pub work: Duration,
     pub attributes: TaskAttributes,
-    /// Its place among the listed tasks of its source, for its name.
+    /// The index of the task's source and its index among that source's listed tasks, used to look up its name. `None` for a generated task.
     pub listed_position: Option<(u16, u32)>,
     /// The attempt that was recorded last.
     pub attempt: u32,
-    /// The term in which its submission (attempt 0) or a report of it was last proposed, and the attempt.
+    /// The term and attempt number of the last proposal of the task's submission (attempt 0) or of a report about it.
     pub last_proposal: Option<(u32, u32)>,
     pub first_run: Option<Time>,
-    /// On how many workers it runs: more than one while a node that was declared dead goes on with it.
+    /// The number of workers that are running the task. It exceeds 1 while a node that was declared dead keeps running it.
     pub running_count: u16,
-    /// Invariant: false while it runs, and once it has ended.
+    /// Whether the task is blocked on I/O. Invariant: `false` while the task runs and after it has ended.
     pub in_io: bool,
-    /// When the I/O of `in_io` ends.
+    /// The end time of the current I/O, while `in_io` is set.
     pub io_ends: Time,
-    /// How long it ran or did I/O until `busy_since`, lost attempts included.
+    /// The time spent running or in I/O before `busy_since`, including lost attempts.
     pub busy_time: Duration,
-    /// When it last began to run or to do I/O.
+    /// The time at which the task last began to run or to do I/O.
     pub busy_since: Time,
-    /// The container that a request was last given to.
+    /// The container to which the task was last assigned, if it is a request to a service.
     pub container: Option<ContainerId>,
     pub ended_at: Option<Time>,
-    /// What its work was predicted to be when it was first dispatched; `None` when that is what it is.
+    /// The work predicted when the task was first dispatched. `None` means that the prediction equals the actual work.
     pub predicted_work: Option<Duration>,
-    /// True once it was.
+    /// Whether the predictor has been called for this task.
     pub is_predicted: bool,
-    /// What it adds to the backlog of the node it is given to.
+    /// The work that the task adds to the backlog of its assigned node.
     pub backlog_work: Duration,
-    /// When the dispatcher gave it to that node, or found it there; before that, when it was recorded.
+    /// The time at which the dispatcher assigned the task to its node, or found it already there. Before that, the time at which the task was recorded.
     pub dispatched_at: Time,
-    /// What the central queue's discipline remembers of it.
+    /// The per-task state of the central queue's discipline.
     pub queue_mark: i64,
-    /// What it had not spent of its slice when it was last stopped, for the central queue's discipline.
+    /// The unused part of the task's time slice when it was last stopped, for the central queue's discipline.
     pub unspent_slice: Duration,
-    /// When its last I/O is done, with late binding.
+    /// The end time of the task's last I/O, used with late binding.
     pub io_until: Time,
-    /// What the dispatcher counts as taken by it on the node it is given to.
+    /// The resources that the dispatcher has reserved for the task on its assigned node.
     pub reserved: Resources,
 }
 
 impl Task {
-    /// What a queue sees of it when so much is left.
+    /// Builds the queue `Item` for this task, with `left` of its work remaining.
     #[inline]
     pub fn item(&self, task: TaskId, left: Duration, attempt: u32) -> Item {
         let work = self.predicted_work.unwrap_or(self.work);
@@ -89,15 +88,14 @@ impl Task {
     }
 }
 
-/// The newest tasks, and all that are not done.
+/// The table of tasks, which retains the most recent ones and all that have not ended.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Tasks {
-    /// Invariant: `known[i]` is numbered `forgotten + i`.
-    known: VecDeque<Task>,
+    /// The retained tasks. Invariant: `retained[i]` has the ID `forgotten + i`.
+    /*>>retained*/ known: VecDeque<Task>,
     forgotten: u32,
-    /// So many of the first in `known` have ended. Each is looked at soon after its end, since it has left the processor's cache by
-    /// the time that it is forgotten.
-    settled: usize,
+    /// The number of tasks at the front of `retained` that are known to have ended. Each is checked soon after it ends, because it has left the CPU cache by the time that it is dropped.
+    /*>>ended_prefix_len*/ settled: usize,
 }
 
 impl Tasks {
@@ -111,7 +109,7 @@ impl Tasks {
         self.known.get_mut(task.0.wrapping_sub(self.forgotten) as usize)
     }
 
-    /// Another discipline is in force: what the one before remembered of tasks means nothing to it.
+    /// Clears the per-task state of the queue discipline, which is meaningless after a change of discipline.
     pub fn forget_marks(&mut self) {
         for task in &mut self.known {
             task.queue_mark = 0;
@@ -119,24 +117,24 @@ impl Tasks {
         }
     }
 
-    /// The number that the next task will have.
+    /// Returns the ID that the next task will have.
     pub fn next_id(&self) -> TaskId {
         TaskId(self.forgotten + self.known.len() as u32)
     }
 
-    /// How many are known.
+    /// Returns the number of retained tasks.
     pub fn len(&self) -> usize {
         self.known.len()
     }
 
-    /// Those that have not ended.
+    /// Returns the tasks that have not ended.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Task)> {
         (self.forgotten..).map(TaskId).zip(&self.known).filter(|(_, task)| task.ended_at.is_none())
     }
 
-    /// The first that is so.
-    pub fn find_id(&self, is: impl Fn(TaskId) -> bool) -> Option<TaskId> {
-        (self.forgotten..).map(TaskId).take(self.known.len()).find(|task| is(*task))
+    /// Returns the first retained task ID that satisfies `predicate`.
+    pub fn find_id(&self, predicate: impl Fn(TaskId) -> bool) -> Option<TaskId> {
+        (self.forgotten..).map(TaskId).take(self.known.len()).find(|task| predicate(*task))
     }
 
     #[inline]
@@ -154,24 +152,24 @@ impl Tasks {
     }
 }
 
-/// Where a source is in its work.
+/// The progress and random streams of one workload source.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct SourceState {
     arrivals: Option<ArrivalSampler>,
-    gaps: Rng,
-    services: Rng,
-    keys: Rng,
+    /*>>arrival_rng*/ gaps: Rng,
+    /*>>service_rng*/ services: Rng,
+    /*>>key_rng*/ keys: Rng,
     sent: u64,
-    /// The next listed task.
+    /// The index of the next task among those that the scenario lists explicitly.
     cursor: u32,
 }
 
 impl SourceState {
     pub fn all(setup: &Setup, seed: u64) -> Result<Vec<Self>, String> {
-        let source = |(place, source): (usize, &crate::world::setup::SourceSetup)| {
-            let stream = |what| Rng::stream(seed, &format!("{what}/{place}/{}", setup.classes[source.class.index()]));
+        let source = |(index, source): (usize, &crate::world::setup::SourceSetup)| {
+            let stream = |stream_name| Rng::stream(seed, &format!("{stream_name}/{index}/{}", setup.classes[source.class.index()]));
             Self {
-                arrivals: source.generator.as_ref().map(|drawn| drawn.arrivals.clone()),
+                arrivals: source.generator.as_ref().map(|generator| generator.arrivals.clone()),
                 gaps: stream("arrivals"),
                 services: stream("service"),
                 keys: stream("keys"),
@@ -193,9 +191,9 @@ impl World {
         for source in 0..self.sources.len() as u16 {
             let setup = &self.setup.sources[source as usize];
             let at = match (&setup.generator, setup.listed_tasks.first()) {
-                (Some(drawn), _) => {
+                (Some(generator), _) => {
                     let state = &mut self.sources[source as usize];
-                    state.arrivals.as_mut().map(|arrivals| arrivals.next(drawn.start, &mut state.gaps))
+                    state.arrivals.as_mut().map(|arrivals| arrivals.next(generator.start, &mut state.gaps))
                 }
                 (None, first) => first.map(|task| task.arrival),
             };
@@ -204,7 +202,7 @@ impl World {
     }
 
     fn schedule_arrival(&mut self, source: u16, at: Option<Time>) {
-        let end = self.setup.sources[source as usize].generator.as_ref().map_or(Time::NEVER, |drawn| drawn.end);
+        let end = self.setup.sources[source as usize].generator.as_ref().map_or(Time::NEVER, |generator| generator.end);
         if let Some(at) = at.filter(|at| *at <= end && *at < Time::NEVER) {
             self.event_queue.push(at, Rank::Arrival, Timer::Arrival(source));
         }
@@ -212,51 +210,51 @@ impl World {
 
     #[inline]
     pub(in crate::world) fn on_arrival(&mut self, source: u16, sink: &mut AnySink<'_>) {
-        let place = source as usize;
-        let setup = &self.setup.sources[place];
-        let state = &mut self.sources[place];
+        let index = source as usize;
+        let setup = &self.setup.sources[index];
+        let state = &mut self.sources[index];
         let class = setup.class;
-        if let (Some(drawn), Some(service)) = (&setup.generator, &setup.service) {
+        if let (Some(generator), Some(service)) = (&setup.generator, &setup.service) {
             let work = service.sample(&mut state.services);
             state.sent += 1;
-            let more = state.sent < drawn.limit;
-            let next = state.arrivals.as_mut().filter(|_| more).map(|it| it.next(self.now, &mut state.gaps));
-            let mut traits = setup.attributes;
-            if let Some(keys) = &drawn.keys {
-                traits.key = TaskKey::Numbered(keys.sample(&mut state.keys));
+            let has_more = state.sent < generator.limit;
+            let next = state.arrivals.as_mut().filter(|_| has_more).map(|arrivals| arrivals.next(self.now, &mut state.gaps));
+            let mut attributes = setup.attributes;
+            if let Some(keys) = &generator.keys {
+                attributes.key = TaskKey::Numbered(keys.sample(&mut state.keys));
             }
             self.schedule_arrival(source, next);
-            self.arrive(source, (class, work, traits), None, sink);
+            self.arrive(source, (class, work, attributes), None, sink);
         } else {
             let cursor = state.cursor;
             let listed = &setup.listed_tasks[cursor as usize];
             let class = listed.class;
             let work = listed.work;
-            let traits = listed.attributes;
+            let attributes = listed.attributes;
             state.cursor += 1;
             let next = setup.listed_tasks.get(cursor as usize + 1).map(|task| task.arrival);
             self.schedule_arrival(source, next);
-            self.arrive(source, (class, work, traits), Some((source, cursor)), sink);
+            self.arrive(source, (class, work, attributes), Some((source, cursor)), sink);
         }
     }
 
-    /// A source has a new task, or a new request where clients wait for answers.
+    /// Handles an arrival at `source`: submits a task, or starts a request if clients wait for answers.
     #[inline]
     pub(in crate::world) fn arrive(
         &mut self,
         source: u16,
-        task @ (class, work, traits): (ClassId, Duration, TaskAttributes),
+        task @ (class, work, attributes): (ClassId, Duration, TaskAttributes),
         listed: Option<(u16, u32)>,
         sink: &mut AnySink<'_>,
     ) {
         if self.has_clients() {
             self.start_open_request(source, task, listed, sink)
         } else {
-            self.submit(class, work, traits, listed, None, sink)
+            self.submit(class, work, attributes, listed, None, sink)
         }
     }
 
-    /// A client has a new task and sends it.
+    /// Creates a task and sends it from its client to the gateway.
     #[inline]
     pub(in crate::world) fn submit(
         &mut self,
@@ -302,11 +300,11 @@ impl World {
         self.send(Site::Client(class), Site::Gateway, MessageBody::Submit { task }, cause, sink);
     }
 
-    /// The name of a task.
+    /// Returns the display name of a task.
     pub(in crate::world) fn name_of_task(&self, id: TaskId) -> String {
         let listed = self.tasks.get(id).and_then(|task| task.listed_position);
         let name = listed
-            .and_then(|(source, place)| self.setup.sources[source as usize].listed_tasks[place as usize].name.clone());
+            .and_then(|(source, index)| self.setup.sources[source as usize].listed_tasks[index as usize].name.clone());
         name.or_else(|| self.batch.as_ref().and_then(|_| self.batch_task_name(id))).unwrap_or_else(|| id.to_string())
     }
 }

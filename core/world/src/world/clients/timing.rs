@@ -1,6 +1,6 @@
-//! The parts of a task's turnaround time. At each moment it runs, does I/O or waits.
+//! The parts of a task's turnaround time. At any time, a task is running, doing I/O or waiting.
 //!
-//! Its own sums and the counts in [`Flow`] change together here, so that Little's law holds between them.
+//! The task's own totals and the counts in [`Flow`] are updated together here, so that Little's law holds between them.
 
 use crate::stats::Flow;
 use crate::world::clients::source::Task;
@@ -45,7 +45,7 @@ impl Task {
         }
     }
 
-    /// It is completed or rejected, even if a node that was declared dead still has it.
+    /// Marks the task as ended (completed or rejected), even if a node that was declared dead is still running it.
     #[inline]
     pub fn end(&mut self, flow: &mut Flow, now: Time) {
         self.end_io(flow, now);

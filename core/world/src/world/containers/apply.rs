@@ -1,5 +1,4 @@
-//! Effects of committed container commands: the world records each once (metrics and the event), and the
-//! serving control node does something about it (orders, its orchestrator).
+//! Effects of committed container commands. The world updates its metrics and emits an event once per command, and the serving leader acts on it by sending orders to workers and running its orchestrator.
 
 use crate::ledger::{Command, ContainerCommand, ContainerRecord, ContainerReport, Outcome, ReportOrder};
 use crate::view::ContainerStatus;
@@ -12,26 +11,26 @@ use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
 use switchyard_trace::trace::{AnySink, Displaced, EventKind, Site, StopReason};
 
 impl World {
-    /// A change to the containers was recorded for the first time: takes note, and returns the cause of what follows.
+    /// Updates the metrics and emits the event for a container command that is applied for the first time. Returns the event to use as the cause of later ones.
     #[inline(never)]
     pub(in crate::world) fn note_container_command(
         &mut self,
         control: ReplicaId,
         change: &ContainerCommand,
         attempt: u32,
-        proposal_contexts: ProposalContext,
+        context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         self.update_container_metrics(change);
         self.counts.last_change_at = self.now;
-        let cause = proposal_contexts.cause;
+        let cause = context.cause;
         let site = Site::Control(control);
         let kind = match *change {
             ContainerCommand::Create { container, service, replica, version } => {
                 EventKind::ContainerCreated { container, service, replica, version }
             }
-            ContainerCommand::Place { container, node } => match proposal_contexts.why {
-                Some(why) => EventKind::ContainerPlaced { container, node, attempt, why },
+            ContainerCommand::Place { container, node } => match context.why {
+                Some(reason) => EventKind::ContainerPlaced { container, node, attempt, why: reason },
                 None => return cause,
             },
             ContainerCommand::Report { container, .. } if self.ledger().containers().get(container).is_none() => {
@@ -52,22 +51,22 @@ impl World {
             ContainerCommand::Fit { service, replicas } => EventKind::ServiceScaled { service, replicas },
             ContainerCommand::Fail { service, failures } => EventKind::ServiceFailed { service, failures },
             ContainerCommand::MoveShard { shard, from, to, .. } => {
-                return self.note_shard_moved(shard, [from, to], cause, sink);
+                return self.note_shard_moved(shard, from, to, cause, sink);
             }
         };
-        let told = self.emit(sink, site, cause, kind).or(cause);
+        let event = self.emit(sink, site, cause, kind).or(cause);
         match *change {
-            // One that was nowhere is gone at once.
+            // A container that holds no node is removed at once.
             ContainerCommand::Stop { container, .. } | ContainerCommand::Displace { container, .. }
                 if self.ledger().containers().get(container).is_none() =>
             {
-                self.emit(sink, site, told, EventKind::ContainerRemoved { container }).or(told)
+                self.emit(sink, site, event, EventKind::ContainerRemoved { container }).or(event)
             }
-            _ => told,
+            _ => event,
         }
     }
 
-    /// Keeps the figures that a change is about.
+    /// Updates the container and service metrics that `change` affects.
     fn update_container_metrics(&mut self, change: &ContainerCommand) {
         let now = self.now;
         let services = &mut self.services;
@@ -78,17 +77,17 @@ impl World {
                 container
             }
             ContainerCommand::Report { container, restarts, .. } => {
-                if let Some(known) = services.container_info.get_mut(container.index()) {
-                    let more = restarts.saturating_sub(known.restarts);
-                    known.restarts = known.restarts.max(restarts);
-                    services.metrics[known.service.index()].restarts += u64::from(more);
+                if let Some(info) = services.container_info.get_mut(container.index()) {
+                    let new_restarts = restarts.saturating_sub(info.restarts);
+                    info.restarts = info.restarts.max(restarts);
+                    services.metrics[info.service.index()].restarts += u64::from(new_restarts);
                 }
                 container
             }
             ContainerCommand::Place { container, .. } => {
-                // Its node counts anew.
-                if let Some(known) = services.container_info.get_mut(container.index()) {
-                    known.restarts = 0;
+                // The new node counts restarts from zero.
+                if let Some(info) = services.container_info.get_mut(container.index()) {
+                    info.restarts = 0;
                 }
                 container
             }
@@ -103,18 +102,18 @@ impl World {
             _ => return,
         };
         let record = self.ledger().containers().get(container).copied();
-        let Some(known) = self.services.container_info.get_mut(container.index()) else { return };
-        let service = known.service;
-        if let Some(record) = record.filter(|record| record.status != known.status) {
-            known.status = record.status;
-            known.since = now;
+        let Some(info) = self.services.container_info.get_mut(container.index()) else { return };
+        let service = info.service;
+        if let Some(record) = record.filter(|record| record.status != info.status) {
+            info.status = record.status;
+            info.since = now;
         }
         if self.services.metrics[service.index()].ready_at.is_none() && self.is_ready(service) {
             self.services.metrics[service.index()].ready_at = Some(now);
         }
     }
 
-    /// Whether all containers of a service are ready, or have completed.
+    /// Returns whether the desired number of a service's containers are ready or, for a job, completed.
     pub(in crate::world) fn is_ready(&self, service: ServiceId) -> bool {
         let containers = self.ledger().containers();
         let is_job = self.setup.services[service.index()].is_job();
@@ -126,7 +125,7 @@ impl World {
         desired > 0 && done.count() >= usize::from(desired)
     }
 
-    /// A change was recorded at the serving control node: does what is to be done about it.
+    /// Performs the serving leader's side effects for a container command that it has applied.
     #[inline(never)]
     pub(in crate::world) fn follow_container_command(
         &mut self,
@@ -168,18 +167,17 @@ impl World {
         }
     }
 
-    /// Whether a worker has an attempt at a container, or its order is on the way. One that came back empty may have been given
-    /// it again before its restart was recorded; the order to end any other would change nothing, and is left out.
+    /// Returns whether `node` hosts this attempt of `container`, or the order to run it is in flight. A restarted worker may have been sent the container again before its restart was recorded. In every other case a stop order would have no effect, so none is sent.
     fn is_ordered(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
         let worker = &self.workers[node.index()];
-        let mut coming = self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
+        let mut incoming = self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
         worker.agent.hosted.iter().any(|hosted| (hosted.id, hosted.attempt) == (container, attempt))
-            || coming.any(|envelope| {
+            || incoming.any(|envelope| {
                 matches!(envelope.body, MessageBody::RunContainer { container: id, attempt: n, .. } if (id, n) == (container, attempt))
             })
     }
 
-    /// Says to a node what is recorded of one of its containers: that it is to run, or to end.
+    /// Orders the node of `container` to run or to stop it, according to the ledger.
     pub(in crate::world) fn order_container(
         &mut self,
         control: ReplicaId,
@@ -205,7 +203,7 @@ impl World {
         self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
     }
 
-    /// A worker tells how far a container is.
+    /// Handles a worker's report of a container's status.
     pub(in crate::world) fn on_container_report(
         &mut self,
         control: ReplicaId,
@@ -215,14 +213,14 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let containers = self.control_nodes[control.index()].ledger.containers();
-        let standing = containers.standing(container, node, attempt, state.serial);
+        let freshness = containers.standing(container, node, attempt, state.serial);
         let ContainerReport { status, restarts, serial } = state;
         let command =
             Command::Container(ContainerCommand::Report { container, node, attempt, status, restarts, serial });
-        if standing == ReportOrder::News {
+        if freshness == ReportOrder::News {
             return self.propose(control, command, ProposalContext::of(cause), sink);
         }
-        if standing == ReportOrder::Stale && !state.status.is_over() && state.status != ContainerStatus::Pending {
+        if freshness == ReportOrder::Stale && !state.status.is_over() && state.status != ContainerStatus::Pending {
             let term = self.serving_term(control);
             let body = MessageBody::StopContainer { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
@@ -232,8 +230,7 @@ impl World {
         }
     }
 
-    /// Takes every container away that was placed on a node, except those that stay bound to it: they are taken away
-    /// later when it is lost, and begin there anew when it came back empty.
+    /// Takes every container away from `node`, except those whose service keeps them bound to it. Those are evicted later if the node is lost, and started on it again if the node has restarted.
     pub(in crate::world) fn displace_all(
         &mut self,
         control: ReplicaId,
@@ -243,15 +240,15 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let containers = self.control_nodes[control.index()].ledger.containers();
-        let held = containers.iter().filter(|(_, record)| record.holds() == Some(node));
-        let stays = |record: &ContainerRecord| match reason {
+        let on_node = containers.iter().filter(|(_, record)| record.holds() == Some(node));
+        let stays_bound = |record: &ContainerRecord| match reason {
             Displaced::NodeLost => containers.services()[record.service.index()].stays,
             Displaced::NodeRestarted => record.stop.is_none() && containers.services()[record.service.index()].stays,
             Displaced::NodeRemoved => false,
         };
-        let held: Vec<_> = held.map(|(container, record)| (container, record.attempt, stays(record))).collect();
-        for (container, attempt, stays) in held {
-            if stays {
+        let on_node: Vec<_> = on_node.map(|(container, record)| (container, record.attempt, stays_bound(record))).collect();
+        for (container, attempt, stays_bound) in on_node {
+            if stays_bound {
                 if reason == Displaced::NodeRestarted {
                     self.order_container(control, container, cause, sink);
                 }
@@ -270,7 +267,7 @@ impl World {
         self.request_orchestration(control, cause);
     }
 
-    /// A node declared dead is alive after all: its stale containers are recalled.
+    /// Orders a node that was declared dead, but is alive after all, to stop its stale containers.
     pub(in crate::world) fn recall_containers(
         &mut self,
         control: ReplicaId,

@@ -1,7 +1,6 @@
 //! Delayed eviction: containers stay bound to a node declared dead for as long as their service tolerates.
 //!
-//! When a node was declared dead is known to every leader, as the time that stands in the taint of an unreachable node is in
-//! Kubernetes: a new leader does not begin to count anew.
+//! Every leader knows when a node was declared dead, as with the timestamp on the taint of an unreachable node in Kubernetes. So a new leader does not restart the delay.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::world::control::propose::ProposalContext;
@@ -12,26 +11,26 @@ use switchyard_base::pending::Rank;
 use switchyard_scenario::{EvictionDelay, ServiceKind, ServiceSpec};
 use switchyard_trace::trace::{AnySink, Displaced};
 
-/// How long the containers of a service stay. Those of a daemon belong to their node.
+/// Returns how long the containers of a service stay bound to a dead node. Those of a daemon belong to their node and are never evicted.
 pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {
     if spec.kind == ServiceKind::Daemon { EvictionDelay::Never } else { spec.eviction_delay }
 }
 
 impl World {
-    /// A node is declared dead: looks at what stays bound to it when the next of that has to go, from a time on.
+    /// Sets a timer for the earliest eviction from a dead `node` that is due at or after `from`.
     pub(in crate::world) fn schedule_evictions(&mut self, control: ReplicaId, node: NodeId, from: Time) {
         let now = self.now;
         let since = *self.services.declared_dead_at.entry(node).or_insert(now);
-        let held = self.control_nodes[control.index()].ledger.containers().iter();
-        let held = held.filter(|(_, record)| record.holds() == Some(node));
+        let on_node = self.control_nodes[control.index()].ledger.containers().iter();
+        let on_node = on_node.filter(|(_, record)| record.holds() == Some(node));
         let due =
-            held.filter_map(|(_, record)| self.eviction_time(record.service, since)).filter(|due| *due >= from).min();
+            on_node.filter_map(|(_, record)| self.eviction_time(record.service, since)).filter(|due| *due >= from).min();
         if let Some(due) = due {
             self.event_queue.set(due.max(now), Rank::Timer, Timer::Evict { control, node });
         }
     }
 
-    /// When containers of a service are taken away from a node that was declared dead then; `None` for never.
+    /// Returns the time at which containers of `service` are evicted from a node that was declared dead at `since`, or `None` for never.
     fn eviction_time(&self, service: ServiceId, since: Time) -> Option<Time> {
         match delay(&self.setup.services[service.index()].spec) {
             EvictionDelay::After(delay) => Some(since + delay),
@@ -39,25 +38,25 @@ impl World {
         }
     }
 
-    /// The node is there again: what is bound to it goes on.
+    /// Cancels the pending evictions from a node that is up again.
     pub(in crate::world) fn cancel_evictions(&mut self, node: NodeId) {
         self.services.declared_dead_at.remove(&node);
     }
 
-    /// Some containers have been bound to a lost node for long enough.
+    /// Evicts the containers whose eviction delay on the lost `node` has expired.
     #[inline(never)]
     pub(in crate::world) fn on_evict(&mut self, control: ReplicaId, node: NodeId, sink: &mut AnySink<'_>) {
-        let leads = self.replicated_plane.is_none() || self.control_nodes[control.index()].serving;
-        let Some(&since) = self.services.declared_dead_at.get(&node).filter(|_| leads) else { return };
+        let is_leader = self.replicated_plane.is_none() || self.control_nodes[control.index()].serving;
+        let Some(&since) = self.services.declared_dead_at.get(&node).filter(|_| is_leader) else { return };
         if !self.control_nodes[control.index()].ledger.node(node).down {
             return;
         }
-        let held = self.control_nodes[control.index()].ledger.containers().iter();
-        let held = held.filter(|(_, record)| record.holds() == Some(node));
-        let over =
-            held.filter(|(_, record)| self.eviction_time(record.service, since).is_some_and(|due| due <= self.now));
-        let over: Vec<_> = over.map(|(container, record)| (container, record.attempt)).collect();
-        for (container, attempt) in over {
+        let on_node = self.control_nodes[control.index()].ledger.containers().iter();
+        let on_node = on_node.filter(|(_, record)| record.holds() == Some(node));
+        let expired =
+            on_node.filter(|(_, record)| self.eviction_time(record.service, since).is_some_and(|due| due <= self.now));
+        let expired: Vec<_> = expired.map(|(container, record)| (container, record.attempt)).collect();
+        for (container, attempt) in expired {
             self.control_nodes[control.index()].dispatcher.liveness[node.index()]
                 .lost_containers
                 .push((container, attempt));

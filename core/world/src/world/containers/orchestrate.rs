@@ -1,12 +1,8 @@
 //! The orchestrator: reconciles the actual containers with the desired ones.
 //!
-//! It runs where the dispatcher runs, and looks at the ledger alone: whenever something about containers or nodes is
-//! recorded, it compares what is with what is to be and decides the next changes (`plan`), the first kind of change
-//! that there is anything of. It decides no more until all of them are recorded. So a new leader goes on where the one
-//! before stopped, and nothing is decided twice.
+//! The orchestrator runs on the leader with the dispatcher, and decides from the ledger alone. Whenever a change to containers or nodes is recorded, it compares the actual state with the desired state and proposes the changes of the first kind that is needed (`plan`). It decides nothing more until all of them are recorded. So a new leader continues where its predecessor stopped, and nothing is decided twice.
 //!
-//! What stands here besides is belief that can be made anew: the room that placed containers hold, and why something
-//! cannot be done for now.
+//! The orchestrator's own state can be rebuilt: the resources that placed containers reserve, and the reasons why placements and drains are blocked.
 
 mod census;
 mod plan;
@@ -27,19 +23,19 @@ use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
 use switchyard_trace::trace::{AnySink, CANDIDATES, DecisionReason, EventKind, Rule, Site, Verdict};
 
-/// The most rounds of decisions in one go: more than any scenario has waves, versions and nodes to see to.
-const ROUNDS: u32 = 100_000;
+/// The maximum number of reconciliation rounds in one call. It exceeds what the startup waves, versions and nodes of any scenario need.
+/*>>MAX_ROUNDS*/ const ROUNDS: u32 = 100_000;
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Orchestrator {
-    /// True when there may be something to decide.
+    /// Whether there may be something to decide.
     pub is_due: bool,
-    /// How much of what it decided is not yet recorded.
+    /// The number of proposed changes that are not yet recorded.
     in_flight: u32,
-    /// What led to the next decisions.
+    /// The event that triggered the next decisions.
     cause: Option<Seq>,
-    /// What placed containers hold, and where.
-    held: BTreeMap<ContainerId, (NodeId, Resources)>,
+    /// The node and the reserved resources of each placed container.
+    /*>>reservations*/ held: BTreeMap<ContainerId, (NodeId, Resources)>,
     /// Containers that no node can be chosen for, with how many nodes were ruled out for each reason.
     pub unplaced: BTreeMap<ContainerId, Vec<(Verdict, u32)>>,
     /// Containers that keep nodes from being drained.
@@ -47,14 +43,14 @@ pub(in crate::world) struct Orchestrator {
 }
 
 impl Orchestrator {
-    /// Something is recorded that may have been decided here.
+    /// Decrements `in_flight` if the recorded `change` is of a kind that the orchestrator proposes.
     pub fn note_recorded(&mut self, change: &ContainerCommand) {
         self.in_flight -= u32::from(change.is_decided() && self.in_flight > 0);
     }
 }
 
 impl World {
-    /// There may be something to decide.
+    /// Schedules a run of the orchestrator, because there may be something to decide.
     pub(in crate::world) fn request_orchestration(&mut self, control: ReplicaId, cause: Option<Seq>) {
         if self.services.is_empty() {
             return;
@@ -65,7 +61,7 @@ impl World {
         dispatcher.needs_decision = true;
     }
 
-    /// Decides what can be decided.
+    /// Runs reconciliation rounds until nothing is left to decide or proposals await their commit.
     #[inline(never)]
     pub(in crate::world) fn orchestrate(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for _ in 0..ROUNDS {
@@ -88,19 +84,19 @@ impl World {
             }
             let round = plan.round;
             for Step { change, attempt } in steps {
-                let mut proposal_contexts = ProposalContext::of(cause);
+                let mut context = ProposalContext::of(cause);
                 if let ContainerCommand::Place { container, node } = change {
                     self.reserve_capacity(control, container, node);
                     if sink.on
                         && let Some((round, attempt)) = round.as_ref().zip(attempt)
                     {
-                        proposal_contexts.why =
+                        context.why =
                             Some(DecisionReason { rule: Rule::Kube, among: round.nodes().len() as u32 });
                         self.candidates = round.compared_nodes(attempt);
                         self.decision = Some(PlacementDecision::Container { round: Arc::clone(round), attempt });
                     }
                 }
-                self.propose(control, Command::Container(change), proposal_contexts, sink);
+                self.propose(control, Command::Container(change), context, sink);
             }
         }
     }
@@ -114,7 +110,7 @@ impl World {
         let Some(demand) = self.demand_of(control, container) else { return };
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let Some(state) = dispatcher.nodes.get_mut(node.index()) else { return };
-        // A ledger that lost the end of a container to a corrupted entry has more on a node than fits.
+        // If a corrupted entry made the ledger miss the end of a container, the ledger may have more containers on a node than fit.
         if !state.free.fits(&demand) && !dispatcher.orchestrator.held.contains_key(&container) {
             return;
         }
@@ -123,36 +119,36 @@ impl World {
         }
     }
 
-    /// Brings the room that a container holds to what is recorded of it.
+    /// Updates the resource reservation of `container` to match its record in the ledger.
     pub(in crate::world) fn sync_reservation(&mut self, control: ReplicaId, container: ContainerId) {
         let record = self.control_nodes[control.index()].ledger.containers().get(container);
-        let holds = record.and_then(|record| record.holds());
+        let recorded_node = record.and_then(|record| record.holds());
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        let held = dispatcher.orchestrator.held.get(&container).copied();
-        if held.map(|(node, _)| node) == holds {
+        let reservation = dispatcher.orchestrator.held.get(&container).copied();
+        if reservation.map(|(node, _)| node) == recorded_node {
             return;
         }
-        if let Some((node, demand)) = held {
+        if let Some((node, demand)) = reservation {
             dispatcher.orchestrator.held.remove(&container);
             dispatcher.nodes[node.index()].free.give(&demand);
             dispatcher.note_possible_capacity();
         }
-        if let Some(node) = holds {
+        if let Some(node) = recorded_node {
             self.reserve_capacity(control, container, node);
         }
     }
 
-    /// A new leader finds containers placed: they keep their room.
+    /// Rebuilds the reservations of all placed containers for a new leader.
     pub(in crate::world) fn restore_reservations(&mut self, control: ReplicaId) {
         let containers = self.control_nodes[control.index()].ledger.containers().iter();
-        let all: Vec<_> = containers.map(|(container, _)| container).collect();
-        for container in all {
+        let ids: Vec<_> = containers.map(|(container, _)| container).collect();
+        for container in ids {
             self.sync_reservation(control, container);
         }
         self.request_orchestration(control, None);
     }
 
-    /// Tells what cannot be done for now and could be before, or could not for other reasons.
+    /// Emits events for drains and placements that are newly blocked, or blocked for different reasons than before.
     fn emit_obstacles(
         &mut self,
         control: ReplicaId,
@@ -163,30 +159,30 @@ impl World {
         let site = Site::Control(control);
         if let Some(blocked) = plan.drain_blockers.take() {
             let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
-            let before = std::mem::replace(&mut orchestrator.drain_blockers, blocked.clone());
-            for view in blocked.iter().filter(|view| !before.contains(view)) {
+            let previous = std::mem::replace(&mut orchestrator.drain_blockers, blocked.clone());
+            for view in blocked.iter().filter(|view| !previous.contains(view)) {
                 let ProtectedView { container, node, ready, must_stay } = *view;
                 self.emit(sink, site, cause, EventKind::DrainBlocked { container, node, ready, must_stay });
             }
         }
         let Some(unplaced) = plan.unplaced.take() else { return };
         let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
-        let before = std::mem::take(&mut orchestrator.unplaced);
-        let mut now = BTreeMap::new();
-        for (container, kin) in unplaced {
-            let Some((attempt, compared)) = plan.ruled_out.get(&kin) else { continue };
+        let previous = std::mem::take(&mut orchestrator.unplaced);
+        let mut current = BTreeMap::new();
+        for (container, group) in unplaced {
+            let Some((attempt, compared)) = plan.ruled_out.get(&group) else { continue };
             let counts = placement::ruled_out_counts(compared);
-            if sink.on && before.get(&container) != Some(&counts) {
+            if sink.on && previous.get(&container) != Some(&counts) {
                 self.candidates = compared.iter().copied().take(CANDIDATES).collect();
                 self.decision = plan.round.as_ref().map(|round| {
                     let round = Arc::clone(round);
                     PlacementDecision::Container { round, attempt: *attempt }
                 });
-                let why = DecisionReason { rule: Rule::Kube, among: compared.len() as u32 };
-                self.emit(sink, site, cause, EventKind::ContainerUnplaced { container, why });
+                let reason = DecisionReason { rule: Rule::Kube, among: compared.len() as u32 };
+                self.emit(sink, site, cause, EventKind::ContainerUnplaced { container, why: reason });
             }
-            now.insert(container, counts);
+            current.insert(container, counts);
         }
-        self.control_nodes[control.index()].dispatcher.orchestrator.unplaced = now;
+        self.control_nodes[control.index()].dispatcher.orchestrator.unplaced = current;
     }
 }

@@ -1,6 +1,6 @@
-//! Services as a scenario describes them, in the world's units, and what was measured of them.
+//! The services of a scenario, converted to the simulation's units, and their metrics.
 //!
-//! An update of a service adds its version to a list here; the ledger knows it by its number.
+//! An update of a service appends a version to a list in this module, and the ledger refers to it by index.
 
 use crate::ledger::{Command, ContainerCommand, ServiceRecord};
 use crate::view::ContainerStatus;
@@ -22,20 +22,21 @@ use switchyard_scenario::{
 };
 use switchyard_trace::trace::AnySink;
 
-/// The most versions of all services together that people may ask for.
+/// The maximum total number of versions across all services.
 const VERSIONS: usize = 10_000;
 
-/// What a scenario fixes of a service.
+/// The immutable configuration of a service.
 pub(in crate::world) struct ServiceSetup {
     pub spec: ServiceSpec,
+    /// The startup wave in dependency order; 0 for a service without dependencies.
     pub wave: u16,
-    /// What each container holds of its node.
+    /// The resources that each container reserves on its node.
     pub demand: Resources,
-    /// What the scheduler goes by.
+    /// The pod template that the scheduler places.
     pub pod: PodTemplate,
     pub depends_on: Vec<(ServiceId, Condition)>,
     pub restart: RestartPolicy,
-    /// Whether its containers are told apart by their versions when nodes are chosen.
+    /// Whether placement distinguishes the service's containers by version.
     pub by_version: bool,
 }
 
@@ -48,10 +49,10 @@ impl ServiceSetup {
         self.spec.kind == ServiceKind::Daemon
     }
 
-    /// All services of a scenario that was checked.
+    /// Builds the setup of every service of a validated scenario.
     pub fn all(scenario: &Scenario) -> Result<Vec<Self>, String> {
         let waves = scenario.waves().map_err(|(_, message)| message)?;
-        let place = |name: &String| scenario.services.iter().position(|service| service.name == *name);
+        let index_of = |name: &String| scenario.services.iter().position(|service| service.name == *name);
         let setup = |(spec, wave): (&ServiceSpec, u16)| {
             let amount = |request: Option<f64>, limit: Option<f64>| milli(request.or(limit).unwrap_or(0.0));
             let requests = &spec.requests;
@@ -69,7 +70,7 @@ impl ServiceSetup {
                 demand,
                 pod: pod::template(spec, &demand).map_err(|invalid| format!("service {}: {invalid}", spec.name))?,
                 depends_on: depends_on
-                    .filter_map(|(name, condition)| Some((ServiceId(place(name)? as u16), *condition)))
+                    .filter_map(|(name, condition)| Some((ServiceId(index_of(name)? as u16), *condition)))
                     .collect(),
                 restart: spec.restart.policy.unwrap_or(match spec.kind {
                     ServiceKind::Service | ServiceKind::Daemon => RestartPolicy::Always,
@@ -81,17 +82,17 @@ impl ServiceSetup {
     }
 }
 
-/// What the containers of one version of a service are.
+/// The properties of the containers of one version of a service.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Version {
-    /// Its image, by its place in [`Services::images`].
+    /// The index of the image in [`Services::images`].
     pub image: u16,
-    /// How long a node takes that does not have the image.
+    /// The time that a node needs to pull the image.
     pub pull_time: Duration,
     pub failure_model: Option<FailureModel>,
 }
 
-/// When containers fail by themselves.
+/// The model of a container's spontaneous failures.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct FailureModel {
     pub after: Sampler,
@@ -99,13 +100,13 @@ pub(in crate::world) struct FailureModel {
     pub times: u32,
 }
 
-/// What is known of a container besides what the ledger says. Kept after its end, for its name.
+/// Data about a container beyond its ledger record. It outlives the container so that its name can still be looked up.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct ContainerInfo {
     pub service: ServiceId,
     pub replica: u16,
     pub status: ContainerStatus,
-    /// Since when it is so far.
+    /// The time at which the container entered `status`.
     pub since: Time,
     pub restarts: u32,
 }
@@ -113,30 +114,30 @@ pub(in crate::world) struct ContainerInfo {
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ServiceMetrics {
     pub restarts: u64,
-    /// When all containers were ready, or had completed, for the first time.
+    /// The time at which all containers were first ready or completed.
     pub ready_at: Option<Time>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Services {
-    /// All images there are: their names, and their sizes in bytes.
+    /// The name and the size in bytes of every image.
     pub images: Vec<(Arc<str>, i64)>,
-    /// By service, its versions by their numbers: 0 is that of the scenario.
+    /// The versions, indexed by service and then by version number. Version 0 is the scenario's initial one.
     pub versions: Vec<Vec<Version>>,
-    /// By container.
+    /// The data about each container, indexed by container ID.
     pub container_info: Vec<ContainerInfo>,
-    /// By service.
+    /// The metrics, indexed by service.
     pub metrics: Vec<ServiceMetrics>,
     pub displaced: u64,
     pub evicted: u64,
-    /// When each node was declared dead.
+    /// The time at which each dead node was declared dead.
     pub declared_dead_at: BTreeMap<NodeId, Time>,
-    /// The nodes that each daemon goes to by their names, labels and taints, among the first so many.
+    /// The nodes that are eligible for each daemon by name, labels and taints, among the first `matched_count` workers.
     pub daemon_nodes: BTreeMap<ServiceId, Vec<NodeId>>,
     matched_count: usize,
-    /// The number of the latest order of a person or an autoscaler.
+    /// The sequence number of the latest request from an operator or an autoscaler.
     orders: u16,
-    /// How much data a node fetches in a second; `None` when fetching takes no time.
+    /// The amount of data that a node fetches per second; `None` if fetching takes no time.
     bandwidth: Option<f64>,
     seed: u64,
 }
@@ -156,39 +157,39 @@ impl Services {
         self.versions.is_empty()
     }
 
-    /// False once autoscalers have to stop: the numbers that are left are for scripts and people.
+    /// Returns whether autoscalers may still use request sequence numbers. The last ones are reserved for scripts and operators.
     pub fn has_orders_left(&self) -> bool {
         usize::from(self.orders) + 2 * STEPS < usize::from(u16::MAX)
     }
 
-    /// The number of a new order.
+    /// Allocates the sequence number for a new request.
     pub fn next_order(&mut self) -> u16 {
         self.orders += 1;
         self.orders
     }
 
-    /// The number of an image.
+    /// Returns the index of the image called `name`, adding it if it is new.
     pub fn intern_image(&mut self, name: &str) -> u16 {
-        let place = self.images.iter().position(|(known, _)| &**known == name).unwrap_or_else(|| {
+        let index = self.images.iter().position(|(existing, _)| &**existing == name).unwrap_or_else(|| {
             self.images.push((name.into(), 0));
             self.images.len() - 1
         });
-        place as u16
+        index as u16
     }
 
     fn version(&mut self, image: &Image, fails: Option<&Fails>) -> Result<Version, String> {
         let seconds = self.bandwidth.map_or(0.0, |rate| image.size / rate);
-        let failing = |fails: &Fails| {
+        let to_model = |fails: &Fails| {
             let times = fails.times.unwrap_or(u32::MAX);
             Ok::<_, String>(FailureModel { after: Sampler::new(&fails.after)?, how: fails.how, times })
         };
-        let number = self.intern_image(&image.name);
-        let size = &mut self.images[usize::from(number)].1;
+        let image_index = self.intern_image(&image.name);
+        let size = &mut self.images[usize::from(image_index)].1;
         *size = pod::image_bytes(image).max(*size);
         Ok(Version {
-            image: number,
+            image: image_index,
             pull_time: Duration::from_secs_f64(seconds).unwrap_or(Duration::LONGEST),
-            failure_model: fails.map(failing).transpose()?,
+            failure_model: fails.map(to_model).transpose()?,
         })
     }
 
@@ -196,20 +197,20 @@ impl Services {
         &self.versions[service.index()][version as usize]
     }
 
-    /// The name of the stream that decides when a container fails.
+    /// Returns the random stream that decides when a container fails.
     pub fn failure_rng(&self, service: &str, replica: u16, attempt: u32, restarts: u32) -> switchyard_base::rng::Rng {
         switchyard_base::rng::Rng::stream(self.seed, &format!("fails/{service}/{replica}/{attempt}/{restarts}"))
     }
 }
 
 impl World {
-    /// The service with this name.
+    /// Returns the ID of the service called `name`.
     pub(in crate::world) fn service_by_name(&self, name: &str) -> Result<ServiceId, String> {
-        let place = self.setup.services.iter().position(|service| service.spec.name == name);
-        place.map(|place| ServiceId(place as u16)).ok_or_else(|| format!("there is no service {name:?}"))
+        let index = self.setup.services.iter().position(|service| service.spec.name == name);
+        index.map(|index| ServiceId(index as u16)).ok_or_else(|| format!("there is no service {name:?}"))
     }
 
-    /// Whether an input is about containers, and then whether it would be taken.
+    /// Checks whether a container-related `input` would be accepted. Returns `None` for any other input.
     pub(in crate::world) fn check_service_input(&self, input: &Input) -> Option<Result<(), String>> {
         let ledger = self.ledger();
         let verdict = match input {
@@ -218,7 +219,7 @@ impl World {
             }
             Input::Scale { service, replicas } => self.service_by_name(service).and_then(|service| {
                 let others = ledger.containers().services().iter().enumerate();
-                let others = others.filter(|(place, _)| *place != service.index());
+                let others = others.filter(|(index, _)| *index != service.index());
                 let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
                 if self.setup.services[service.index()].is_daemon() {
                     Err("it has one container on each node that takes it".to_owned())
@@ -259,35 +260,35 @@ impl World {
         Some(verdict)
     }
 
-    /// Notes which daemons go to nodes that were added since.
+    /// Extends `daemon_nodes` with the workers that were added since the last call.
     pub(in crate::world) fn match_daemons(&mut self) {
         let daemons = (0..).map(ServiceId).zip(&self.setup.services).filter(|(_, setup)| setup.is_daemon());
-        for (place, worker) in self.workers.iter().enumerate().skip(self.services.matched_count) {
-            let mut seen = None;
+        for (index, worker) in self.workers.iter().enumerate().skip(self.services.matched_count) {
+            let mut kube_node = None;
             for (service, setup) in daemons.clone() {
-                let seen = seen.get_or_insert_with(|| kube::Node {
+                let kube_node = kube_node.get_or_insert_with(|| kube::Node {
                     name: worker.name.to_string(),
                     labels: worker.attributes.labels.clone(),
                     taints: worker.attributes.taints.iter().map(pod::kube_taint).collect(),
                     ..kube::Node::default()
                 });
                 let nodes = self.services.daemon_nodes.entry(service).or_default();
-                if seen.suits(&setup.pod) {
-                    nodes.push(NodeId(place as u16));
+                if kube_node.suits(&setup.pod) {
+                    nodes.push(NodeId(index as u16));
                 }
             }
         }
         self.services.matched_count = self.workers.len();
     }
 
-    /// Takes the services into the ledger of a world that begins, with the containers that are there already.
+    /// Adds the services to the ledger of a new world, along with the containers that exist from the start.
     pub(in crate::world) fn init_services(&mut self) {
         if self.services.is_empty() {
             return;
         }
         self.match_daemons();
-        let record = |(place, setup): (u16, &ServiceSetup)| ServiceRecord {
-            replicas: match self.services.daemon_nodes.get(&ServiceId(place)) {
+        let record = |(index, setup): (u16, &ServiceSetup)| ServiceRecord {
+            replicas: match self.services.daemon_nodes.get(&ServiceId(index)) {
                 Some(nodes) => nodes.len() as u16,
                 None => setup.spec.replicas,
             },
@@ -303,20 +304,20 @@ impl World {
         self.request_orchestration(ReplicaId(0), None);
     }
 
-    /// Puts the containers where the scenario says that they are. One that has no room there waits for a node.
+    /// Puts the initial containers on the nodes that the scenario specifies. A container that does not fit becomes pending.
     fn adopt_all(&mut self) {
         let setup = Arc::clone(&self.setup);
         let names: BTreeMap<Arc<str>, NodeId> =
             (0..).map(NodeId).zip(&self.workers).map(|(node, worker)| (worker.name.clone(), node)).gather();
-        for (service, of) in (0..).map(ServiceId).zip(&setup.services) {
-            for (place, name) in (0..).zip(&of.spec.placed_on) {
+        for (service, service_setup) in (0..).map(ServiceId).zip(&setup.services) {
+            for (index, name) in (0..).zip(&service_setup.spec.placed_on) {
                 let node = names.get(name.as_str()).copied();
-                let replica = match (of.is_daemon(), node) {
+                let replica = match (service_setup.is_daemon(), node) {
                     (true, Some(node)) => node.0 + 1,
-                    (true, None) => continue, // it is made with the others that are missing
-                    (false, _) => place + 1,
+                    (true, None) => continue, // the orchestrator creates it along with the other missing containers
+                    (false, _) => index + 1,
                 };
-                let node = node.filter(|node| self.has_capacity(*node, of));
+                let node = node.filter(|node| self.has_capacity(*node, service_setup));
                 let container = self.control_nodes[0].ledger.adopt(service, replica, node);
                 let status = if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
                 self.services.container_info.push(ContainerInfo {
@@ -331,23 +332,23 @@ impl World {
                     self.sync_reservation(ReplicaId(0), container);
                 }
             }
-            if !of.spec.placed_on.is_empty() && self.is_ready(service) {
+            if !service_setup.spec.placed_on.is_empty() && self.is_ready(service) {
                 self.services.metrics[service.index()].ready_at = Some(self.now);
             }
         }
     }
 
-    /// Whether a node can have one more container of a service beside those that were put there.
-    fn has_capacity(&self, node: NodeId, of: &ServiceSetup) -> bool {
+    /// Returns whether one more container of a service fits on `node` with those that it already hosts.
+    fn has_capacity(&self, node: NodeId, service_setup: &ServiceSetup) -> bool {
         let Worker { attributes, agent, own_server, .. } = &self.workers[node.index()];
-        let taken = |name: &String| -> u64 {
+        let used = |name: &String| -> u64 {
             let services = agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);
             services.filter_map(|spec| spec.extended().get(name)).sum()
         };
-        let has = |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
-        own_server.free.fits(&of.demand)
-            && attributes.containers_max.is_none_or(|most| agent.hosted.len() < most as usize)
-            && of.spec.extended().iter().all(|(name, amount)| taken(name) + amount <= has(name))
+        let capacity = |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
+        own_server.free.fits(&service_setup.demand)
+            && attributes.containers_max.is_none_or(|max| agent.hosted.len() < max as usize)
+            && service_setup.spec.extended().iter().all(|(name, amount)| used(name) + amount <= capacity(name))
     }
 
     fn check_update(&self, service: ServiceId) -> Result<(), String> {
@@ -361,7 +362,7 @@ impl World {
         }
     }
 
-    /// Does what an input about containers says; false when it is about something else.
+    /// Handles a container-related `input`. Returns `false` for any other input.
     pub(in crate::world) fn on_service_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         let order = self.services.orders + 1;
         let change = match input {
@@ -388,19 +389,19 @@ impl World {
         true
     }
 
-    /// A container's name; `None` for one that was never recorded.
+    /// Returns the name of `container`, or `None` if it was never recorded.
     pub fn container_name(&self, container: ContainerId) -> Option<String> {
-        let known = self.services.container_info.get(container.index())?;
-        Some(self.replica_name(known.service, known.replica))
+        let info = self.services.container_info.get(container.index())?;
+        Some(self.replica_name(info.service, info.replica))
     }
 
-    /// The name of a container of a service.
+    /// Returns the name of the container with number `replica` in `service`.
     #[doc(hidden)]
     pub fn replica_name(&self, service: ServiceId, replica: u16) -> String {
         format!("{}-{replica}", self.service_name(service))
     }
 
-    /// A service's name.
+    /// Returns the name of `service`.
     pub fn service_name(&self, service: ServiceId) -> String {
         let setup = self.setup.services.get(service.index());
         setup.map_or_else(|| service.to_string(), |setup| setup.spec.name.clone())

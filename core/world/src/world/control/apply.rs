@@ -1,8 +1,7 @@
 //! Log replication and application: commands enter the log of a leader in batches, and every replica applies what is
 //! committed to its ledger.
 //!
-//! Why a command was proposed does not enter the log; it waits beside it by index and term, so that the event that tells
-//! of the record has its reason and its cause, whichever node led by then.
+//! The reason for proposing a command is not part of the log. It is stored separately by index and term, so that the event for the applied command has its reason and cause, whichever node is the leader by then.
 
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::world::control::node::{Draft, ProposalReason, Replica};
@@ -16,11 +15,11 @@ use switchyard_base::pending::Rank;
 use switchyard_consensus::{Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term};
 use switchyard_trace::trace::{AnySink, Candidate, DecisionReason, EventKind, Rule, Site};
 
-/// How long drafts wait before they are offered again to a leader that would not take them.
+/// The delay before drafts (commands queued for proposal) that the protocol refused are proposed again.
 const REFUSED_RETRY: Duration = Duration::from_millis(20);
 
 impl Replica {
-    /// The request for the drafts that the protocol has not been given, and the cause of the first.
+    /// Returns the request that proposes all drafts not yet passed to the protocol, and the cause of the first one.
     fn proposals(&self) -> (Request<Command, Arc<Ledger>>, Option<Seq>) {
         let proposal =
             |(id, draft): (_, &Draft)| Proposal { id, stamp: draft.reason.context.stamp, command: draft.command };
@@ -44,8 +43,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        for (place, entry) in entries.iter().enumerate() {
-            let index = first.plus(place);
+        for (offset, entry) in entries.iter().enumerate() {
+            let index = first.plus(offset);
             let node = &mut self.control_nodes[control.index()];
             if let Some(replica) = &mut node.replica {
                 replica.applied = index;
@@ -75,36 +74,36 @@ impl World {
         }
     }
 
-    /// Whether an entry is applied for the first time anywhere.
+    /// Returns whether no node has applied the entry at `index` before.
     #[inline]
     fn is_first_apply(&self, index: Index) -> bool {
         self.replicated_plane.as_ref().is_some_and(|plane| index > plane.last_applied)
     }
 
-    /// Passes over an entry that changes nothing in the ledger.
+    /// Marks an entry that does not change the ledger as applied.
     fn skip_entry(&mut self, index: Index) {
         if let Some(plane) = &mut self.replicated_plane {
             plane.last_applied = plane.last_applied.max(index);
         }
     }
 
-    /// If an entry is applied for the first time anywhere: why it was proposed.
+    /// Marks the entry as applied and returns the reason for its proposal, or returns `None` if a node has applied it before.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn observe(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
+    /*>>record_first_apply*/ fn observe(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
         let plane = self.replicated_plane.as_mut().filter(|plane| index > plane.last_applied)?;
         plane.last_applied = index;
-        // Other proposals for this place are lost. Those of later terms go with the next entry.
-        plane.proposal_reasons.remove_while(|place| place < (index, term));
+        // Other proposals for this index have lost. Those of later terms are removed with the next entry.
+        plane.proposal_reasons.remove_while(|position| position < (index, term));
         Some(
             plane
                 .proposal_reasons
-                .pop_first_if(|place| place == (index, term))
+                .pop_first_if(|position| position == (index, term))
                 .map(|(_, reason)| reason)
                 .unwrap_or_default(),
         )
     }
 
-    /// Acts on a command that a node has applied, where it is the first to do so or serves.
+    /// Acts on a command that a node has applied, if the node is the first to apply it or is the serving leader.
     #[inline(never)]
     fn on_applied(
         &mut self,
@@ -116,14 +115,14 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let serving = self.control_nodes[control.index()].serving;
-        let mut proposal_contexts = ProposalContext::default();
+        let mut context = ProposalContext::default();
         if let Some(reason) = self.observe(index, term) {
             let mut outcome = outcome;
             if let Some(plane) = &mut self.replicated_plane {
                 if let Some(probe) = &mut plane.probe {
                     probe.costs.commands += 1;
                 }
-                // Where a disk lied, a task may be recorded anew whose first record is lost: it is told once.
+                // If a disk lost acknowledged writes, a task may be recorded a second time. Report it only once.
                 if matches!(command, Command::Submit { .. }) && plane.ledger.knows(command) {
                     outcome = Outcome::Ignored;
                 }
@@ -132,20 +131,20 @@ impl World {
                 }
             }
             cause = reason.context.cause.or(cause);
-            proposal_contexts = ProposalContext { cause, stamp, ..reason.context };
+            context = ProposalContext { cause, stamp, ..reason.context };
             if sink.on {
-                proposal_contexts.why =
-                    proposal_contexts.why.or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
+                context.why =
+                    context.why.or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
                 self.restore_candidates(reason.candidates);
                 self.decision = reason.decision;
             }
-            cause = self.note_command(control, command, outcome, proposal_contexts, sink).or(cause);
+            cause = self.note_command(control, command, outcome, context, sink).or(cause);
         }
         if serving {
             if let Command::Write { .. } = command {
                 self.note_write_answered((index, term));
             }
-            self.follow_command(control, command, outcome, proposal_contexts, cause, sink);
+            self.follow_command(control, command, outcome, context, cause, sink);
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
                 self.undo_assignment(control, task, node, cause, sink);
             }
@@ -157,9 +156,9 @@ impl World {
         }
     }
 
-    /// Something is to be recorded: it waits until everything of this instant has happened.
+    /// Queues `command` as a draft, which is proposed after all other events of this instant.
     #[inline(never)]
-    pub(in crate::world) fn add_draft(&mut self, control: ReplicaId, command: Command, context: ProposalContext) {
+    /*>>queue_proposal*/ pub(in crate::world) fn add_draft(&mut self, control: ReplicaId, command: Command, context: ProposalContext) {
         let reason = ProposalReason { context, candidates: self.take_candidates(), decision: self.decision.take() };
         let node = &mut self.control_nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
@@ -169,7 +168,7 @@ impl World {
         node.dispatcher.needs_decision = true;
     }
 
-    /// Takes what the last decision compared, to keep it until its command is recorded.
+    /// Takes the candidates of the last decision, to keep them until its command is recorded.
     #[inline]
     fn take_candidates(&mut self) -> Vec<Candidate> {
         match &mut self.replicated_plane {
@@ -180,12 +179,12 @@ impl World {
         }
     }
 
-    /// Makes these the candidates of the next event.
+    /// Sets the candidates that the next event reports.
     #[inline]
-    fn restore_candidates(&mut self, compared: Vec<Candidate>) {
+    fn restore_candidates(&mut self, candidates: Vec<Candidate>) {
         self.candidates.clear();
-        if let Some(plane) = self.replicated_plane.as_mut().filter(|_| !compared.is_empty()) {
-            plane.spare_lists.push(std::mem::replace(&mut self.candidates, compared));
+        if let Some(plane) = self.replicated_plane.as_mut().filter(|_| !candidates.is_empty()) {
+            plane.spare_lists.push(std::mem::replace(&mut self.candidates, candidates));
         }
     }
 
@@ -200,19 +199,19 @@ impl World {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.next_unproposed = replica.next_draft;
         self.step_on_request(control, request, cause, sink);
-        // What was refused, as during a transfer, is offered again later.
+        // Drafts that were refused, as during a leadership transfer, are proposed again later.
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         if replica.next_unproposed < replica.next_draft {
             self.event_queue.push(self.now + REFUSED_RETRY, Rank::Timer, Timer::RetryDrafts(control));
         }
     }
 
-    /// Offers what was refused again.
+    /// Schedules another attempt to propose the refused drafts.
     #[inline(never)]
     pub(in crate::world) fn on_retry_drafts(&mut self, control: ReplicaId) {
         let node = &mut self.control_nodes[control.index()];
-        let well = node.replica.as_ref().is_some_and(|replica| replica.is_healthy());
-        node.dispatcher.needs_decision |= node.serving && well;
+        let is_healthy = node.replica.as_ref().is_some_and(|replica| replica.is_healthy());
+        node.dispatcher.needs_decision |= node.serving && is_healthy;
     }
 
     pub(in crate::world) fn on_response(
@@ -222,12 +221,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let read = match *response {
+        let request_id = match *response {
             Response::ReadAt { id, .. } | Response::NotLeader { id, .. } | Response::Refused { id, .. } => id.0,
             _ => 0,
         };
-        if let Some(place) = read.checked_sub(FIRST_READ_ID) {
-            return self.on_read(control, place as usize, response, cause, sink);
+        if let Some(read_id) = request_id.checked_sub(FIRST_READ_ID) {
+            return self.on_read(control, read_id as usize, response, cause, sink);
         }
         let Some(plane) = &mut self.replicated_plane else { return };
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
@@ -244,20 +243,20 @@ impl World {
         }
     }
 
-    /// A read was answered, or refused.
+    /// Reports that a read was answered or refused, and counts it if it was stale.
     fn on_read(
         &mut self,
         control: ReplicaId,
-        place: usize,
+        read_id: usize,
         response: &Response,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let recorded =
-            self.replicated_plane.as_ref().and_then(|plane| plane.read_indices.get(place)).map_or(0, |index| index.0);
+            self.replicated_plane.as_ref().and_then(|plane| plane.read_indices.get(read_id)).map_or(0, |index| index.0);
         let kind = match *response {
             Response::ReadAt { index, .. } => {
-                // What the copy has is what the client sees, which may be more than the read has to see.
+                // The client sees the replica's applied state, which may be newer than the read requires.
                 let applied =
                     self.control_nodes[control.index()].replica.as_ref().map_or(index, |replica| replica.applied);
                 let index = applied.max(index).0;

@@ -1,9 +1,6 @@
 //! A control node's disk that corrupts entries of the log, and what the node does when it reads them at its restart.
 //!
-//! The reactions are those that Ganesan et al. found in use ("Redundancy Does Not Imply Fault Tolerance", FAST 2017):
-//! believing the data, crashing, and truncating; and the one of Alagappan et al. ("Protocol-Aware Recovery for
-//! Consensus-Based Storage", FAST 2018), which is in `repair`. As there, an entry's index and term are stored apart
-//! from it and stay readable. Only Raft's storage is corrupted, and of it only the entries after the snapshot.
+//! Three reactions are those that Ganesan et al. found in real systems ("Redundancy Does Not Imply Fault Tolerance", FAST 2017): trusting the data, crashing, and truncating. The fourth, in `repair`, is from Alagappan et al. ("Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). As in that paper, an entry's index and term are stored separately and stay readable. Only Raft's storage is corrupted, and only the entries after its snapshot.
 
 use crate::ledger::{Command, Ledger};
 use crate::view::DiskFigures;
@@ -16,20 +13,20 @@ use switchyard_consensus::{AnyStorage, Entry, Index, Payload, Stamp, Term, raft}
 use switchyard_scenario::{Checksums, Disks};
 use switchyard_trace::trace::{AnySink, DiskEvent, EventKind, Site};
 
-/// The most corrupted entries on one disk.
+/// The maximum number of corrupted entries on one disk.
 const DAMAGED_MAX: usize = 64;
 
 pub(super) type RaftStorage = raft::Storage<Command, Arc<Ledger>>;
 
-/// An entry by its index and term, which name it in every log.
+/// The index and term of an entry, which identify it in every log.
 pub(in crate::world) type EntryId = (Index, Term);
 
-/// The last entry that the snapshot contains.
+/// Returns the index of the last entry that the snapshot contains.
 pub(super) fn snapshot_index(storage: &RaftStorage) -> Index {
     storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index)
 }
 
-/// Gives one entry of the log another content.
+/// Replaces the log entry at `index`, keeping the later entries.
 pub(super) fn overwrite(storage: &mut RaftStorage, index: Index, entry: &Entry<Command>) {
     let later = (index.0 + 1..).map_while(|later| storage.log.get(Index(later)));
     let entries = std::iter::once(entry).chain(later).cloned().collect();
@@ -41,10 +38,10 @@ impl Disk {
         if let AnyStorage::Raft(storage) = &self.storage { Some(storage) } else { None }
     }
 
-    /// The entry so many before the last, or the first after the snapshot; `None` when it cannot be corrupted.
-    pub fn corruptible_entry(&self, back: u32) -> Option<EntryId> {
+    /// Returns the entry that is `from_end` positions before the last, but no earlier than the first after the snapshot. Returns `None` if it cannot be corrupted.
+    pub fn corruptible_entry(&self, from_end: u32) -> Option<EntryId> {
         let storage = self.raft()?;
-        let index = Index(storage.log.last_index().0.saturating_sub(back.into())).max(snapshot_index(storage).next());
+        let index = Index(storage.log.last_index().0.saturating_sub(from_end.into())).max(snapshot_index(storage).next());
         let id = (index, storage.log.get(index)?.term);
         (self.corrupted_entries.len() < DAMAGED_MAX && !self.corrupted_entries.contains(&id)).then_some(id)
     }
@@ -57,7 +54,7 @@ impl Disk {
             .retain(|&(index, term)| index > snapshot_index(storage) && storage.log.matches(index, term));
     }
 
-    /// Puts what a read returns in the place of every damaged entry: a write that no client sent. The original is gone.
+    /// Replaces every corrupted entry with the garbage that reading it yields: a write that no client sent. The original is lost.
     fn garble(&mut self, now: Time) {
         let command = Command::Write { sent: now, letter: Some('?') };
         for (index, term) in self.corrupted_entries.clone() {
@@ -68,12 +65,12 @@ impl Disk {
 }
 
 impl World {
-    /// The scenario's `disks`, or the defaults.
+    /// Returns the scenario's `disks` settings, or the defaults.
     pub(in crate::world) fn disks(&self) -> Disks {
         self.replicated_plane.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
     }
 
-    /// Counts and tells an event about corrupted data, and returns the cause of what follows.
+    /// Counts and emits an event about corrupted data, and returns it for use as the cause of later events.
     #[inline(never)]
     pub(in crate::world) fn note_disk_event(
         &mut self,
@@ -94,7 +91,7 @@ impl World {
         self.emit(sink, site, cause, EventKind::Disk(event))
     }
 
-    /// `None` in a scenario without `disks`.
+    /// Returns the disk corruption metrics, or `None` in a scenario without `disks`.
     pub(in crate::world) fn disk_metrics(&self) -> Option<DiskFigures> {
         let plane = self.replicated_plane.as_ref().filter(|plane| plane.disks.is_some())?;
         let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_ref());
@@ -103,15 +100,15 @@ impl World {
     }
 
     #[inline(never)]
-    pub(in crate::world) fn corrupt_disk(&mut self, control: ReplicaId, back: u32, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn corrupt_disk(&mut self, control: ReplicaId, from_end: u32, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let disk = &mut replica.disk;
-        let Some(id) = disk.corruptible_entry(back) else { return };
+        let Some(id) = disk.corruptible_entry(from_end) else { return };
         disk.corrupted_entries.insert(disk.corrupted_entries.partition_point(|other| *other < id), id);
         self.note_disk_event(Site::Control(control), DiskEvent::EntryCorrupted { index: id.0.0 }, None, sink);
     }
 
-    /// Restarts a node whose disk has corrupted entries, as far as its reaction lets it.
+    /// Restarts a node whose disk has corrupted entries, unless its configured reaction to a failed checksum keeps it down.
     #[inline(never)]
     pub(in crate::world) fn restart_corrupted(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let site = Site::Control(control);
@@ -144,7 +141,7 @@ impl World {
         }
     }
 
-    /// Cuts the entries from `index` on off the log of a node that is down.
+    /// Removes the entries at and after `index` from the log of a node that is down.
     pub(super) fn truncate_log(
         &mut self,
         control: ReplicaId,

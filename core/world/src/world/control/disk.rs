@@ -1,9 +1,6 @@
-//! A control node's disk: the writes that it reports as durable and, while it lies, those that really are.
+//! A control node's disk: the writes that it reports as durable and, for a faulty disk, the writes that really are.
 //!
-//! A protocol acts on what the disk says. A disk that lies says that a write is durable and keeps the last ones in a cache that
-//! a crash takes away: a vote, or an entry that the leader counted on, is gone although it was promised. That is outside
-//! of what protocols are made for ("state ... updated on stable storage before responding", paper figure 2), so a promise may be
-//! broken afterwards, and the run says which one.
+//! A protocol trusts the disk's acknowledgements. A "lying" disk acknowledges writes as durable while the latest ones are only in a cache that a crash erases, so an acknowledged vote or log entry can disappear. That is outside the protocols' fault model ("state ... updated on stable storage before responding", figure 2 of the Raft paper), so a safety property may be violated afterwards, and the run reports which one.
 
 use crate::world::control::corruption::{EntryId, RaftStorage};
 use crate::world::control::host::{Process, Storage, Write};
@@ -13,32 +10,32 @@ use switchyard_consensus::{AnyStorage, Protocol as _};
 
 #[derive(Clone)]
 pub(in crate::world) struct Disk {
-    /// What the node was told is durable.
+    /// The storage state that the disk has reported as durable.
     pub storage: Storage,
-    /// True while it takes no writes.
+    /// Whether the disk is full and accepts no writes.
     pub full: bool,
-    /// How long it takes to make a write durable, or to say so.
+    /// The time that the disk takes to report a write as durable.
     pub sync_time: Duration,
     unsynced: Option<Box<UnsyncedWrites>>,
-    /// Writes that it had called durable, and lost.
+    /// The number of writes that were reported as durable and then lost.
     pub lost_writes: u32,
-    /// Entries that it has corrupted, ascending. `storage` changes when they are read.
+    /// The corrupted entries, in ascending order. `storage` changes only when they are read.
     pub corrupted_entries: Vec<EntryId>,
-    /// Corrupted entries that were read and believed.
+    /// The number of corrupted entries that were read and accepted as valid.
     pub misread: u32,
-    /// Entries that were cut off at a failed checksum, without asking whether they were committed.
+    /// The number of entries that were truncated after a failed checksum, regardless of whether they were committed.
     pub truncated: u64,
 }
 
-/// What a disk that lies has besides.
+/// The additional state of a lying disk.
 #[derive(Clone)]
 struct UnsyncedWrites {
-    /// The most writes that are not durable.
+    /// The maximum number of acknowledged writes that are not durable.
     max: usize,
-    /// What really is.
+    /// The storage state that survives a crash.
     durable: Storage,
-    /// What was only said to be, oldest first. Invariant: after these, `durable` is `storage`; at most `max`.
-    claimed: VecDeque<Write>,
+    /// The writes that were acknowledged but are not durable, oldest first. Invariant: there are at most `max`, and applying them to `durable` gives `Disk::storage`.
+    /*>>cached*/ claimed: VecDeque<Write>,
 }
 
 impl Disk {
@@ -55,11 +52,11 @@ impl Disk {
         }
     }
 
-    /// Takes a write, and says that it is durable.
+    /// Applies `write`, which the node then treats as durable.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn write(&mut self, write: Write) {
-        if let Some(lie) = &mut self.unsynced {
-            lie.buffer_write(&write);
+        if let Some(unsynced) = &mut self.unsynced {
+            unsynced.buffer_write(&write);
         }
         Process::write(&mut self.storage, write);
         if !self.corrupted_entries.is_empty() {
@@ -67,9 +64,9 @@ impl Disk {
         }
     }
 
-    /// Changes Raft's storage in place while its node is down, when the disk owes nothing.
+    /// Changes Raft's storage in place. The node must be down, so that there are no unsynced writes.
     pub(super) fn rewrite(&mut self, change: &dyn Fn(&mut RaftStorage)) {
-        let durable = self.unsynced.as_mut().map(|lie| &mut lie.durable);
+        let durable = self.unsynced.as_mut().map(|unsynced| &mut unsynced.durable);
         for storage in std::iter::once(&mut self.storage).chain(durable) {
             if let AnyStorage::Raft(storage) = storage {
                 change(storage);
@@ -78,7 +75,7 @@ impl Disk {
         self.forget_replaced();
     }
 
-    /// From here on the last `writes` are never durable, whatever it says; with 0 it writes what it owes and is honest.
+    /// Makes the disk keep its last `writes` writes unsynced although it acknowledges them. A value of 0 syncs everything and restores correct behaviour.
     pub fn set_unsynced_max(&mut self, writes: u32) {
         let max = writes as usize;
         match &mut self.unsynced {
@@ -88,38 +85,38 @@ impl Disk {
             }
             None => {}
             Some(_) if max == 0 => self.unsynced = None,
-            Some(lie) => {
-                lie.max = max;
-                lie.sync_excess();
+            Some(unsynced) => {
+                unsynced.max = max;
+                unsynced.sync_excess();
             }
         }
     }
 
-    /// What a crash would leave.
+    /// Returns the storage state that would survive a crash.
     pub fn durable(&self) -> &Storage {
-        self.unsynced.as_ref().map_or(&self.storage, |lie| &lie.durable)
+        self.unsynced.as_ref().map_or(&self.storage, |unsynced| &unsynced.durable)
     }
 
-    /// How many writes it may owe; 0 while it is honest.
+    /// Returns the maximum number of unsynced writes, which is 0 for a correct disk.
     pub fn unsynced_max(&self) -> u32 {
-        self.unsynced.as_ref().map_or(0, |lie| lie.max as u32)
+        self.unsynced.as_ref().map_or(0, |unsynced| unsynced.max as u32)
     }
 
-    /// How many it owes now.
+    /// Returns the current number of acknowledged but unsynced writes.
     pub fn unsynced_count(&self) -> u32 {
-        self.unsynced.as_ref().map_or(0, |lie| lie.claimed.len() as u32)
+        self.unsynced.as_ref().map_or(0, |unsynced| unsynced.claimed.len() as u32)
     }
 
-    /// The node crashed: what was only said to be durable is gone. How many writes that are.
+    /// Discards the unsynced writes, as a crash does, and returns their number.
     pub fn crash(&mut self) -> u32 {
-        let owed = self.unsynced_count();
-        if let Some(lie) = self.unsynced.as_mut().filter(|_| owed > 0) {
-            lie.claimed.clear();
-            self.storage = lie.durable.clone();
+        let lost = self.unsynced_count();
+        if let Some(unsynced) = self.unsynced.as_mut().filter(|_| lost > 0) {
+            unsynced.claimed.clear();
+            self.storage = unsynced.durable.clone();
             self.forget_replaced();
         }
-        self.lost_writes += owed;
-        owed
+        self.lost_writes += lost;
+        lost
     }
 }
 
@@ -130,7 +127,7 @@ impl UnsyncedWrites {
         self.sync_excess();
     }
 
-    /// Makes the oldest durable, down to as many as it may owe.
+    /// Makes the oldest writes durable until at most `max` are unsynced.
     fn sync_excess(&mut self) {
         while self.claimed.len() > self.max {
             let Some(write) = self.claimed.pop_front() else { return };
@@ -159,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crash_takes_the_last_writes_of_a_disk_that_lies() {
+    fn crash_loses_the_unsynced_writes() {
         let mut disk = Disk::new(Duration::ZERO);
         disk.write(vote(1));
         disk.write(append(1));
@@ -175,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_durable_before_it_lied_stays() {
+    fn crash_keeps_writes_from_before_the_fault() {
         let mut disk = Disk::new(Duration::ZERO);
         disk.write(append(1));
         disk.set_unsynced_max(8);
@@ -184,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn an_honest_disk_has_written_what_it_owed() {
+    fn ending_the_fault_syncs_all_writes() {
         let mut disk = Disk::new(Duration::ZERO);
         disk.set_unsynced_max(8);
         disk.write(append(1));

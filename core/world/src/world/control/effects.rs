@@ -1,12 +1,10 @@
 //! Effects: calls a replica's handlers, and performs what they request.
 //!
-//! Effects are performed in order. Committed entries change the node's ledger; the first time that an entry is applied anywhere,
-//! the world takes note of it, and a node that serves sees to what follows.
+//! Effects are performed in order. Committed entries change the node's ledger. The first time that any node applies an entry, the world updates its metrics and trace, and the serving leader performs the command's side effects.
 //!
-//! Nothing here calls the protocol while effects are being performed: commands that come of applied entries wait as
-//! drafts until everything of this instant has happened, and then enter the log as one batch.
+//! Nothing here calls the protocol while effects are being performed. Commands that result from applied entries are queued as drafts until all events of this instant have happened, and then enter the log as one batch.
 //!
-//! The generic functions are compiled for each protocol. They are kept out of line, since a run needs only those of its own.
+//! The generic functions are compiled once per protocol. They are not inlined, because a run needs only those of its own protocol.
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::host::{Message, Process};
@@ -24,7 +22,7 @@ use switchyard_consensus::{
 };
 use switchyard_trace::trace::{AnySink, Site};
 
-/// A protocol over the ledger.
+/// A consensus protocol whose state machine is the ledger.
 pub(in crate::world) trait LedgerProtocol:
     IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>
 {
@@ -56,7 +54,7 @@ impl Host<Process> for Step<'_, '_> {
 }
 
 impl ControlNode {
-    /// Its replica, while it is up.
+    /// Returns the node's protocol instance, if the node is up.
     #[inline]
     fn hosted<P: Member<Any = Process>>(&mut self) -> Option<&mut Hosted<P>> {
         P::hosted(self.replica.as_mut()?.process.as_mut()?)
@@ -64,11 +62,12 @@ impl ControlNode {
 }
 
 impl World {
-    /// A replica handles the message of a peer.
+    /// Lets the replica of `control` handle a message from its peer `from`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn step_on_message(
         &mut self,
-        [from, control]: [ReplicaId; 2],
+        from: ReplicaId,
+control: ReplicaId,
         message: Message,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
@@ -76,12 +75,12 @@ impl World {
         Process::host_message(Step { world: self, control, cause, sink }, from, message);
     }
 
-    /// A replica handles a timer that has fired.
+    /// Lets the replica of `control` handle a timer that has fired.
     pub(super) fn step_on_timer(&mut self, control: ReplicaId, timer: AnyTimer, sink: &mut AnySink<'_>) {
         Process::host_timer(Step { world: self, control, cause: None, sink }, timer);
     }
 
-    /// A replica handles a request.
+    /// Lets the replica of `control` handle a request.
     pub(in crate::world) fn step_on_request(
         &mut self,
         control: ReplicaId,
@@ -121,7 +120,7 @@ impl World {
         }
     }
 
-    /// Empties an outbox: notes and timers at once; the rest now, or once what was written before it is durable.
+    /// Performs the effects in `out`. Trace notes and timers take effect at once, and the others as soon as all earlier writes are durable.
     #[inline]
     pub(super) fn perform<P: LedgerProtocol>(
         &mut self,
@@ -130,46 +129,46 @@ impl World {
         mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let mut writes = false;
-        let mut responds = false;
-        let mut has_rest = false;
+        let mut has_writes = false;
+        let mut has_responses = false;
+        let mut has_deferrable = false;
         for effect in out.effects() {
             match *effect {
                 Effect::Note(note) if !note.is_news() => {}
                 Effect::Note(note) => {
-                    let noted = self.emit_note(sink, Site::Control(control), cause, &P::any_note(note));
+                    let event = self.emit_note(sink, Site::Control(control), cause, &P::any_note(note));
                     if note.leads_on() {
-                        cause = Some(noted);
+                        cause = Some(event);
                     }
                 }
                 Effect::SetTimer { timer, min, max } => self.set_timer::<P>(control, timer, min, max),
                 Effect::CancelTimer(timer) => self.cancel_timer(control, P::any_timer(timer)),
                 Effect::Persist(_) => {
-                    writes = true;
-                    has_rest = true;
+                    has_writes = true;
+                    has_deferrable = true;
                 }
                 Effect::Respond(_) => {
-                    responds = true;
-                    has_rest = true;
+                    has_responses = true;
+                    has_deferrable = true;
                 }
-                _ => has_rest = true,
+                _ => has_deferrable = true,
             }
         }
         self.check_leadership(control, cause, sink);
-        let Some(replica) = self.control_nodes[control.index()].replica.as_ref().filter(|_| has_rest) else {
+        let Some(replica) = self.control_nodes[control.index()].replica.as_ref().filter(|_| has_deferrable) else {
             return out.clear();
         };
-        if writes && let Some(probe) = self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
+        if has_writes && let Some(probe) = self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
             probe.costs.disk_writes += 1;
         }
         let is_queued = !replica.held_effects.is_empty() && !out.effects().iter().all(is_transfer_refusal);
-        if is_queued || writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
+        if is_queued || has_writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
             let mut held = HeldEffects { due: self.now, effects: Outbox::without_notes(), cause };
             P::forward_effects(out, &mut held.effects);
             self.send_early_messages(control, &mut held, sink);
             return self.hold_for_disk(control, held);
         }
-        if responds {
+        if has_responses {
             self.respond(control, out, cause, sink);
         }
         self.execute_effects(control, out, cause, sink);
@@ -192,7 +191,7 @@ impl World {
         }
     }
 
-    /// One write comes after the other, and what comes after a write waits for it.
+    /// Queues effects until the disk has synced. Writes are sequential, and every later effect waits for them.
     #[inline(never)]
     fn hold_for_disk(&mut self, control: ReplicaId, mut held: HeldEffects) {
         let Some(replica) = &self.control_nodes[control.index()].replica else { return };
@@ -209,7 +208,7 @@ impl World {
         self.event_queue.push(due, Rank::Timer, Timer::Synced(control));
     }
 
-    /// A disk has made something durable.
+    /// Performs the held effects whose writes have become durable.
     #[inline(never)]
     pub(in crate::world) fn on_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let is_ready = |world: &Self| {
@@ -217,8 +216,8 @@ impl World {
         };
         let was_ready = is_ready(self);
         while let Some(replica) = &mut self.control_nodes[control.index()].replica {
-            let writes = !replica.paused && !replica.disk.full;
-            let Some(mut held) = replica.held_effects.pop_front_if(|held| writes && held.due <= self.now) else {
+            let can_write = !replica.paused && !replica.disk.full;
+            let Some(mut held) = replica.held_effects.pop_front_if(|held| can_write && held.due <= self.now) else {
                 break;
             };
             self.respond(control, &held.effects, held.cause, sink);
@@ -229,7 +228,7 @@ impl World {
         }
     }
 
-    /// Responses come before [`World::execute_effects`]: where proposals stand is known before what stands there is applied.
+    /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a proposal's log position is known before its entry is applied.
     fn respond<P: Protocol>(
         &mut self,
         control: ReplicaId,
@@ -244,7 +243,7 @@ impl World {
         }
     }
 
-    /// Empties an outbox. Passes over notes, timers and responses, which are done before.
+    /// Drains `out` and performs its effects, except notes, timers and responses, which were handled earlier.
     #[inline]
     fn execute_effects<P: LedgerProtocol>(
         &mut self,
@@ -274,14 +273,14 @@ impl World {
                 Effect::Respond(_) | Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
             }
         }
-        // Nothing is left to drop or to move, and finding that out costs as much as an effect.
+        // Skip the exhausted iterator's destructor: it has nothing to drop or move, yet costs as much as an effect.
         std::mem::forget(effects);
         if let Some(request) = snapshot {
             self.step_on_request(control, request, cause, sink);
         }
     }
 
-    /// Sets a timer, in place of a pending one of its name.
+    /// Sets `timer` to a random delay between `min` and `max`, replacing a pending timer of the same kind.
     #[inline(never)]
     pub(super) fn set_timer<P: LedgerProtocol>(
         &mut self,
@@ -293,10 +292,9 @@ impl World {
         let timer = P::any_timer(timer);
         let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut() else { return };
         let span = max.0.saturating_sub(min.0) + 1;
-        let drawn = match self.network.common_seed {
+        let jitter = match self.network.common_seed {
             Some(seed) if timer.alarm() == Alarm::Election => {
-                // Protocols restart their timers at different rates, so a common draw changes only when the timer has run
-                // out or a leader was elected. The losers of an election would otherwise keep their longer timeouts.
+                // Compared protocols must share the same random timeout, but they restart their timers at different rates. So the value changes only when the timer has expired or a leader was elected. Without the latter, the losers of an election would keep their longer timeouts.
                 let is_nominated = self.replicated_plane.as_ref().is_some_and(|plane| plane.is_first_leader_nominated);
                 let elections = self.counts.leaderships.saturating_sub(is_nominated.into());
                 Rng::at(seed, [u64::MAX - u64::from(control.0), elections << 32 | replica.election_timeouts])
@@ -304,25 +302,25 @@ impl World {
             }
             _ => replica.rng.below(span),
         };
-        let after = Self::scale_by_clock(Duration(min.0 + drawn), replica.clock_rate);
-        let due = self.now + after;
+        let delay = Self::scale_by_clock(Duration(min.0 + jitter), replica.clock_rate);
+        let due = self.now + delay;
         let timers = &mut replica.timers;
-        let place =
-            timers.iter().position(|set| set.as_ref().is_none_or(|set| set.timer == timer)).unwrap_or_else(|| {
+        let slot =
+            timers.iter().position(|armed| armed.as_ref().is_none_or(|armed| armed.timer == timer)).unwrap_or_else(|| {
                 timers.push(None);
                 timers.len() - 1
             });
-        let item = Timer::Replica { control, index: place as u16 };
-        if let Some(set) = &mut timers[place] {
-            set.set_at = self.now;
-            set.due = due;
-            set.overdue = false;
-            set.id = self.event_queue.reset(set.id, due, Rank::Timer, item);
+        let item = Timer::Replica { control, index: slot as u16 };
+        if let Some(armed) = &mut timers[slot] {
+            armed.set_at = self.now;
+            armed.due = due;
+            armed.overdue = false;
+            armed.id = self.event_queue.reset(armed.id, due, Rank::Timer, item);
             return;
         }
-        self.event_queue.cancel(take_timer(&mut timers[place..], timer));
+        self.event_queue.cancel(take_timer(&mut timers[slot..], timer));
         let id = self.event_queue.set(due, Rank::Timer, item);
-        timers[place] = Some(ArmedTimer { timer, id, set_at: self.now, due, overdue: false });
+        timers[slot] = Some(ArmedTimer { timer, id, set_at: self.now, due, overdue: false });
     }
 
     fn cancel_timer(&mut self, control: ReplicaId, timer: AnyTimer) {
@@ -339,7 +337,7 @@ fn is_transfer_refusal<P: Protocol>(effect: &Effect<P>) -> bool {
     matches!(effect, Effect::Note(_) | Effect::Respond(Response::Refused { reason: Refusal::Transferring, .. }))
 }
 
-/// Forgets the timer of this name, and returns its entry in the event queue.
+/// Removes `timer` from `timers`, and returns its ID in the event queue.
 fn take_timer(timers: &mut [Option<ArmedTimer>], timer: AnyTimer) -> TimerId {
-    timers.iter_mut().find_map(|set| set.take_if(|set| set.timer == timer)).map_or(TimerId::NONE, |set| set.id)
+    timers.iter_mut().find_map(|armed| armed.take_if(|armed| armed.timer == timer)).map_or(TimerId::NONE, |armed| armed.id)
 }

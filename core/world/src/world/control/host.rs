@@ -1,6 +1,6 @@
 //! The host of the consensus protocol: the state of a replicated control plane, and the start of its replicas.
 //!
-//! The protocol is a value without clock, network, randomness or disk. `effects` gives it those.
+//! The protocol is a pure state machine without a clock, network, randomness or disk. The `effects` module provides them.
 
 use crate::ledger::{Command, Ledger};
 use crate::view::{DiskFigures, ProtocolView};
@@ -28,17 +28,17 @@ pub(in crate::world) type Message = AnyMessage<Command, Arc<Ledger>>;
 pub(in crate::world) type Storage = AnyStorage<Command, Arc<Ledger>>;
 pub(in crate::world) type Write = AnyWrite<Command, Arc<Ledger>>;
 
-/// What a world with a replicated control plane has besides.
+/// The state that a world has only if its control plane is replicated.
 #[derive(Clone)]
 pub(in crate::world) struct ReplicatedPlane {
     pub params: AnyParams,
     pub protocol: ProtocolView,
-    /// There in a scenario with `compare`.
+    /// The client that measures the control plane, in a scenario with `compare`.
     pub probe: Option<Box<Probe>>,
-    /// How long a disk takes.
+    /// The configured time for a disk to make a write durable.
     pub sync_time: Duration,
     pub disks: Option<Disks>,
-    /// Without `down` and `broken`, which are not counted here.
+    /// The disk corruption counters, except `down` and `broken`, which are computed on demand.
     pub disk_counts: DiskFigures,
     pub seed: u64,
     /// Whether the script starts the first campaign, so that the drawn timeouts do not choose the first leader.
@@ -47,31 +47,31 @@ pub(in crate::world) struct ReplicatedPlane {
     pub initial_membership: Membership,
     /// The ledger before the first entry.
     pub initial_ledger: Arc<Ledger>,
-    /// The ledger that is furthest on: with every entry that was applied anywhere.
+    /// The most up-to-date ledger, which has every entry that any node has applied.
     pub ledger: Ledger,
-    /// The last of these entries.
+    /// The index of the last entry that any node has applied.
     pub last_applied: Index,
-    /// Why entries were proposed, for when they are recorded, whichever node records them. By index and term.
+    /// The reasons for proposed entries, by index and term, kept until some node applies the entry.
     pub proposal_reasons: AscendingMap<(Index, Term), ProposalReason>,
-    /// Lists of candidates that reasons have given back, so that a decision allocates none.
+    /// A pool of candidate vectors for reuse, so that a decision does not allocate.
     pub spare_lists: Vec<Vec<Candidate>>,
-    /// Looks at every step of every replica.
+    /// The checker of safety invariants, which runs after every step of every replica.
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
     pub gateway: crate::world::clients::gateway::Gateway,
     /// The replicas that were recovering when availability was last counted.
     pub recovering: ReplicaSet,
-    /// Who is to vote in the end, and how to get there.
+    /// The target voters of the membership change in progress, and the method of the change.
     pub target_voters: Option<(ReplicaSet, ChangeWay)>,
-    /// What was recorded when each read was asked, by its number.
+    /// The last recorded log index at the time that each read was requested, indexed by read.
     pub read_indices: Vec<Index>,
     pub failovers: Box<crate::world::failover::Failovers>,
-    /// By worker.
+    /// The outgoing reports, indexed by worker.
     pub outboxes: Vec<crate::world::workers::reports::ReportOutbox>,
 }
 
 impl World {
-    /// Makes the control nodes of a replicated control plane. The workers are there already.
+    /// Creates the control nodes of a replicated control plane. The workers must already exist.
     pub(in crate::world) fn init_control_nodes(&mut self, control: &ControlPolicy, scenario: &Scenario) {
         let Plan::Replicas { nodes, sync: sync_time, sessions, params } = *control.build() else { return };
         let seed = scenario.seed;
@@ -111,9 +111,9 @@ impl World {
         self.schedule_probe();
         self.unwatch_all(ReplicaId(0));
         self.control_nodes.clear();
-        for place in 0..nodes {
+        for index in 0..nodes {
             let region =
-                regions.get(place as usize).map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
+                regions.get(index as usize).map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
             self.add_control(region);
         }
         self.write_logs(&scenario.logs);
@@ -131,19 +131,19 @@ impl World {
         }
     }
 
-    /// What stands on the disks at the start.
+    /// Writes the scenario's initial logs to the disks. `logs` maps a node's name to the terms of its entries.
     fn write_logs(&mut self, logs: &BTreeMap<String, Vec<u64>>) {
-        let Some((latest, plane)) = logs.values().flatten().max().zip(self.replicated_plane.as_ref()) else { return };
+        let Some((latest_term, plane)) = logs.values().flatten().max().zip(self.replicated_plane.as_ref()) else { return };
         for replica in self.control_nodes.iter_mut().filter_map(|node| node.replica.as_mut()) {
             let terms = logs.get(&*replica.name).into_iter().flatten();
             let entries = terms.map(|term| Entry { term: Term(*term), payload: Payload::Noop });
-            if let Some(storage) = Process::with_log(&plane.params, Term(*latest), entries.collect()) {
+            if let Some(storage) = Process::with_log(&plane.params, Term(*latest_term), entries.collect()) {
                 replica.disk.storage = storage;
             }
         }
     }
 
-    /// Adds a control node that is down and no member yet.
+    /// Adds a control node that is down and not yet a member.
     pub(in crate::world) fn add_control(&mut self, region: RegionId) {
         let Some(plane) = &self.replicated_plane else { return };
         let name: Arc<str> = format!("n{}", self.control_nodes.len() + 1).into();
@@ -160,7 +160,7 @@ impl World {
         self.perform(control, &mut out, cause, sink);
     }
 
-    /// Makes the replica of a node from what is on its disk.
+    /// Creates the protocol instance of a node from the contents of its disk.
     fn load_replica(&mut self, control: ReplicaId, out: &mut Outbox<Process>) {
         let Some(plane) = &self.replicated_plane else { return };
         let params = plane.params;
@@ -182,28 +182,28 @@ impl World {
         }
     }
 
-    /// An invariant was violated.
+    /// Emits and counts a violation of a safety invariant, and stores it if it is the first.
     pub(in crate::world) fn report_violation(
         &mut self,
         violation: Violation,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let told = self.emit(sink, Site::Control(violation.replica), cause, EventKind::Broken { violation });
+        let event = self.emit(sink, Site::Control(violation.replica), cause, EventKind::Broken { violation });
         self.counts.violations += 1;
         if self.violation.is_none() {
             self.violation = Some(violation);
-            self.violation_seq = told;
+            self.violation_seq = event;
         }
     }
 
-    /// The node that leads in the latest term, as far as any node that is up knows of itself.
+    /// Returns the node with the highest term among the running nodes that consider themselves leader.
     pub(in crate::world) fn leader(&self) -> Option<ReplicaId> {
-        let leading = |node: &ControlNode| {
+        let leader_term = |node: &ControlNode| {
             let status = node.replica.as_ref()?.process.as_ref()?.status();
             (status.role == Role::Leader).then_some(status.term)
         };
-        let leaders = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| Some((leading(node)?, id)));
+        let leaders = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| Some((leader_term(node)?, id)));
         leaders.max().map(|(_, id)| ReplicaId(id))
     }
 }

@@ -1,11 +1,8 @@
-//! A control node's inbox: read at once, unless the node is paused, slow, or waiting for its disk.
+//! A control node's inbox. Inputs are handled at once, unless the node is paused, slow, or waiting for its disk.
 //!
-//! What it does not read at once waits in its inbox, in order. A slow node takes its time over everything that it
-//! handles, a message or a timer, one after the other; a timer that was reset meanwhile is skipped. A node whose
-//! disk is too far behind reads no more until the disk has caught up.
+//! Inputs that cannot be handled at once wait in the inbox, in order. A slow node handles messages and timers one at a time, each after its processing delay, and skips a timer that was reset in the meantime. A node whose disk is too far behind handles nothing until the disk has caught up.
 //!
-//! Everything is bounded. Into a full inbox nothing gets: a message between control nodes is lost, and one on a connection
-//! is sent again later, like any that is lost.
+//! All queues are bounded, and a full inbox accepts no messages. A message between control nodes is then lost, and one on a reliable connection is retransmitted later, like any lost message.
 
 use crate::world::control::host::Message;
 use crate::world::control::node::Replica;
@@ -18,13 +15,13 @@ use switchyard_base::pending::{Rank, TimerId};
 use switchyard_consensus::{Alarm, Named as _};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
-/// The most messages that wait at one node to be read.
+/// The maximum number of messages in one node's inbox.
 pub(in crate::world) const INBOX_MAX: usize = 1_024;
 
-/// The most handlers whose effects wait for a disk before its node reads no more.
+/// The number of batches of effects waiting for the disk at which a node stops handling inputs.
 const HELD_MAX: usize = 1_024;
 
-/// Something that a node will get to later.
+/// A message or timer that a node will handle later.
 #[derive(Clone)]
 pub(in crate::world) enum DeferredInput {
     Envelope(Envelope),
@@ -38,7 +35,7 @@ pub(in crate::world) enum DeferredInput {
         repair: Box<Repair>,
         cause: Option<Seq>,
     },
-    /// The timer in this place is due, if it is still this one.
+    /// The expiry of the timer in slot `index`. It is ignored unless the slot still holds timer `id`.
     Timer {
         index: u16,
         id: TimerId,
@@ -46,17 +43,17 @@ pub(in crate::world) enum DeferredInput {
 }
 
 impl Replica {
-    /// True when it can handle something.
+    /// Returns whether the replica can handle an input: it is healthy, and its disk is not too far behind.
     pub fn is_ready(&self) -> bool {
         self.is_healthy() && self.held_effects.len() < HELD_MAX
     }
 
-    /// True when the timer in this place is still this one.
-    fn is_set(&self, place: u16, id: TimerId) -> bool {
-        self.timers.get(place as usize).is_some_and(|set| set.is_some_and(|set| set.id == id))
+    /// Returns whether `slot` still holds the timer `id`.
+    fn is_set(&self, slot: u16, id: TimerId) -> bool {
+        self.timers.get(slot as usize).is_some_and(|armed| armed.is_some_and(|armed| armed.id == id))
     }
 
-    /// What was set anew while it waited costs no time.
+    /// Drops timers that were reset while they waited from the front of the inbox, so that they cost no processing time.
     fn skip_stale_timers(&mut self) {
         while let Some(&DeferredInput::Timer { index, id }) = self.inbox.front()
             && !self.is_set(index, id)
@@ -65,14 +62,14 @@ impl Replica {
         }
     }
 
-    /// True when it handles at once what reaches it.
+    /// Returns whether the replica handles a new input immediately instead of queueing it.
     fn reads_at_once(&self) -> bool {
         self.is_ready() && self.delay.is_zero() && self.inbox.is_empty()
     }
 }
 
 impl World {
-    /// True when nothing more gets into the inbox there.
+    /// Returns whether the inbox of `site` is full.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn is_inbox_full(&self, site: Site) -> bool {
         match site {
@@ -85,13 +82,13 @@ impl World {
         }
     }
 
-    /// Something reached a control node that is up, and has room for it.
-    pub(in crate::world) fn receive(&mut self, control: ReplicaId, mail: DeferredInput, sink: &mut AnySink<'_>) {
+    /// Handles or queues `input` at a control node, which must be up and have space in its inbox.
+    pub(in crate::world) fn receive(&mut self, control: ReplicaId, input: DeferredInput, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         if replica.reads_at_once() {
-            return self.read(control, mail, sink);
+            return self.read(control, input, sink);
         }
-        replica.inbox.push_back(mail);
+        replica.inbox.push_back(input);
         self.process_inbox(control);
     }
 
@@ -100,7 +97,7 @@ impl World {
         self.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once())
     }
 
-    /// [`World::receive`] for the message of a worker or the gateway. Messages are too large to be wrapped only to be unwrapped.
+    /// Receives a message from a worker or the gateway, like [`World::receive`]. Messages are large, so this avoids wrapping one that is handled at once.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn receive_envelope(
         &mut self,
@@ -115,7 +112,7 @@ impl World {
         }
     }
 
-    /// The same for the message of a peer.
+    /// Receives a protocol message from a peer, like [`World::receive`], without wrapping one that is handled at once.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn receive_packet(
         &mut self,
@@ -126,19 +123,19 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.reads_at_once(control) {
-            self.step_on_message([from, control], message, cause, sink)
+            self.step_on_message(from, control, message, cause, sink)
         } else {
             self.receive(control, DeferredInput::Packet { from, message, cause }, sink)
         }
     }
 
-    fn read(&mut self, control: ReplicaId, mail: DeferredInput, sink: &mut AnySink<'_>) {
-        match mail {
+    /*>>handle_deferred_input*/ fn read(&mut self, control: ReplicaId, input: DeferredInput, sink: &mut AnySink<'_>) {
+        match input {
             DeferredInput::Envelope(Envelope { from, ref body, cause, .. }) => {
                 self.on_control_input(control, from, body, cause, sink)
             }
             DeferredInput::Packet { from, message, cause } => {
-                self.step_on_message([from, control], message, cause, sink);
+                self.step_on_message(from, control, message, cause, sink);
             }
             DeferredInput::Repair { from, repair, cause } => self.on_repair(control, from, *repair, cause, sink),
             DeferredInput::Timer { index, id } => {
@@ -150,17 +147,17 @@ impl World {
         }
     }
 
-    /// A node that is neither frozen nor behind reads what waits; a slow one begins with the first.
+    /// Handles all waiting inputs, unless the node is paused or waiting for its disk. A slow node only starts on the first.
     pub(in crate::world) fn drain_inbox(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         while let Some(replica) = &mut self.control_nodes[control.index()].replica {
             let ready = replica.is_ready() && replica.delay.is_zero();
-            let Some(mail) = replica.inbox.pop_front_if(|_| ready) else { break };
-            self.read(control, mail, sink);
+            let Some(input) = replica.inbox.pop_front_if(|_| ready) else { break };
+            self.read(control, input, sink);
         }
         self.process_inbox(control);
     }
 
-    /// A slow node will be done with the next thing after its delay, unless it is at something already.
+    /// Starts the processing delay for a slow node's next inbox entry, unless the node is busy.
     fn process_inbox(&mut self, control: ReplicaId) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.skip_stale_timers();
@@ -170,22 +167,22 @@ impl World {
         }
     }
 
-    /// A slow node is done with what it was at, and goes on to the next.
+    /// Handles the input whose processing delay has ended at a slow node, and starts on the next.
     #[inline(never)]
     pub(in crate::world) fn on_inbox_done(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.busy_timer = TimerId::NONE;
         if !replica.is_ready() {
-            return; // whatever makes it ready lets it read on
+            return; // processing resumes when the node becomes ready again
         }
         replica.skip_stale_timers();
-        if let Some(mail) = replica.inbox.pop_front() {
-            self.read(control, mail, sink);
+        if let Some(input) = replica.inbox.pop_front() {
+            self.read(control, input, sink);
         }
         self.process_inbox(control);
     }
 
-    /// A control node takes another time over everything that it handles.
+    /// Sets the processing delay of a control node for each message and timer.
     pub(in crate::world) fn slow_control(&mut self, control: ReplicaId, delay: Duration, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.delay = delay;
@@ -194,35 +191,34 @@ impl World {
         self.drain_inbox(control, sink);
     }
 
-    /// A timer of a replica is due.
+    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready.
     #[inline(never)]
     pub(in crate::world) fn on_replica_timer(&mut self, control: ReplicaId, index: u16, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let ready = replica.is_ready();
-        let Some(Some(set)) = replica.timers.get_mut(index as usize) else { return };
-        if set.timer.alarm() == Alarm::Expiry {
+        let Some(Some(armed)) = replica.timers.get_mut(index as usize) else { return };
+        if armed.timer.alarm() == Alarm::Expiry {
             return self.fire(control, index, sink);
         }
         if !replica.delay.is_zero() {
-            replica.inbox.push_back(DeferredInput::Timer { index, id: set.id });
+            replica.inbox.push_back(DeferredInput::Timer { index, id: armed.id });
             return self.process_inbox(control);
         }
         if !ready {
-            set.overdue = true;
+            armed.overdue = true;
             return;
         }
         self.fire(control, index, sink);
     }
 
-    fn fire(&mut self, control: ReplicaId, place: u16, sink: &mut AnySink<'_>) {
+    fn fire(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
-        let Some(set) = replica.timers.get_mut(place as usize).and_then(Option::take) else { return };
-        replica.election_timeouts += u64::from(set.timer.alarm() == Alarm::Election && set.due > set.set_at);
-        self.step_on_timer(control, set.timer, sink);
+        let Some(armed) = replica.timers.get_mut(slot as usize).and_then(Option::take) else { return };
+        replica.election_timeouts += u64::from(armed.timer.alarm() == Alarm::Election && armed.due > armed.set_at);
+        self.step_on_timer(control, armed.timer, sink);
     }
 
-    /// A node goes on that was frozen: it reads what waits, and then the timers fire that were due meanwhile and still
-    /// are.
+    /// Resumes a paused node: handles its waiting inputs, and then fires the timers that expired in the meantime and have not been reset.
     pub(in crate::world) fn catch_up(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.drain_inbox(control, sink);
         self.on_synced(control, sink);
@@ -230,7 +226,7 @@ impl World {
         self.on_retry_drafts(control);
     }
 
-    /// The disk of a node has caught up: so does the node.
+    /// Resumes handling inputs and timers after the node's disk has caught up.
     pub(in crate::world) fn on_disk_ready(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.drain_inbox(control, sink);
         self.fire_overdue(control, sink);
@@ -238,14 +234,14 @@ impl World {
     }
 
     fn fire_overdue(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let overdue = |replica: &Replica| replica.timers.iter().position(|set| set.is_some_and(|set| set.overdue));
-        while let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut().filter(|it| it.is_ready())
-            && let Some(place) = overdue(replica)
+        let overdue = |replica: &Replica| replica.timers.iter().position(|armed| armed.is_some_and(|armed| armed.overdue));
+        while let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut().filter(|replica| replica.is_ready())
+            && let Some(slot) = overdue(replica)
         {
-            if let Some(set) = &mut replica.timers[place] {
-                set.overdue = false;
+            if let Some(armed) = &mut replica.timers[slot] {
+                armed.overdue = false;
             }
-            self.on_replica_timer(control, place as u16, sink);
+            self.on_replica_timer(control, slot as u16, sink);
         }
     }
 }

@@ -5,7 +5,7 @@
 
 use switchyard_base::ids::ReplicaId;
 
-/// How many redirects may lead nowhere before the client asks each node in turn. A few do so in an ordinary failover.
+/// The number of redirects that may end in a timeout before the client tries each node in turn. A few do so in an ordinary failover.
 const DEAD_ENDS_MAX: u32 = 4;
 
 /// The redirects that a client has followed since a leader last served it.
@@ -20,17 +20,17 @@ impl LeaderSearch {
         self.was_redirected = true;
     }
 
-    /// Returns whether so many redirects have led nowhere that the client no longer relies on them.
+    /// Returns whether too many redirects have ended in a timeout for the client to rely on them.
     pub fn distrusts_redirects(&self) -> bool {
         self.dead_ends > DEAD_ENDS_MAX
     }
 
-    /// Returns which of the `nodes` control nodes to ask after a timeout. `next` is the usual choice.
-    pub fn on_timeout(&mut self, next: ReplicaId, nodes: u8) -> ReplicaId {
+    /// Returns which of the `node_count` control nodes to try after a timeout. `next` is the default choice.
+    pub fn on_timeout(&mut self, next: ReplicaId, node_count: u8) -> ReplicaId {
         if !std::mem::take(&mut self.was_redirected) {
             return next;
         }
         self.dead_ends += 1;
-        if self.distrusts_redirects() { ReplicaId((self.dead_ends % u32::from(nodes)) as u8) } else { next }
+        if self.distrusts_redirects() { ReplicaId((self.dead_ends % u32::from(node_count)) as u8) } else { next }
     }
 }

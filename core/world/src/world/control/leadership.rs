@@ -1,12 +1,9 @@
 //! Leadership: a leader starts to serve once it has applied everything that leaders before it may have recorded, and
 //! stops when it steps down.
 //!
-//! A new leader knows only what the ledger says. It makes its dispatcher anew from that: what waits goes back into the
-//! queue, what is given out keeps its place on its node. Then it announces to all sites that it leads, and repeats every
-//! order that is not done, under the same attempt number; a worker that has it already ignores it. So whatever the leader
-//! before had decided and not said is said now, and nothing is given out twice.
+//! A new leader has only the ledger, from which it rebuilds its dispatcher: waiting tasks go back into the queue, and assigned tasks stay on their nodes. It then announces itself to the gateway and all workers, and resends every unfinished order under the same attempt number. A worker ignores an order that it already has. So every decision that the previous leader recorded but did not send is sent now, and nothing is assigned twice.
 //!
-//! A primary that only lacked its lease for a while is no new leader: see `not_serving`.
+//! A primary whose lease merely lapsed for a while is not a new leader: see `not_serving`.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::TaskStatus;
@@ -24,7 +21,7 @@ use switchyard_consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Sta
 use switchyard_trace::trace::{AnySink, Displaced, EventKind, PolicyFamily, RequeueReason, Site};
 
 impl World {
-    /// A dispatcher with nothing in it, under the policies that a node's ledger has in force.
+    /// Creates an empty dispatcher with the policies that are active in the ledger of `control`.
     fn new_dispatcher(&self, control: ReplicaId) -> Dispatcher {
         let ledger = &self.control_nodes[control.index()].ledger;
         let mut policies = self.active_policies.policies.clone();
@@ -47,27 +44,27 @@ impl World {
         }
         let (seed, term) =
             self.replicated_plane.as_ref().map_or((0, Term(0)), |plane| (plane.seed, self.term_of(control)));
-        let chance = |what| Rng::stream(seed, &format!("{what}/{term}"));
+        let rng = |stream| Rng::stream(seed, &format!("{stream}/{term}"));
         Dispatcher::new(
             &policies,
             self.setup.task_graph_info(),
-            BalancerRngs::new(chance("balance"), self.setup.classes.len()),
-            chance("queue"),
+            BalancerRngs::new(rng("balance"), self.setup.classes.len()),
+            rng("queue"),
         )
     }
 
-    /// A dispatcher for a node that does not serve.
-    pub(in crate::world) fn no_dispatcher(&self) -> Dispatcher {
+    /// Creates a placeholder dispatcher for a node that is not the serving leader.
+    /*>>placeholder_dispatcher*/ pub(in crate::world) fn no_dispatcher(&self) -> Dispatcher {
         Dispatcher::new(&self.setup.policies, None, BalancerRngs::new(Rng::stream(0, ""), 0), Rng::stream(0, ""))
     }
 
-    /// The latest term that a node has seen; 0 while it is down.
+    /// Returns the latest term that a node has seen, or 0 while it is down.
     pub(in crate::world) fn term_of(&self, control: ReplicaId) -> Term {
         let replica = self.control_nodes[control.index()].replica.as_ref();
         replica.and_then(|replica| replica.process.as_ref()).map_or(Term(0), |process| process.status().term)
     }
 
-    /// A node that serves and does not lead any more, or leads in another term, stops serving.
+    /// Makes a serving node step down if it is no longer the leader of the term in which it began to serve.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn check_leadership(
         &mut self,
@@ -84,7 +81,7 @@ impl World {
         }
     }
 
-    /// The dispatcher stops, and what it wanted recorded is dropped.
+    /// Stops the node's dispatcher and drops its queued proposals.
     #[cold]
     pub(in crate::world) fn step_down(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if !std::mem::take(&mut self.control_nodes[control.index()].serving) {
@@ -98,18 +95,18 @@ impl World {
         let node = &mut self.control_nodes[control.index()];
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
-        let is_lapse = has_leases && replica.is_primary(control);
+        let has_lease_lapsed = has_leases && replica.is_primary(control);
         let choices = NotServing::choices(&node.ledger);
         let term = replica.serving_term;
         let last_index = replica.last_index();
         replica.not_serving =
-            is_lapse.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now, last_index }));
+            has_lease_lapsed.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now, last_index }));
         replica.drafts.remove_while(|_| true);
         replica.next_unproposed = replica.next_draft;
         self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term: term.0 });
     }
 
-    /// A leader has applied everything that leaders before it may have recorded.
+    /// Makes a leader start serving, now that it has applied everything that its predecessors may have recorded.
     #[cold]
     pub(in crate::world) fn start_serving(
         &mut self,
@@ -155,7 +152,7 @@ impl World {
         }
     }
 
-    /// Makes the dispatcher of a node from its ledger.
+    /// Rebuilds the dispatcher of a node from its ledger.
     fn rebuild_dispatcher(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.control_nodes[control.index()].dispatcher = self.new_dispatcher(control);
         if self.batch.is_some() {
@@ -172,7 +169,7 @@ impl World {
         for node in (0..self.workers.len() as u16).map(NodeId) {
             self.watch_node(control, node);
         }
-        // With early binding a waiting task is bound at once, to the room that containers leave.
+        // Restore the containers' reservations first, because early binding immediately assigns waiting tasks to the remaining capacity.
         self.restore_reservations(control);
         let open = self.control_nodes[control.index()].ledger.open();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();
@@ -186,12 +183,12 @@ impl World {
         }
     }
 
-    /// Says again what is given out, and takes away what is given to nodes that are gone.
+    /// Resends the orders for all assigned tasks and placed containers, and takes them away from nodes that are down or removed.
     fn repeat_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let ledger = &self.control_nodes[control.index()].ledger;
-        let given = ledger.open().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
-        let given: Vec<_> = given.filter_map(|(task, record)| Some((task, record.attempt, record.node?))).collect();
-        for (task, attempt, node) in given {
+        let assigned = ledger.open().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
+        let assigned: Vec<_> = assigned.filter_map(|(task, record)| Some((task, record.attempt, record.node?))).collect();
+        for (task, attempt, node) in assigned {
             let record = self.control_nodes[control.index()].ledger.node(node);
             if record.serves() {
                 self.follow_assignment(control, task, attempt, node, cause, sink);
@@ -202,20 +199,20 @@ impl World {
         }
         let containers = self.control_nodes[control.index()].ledger.containers().iter();
         let placed: Vec<_> = containers.filter_map(|(container, record)| Some((container, record.holds()?))).collect();
-        let mut gone = Vec::new();
+        let mut vacated_nodes = Vec::new();
         for (container, node) in placed {
             let record = self.control_nodes[control.index()].ledger.node(node);
             if record.serves() {
                 self.order_container(control, container, cause, sink);
-            } else if !gone.contains(&node) {
-                gone.push(node);
+            } else if !vacated_nodes.contains(&node) {
+                vacated_nodes.push(node);
                 let reason = if record.removed { Displaced::NodeRemoved } else { Displaced::NodeLost };
                 self.displace_all(control, node, reason, cause, sink);
             }
         }
     }
 
-    /// The term under which a node gives orders.
+    /// Returns the term that a node's orders to workers carry, or 0 without replication.
     #[inline]
     pub(in crate::world) fn serving_term(&self, control: ReplicaId) -> u32 {
         if self.replicated_plane.is_none() {
@@ -261,7 +258,7 @@ impl World {
         self.send(Site::Control(control), to, body, cause, sink);
     }
 
-    /// A message from a worker or the gateway arrived at a control node of a replicated control plane.
+    /// Handles a message from a worker or the gateway at a node of a replicated control plane.
     pub(in crate::world) fn on_control_input(
         &mut self,
         control: ReplicaId,
@@ -280,11 +277,11 @@ impl World {
             let leader = leader.filter(|leader| *leader != control);
             // A leader that does not serve yet announces itself when it does.
             if role != Role::Leader {
-                let about = match *body {
+                let redirected_command = match *body {
                     MessageBody::CommandRequest { command, .. } => Some(command),
                     _ => None,
                 };
-                self.send(Site::Control(control), from, MessageBody::Redirect { leader, about }, cause, sink);
+                self.send(Site::Control(control), from, MessageBody::Redirect { leader, about: redirected_command }, cause, sink);
             }
             return;
         }
@@ -302,8 +299,8 @@ impl World {
                 self.record_or_ack(control, Command::Join { node, boot }, ProposalContext::of(cause), sink);
             }
             (Site::Worker(node), MessageBody::Report { task, attempt, corrupted }) => {
-                let proposal_contexts = ProposalContext { corrupted, ..ProposalContext::of(cause) };
-                self.record_or_ack(control, Command::Finish { task, node, attempt }, proposal_contexts, sink);
+                let context = ProposalContext { corrupted, ..ProposalContext::of(cause) };
+                self.record_or_ack(control, Command::Finish { task, node, attempt }, context, sink);
             }
             (Site::Worker(node), MessageBody::ContainerState { container, attempt, state }) => {
                 self.on_container_report(control, node, (container, attempt, state), cause, sink);
@@ -321,7 +318,7 @@ impl World {
         }
     }
 
-    /// The gateway wants something recorded: what it asked for before is answered as the first time.
+    /// Handles the gateway's request to record `command`. A duplicate gets the same answer as the original.
     fn on_gateway_request(
         &mut self,
         control: ReplicaId,
@@ -345,12 +342,12 @@ impl World {
                 self.acknowledge(control, &command, cause, sink);
             }
             Admission::Unknown => self.send_expired(control, stamp.session, cause, sink),
-            // The client has its answer, or will ask again when it has others.
+            // The client already has its answer, or will retry once it has received earlier ones.
             Admission::Stale | Admission::Full => {}
         }
     }
 
-    /// Tells the gateway that its session is closed.
+    /// Notifies the gateway that `session` is closed.
     pub(in crate::world) fn send_expired(
         &mut self,
         control: ReplicaId,
@@ -362,24 +359,24 @@ impl World {
         self.send(Site::Control(control), Site::Gateway, MessageBody::SessionExpired { session, term }, cause, sink);
     }
 
-    /// What changes nothing any more is answered without an entry in the log.
+    /// Proposes `command`, or acknowledges it without a log entry if it is already recorded or stale.
     fn record_or_ack(
         &mut self,
         control: ReplicaId,
         command: Command,
-        proposal_contexts: ProposalContext,
+        context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) {
         let ledger = &self.control_nodes[control.index()].ledger;
         if ledger.knows(&command) {
-            return self.acknowledge(control, &command, proposal_contexts.cause, sink);
+            return self.acknowledge(control, &command, context.cause, sink);
         }
         if let Some(current) = ledger.fences(&command) {
-            let cause = self.note_fenced(control, &command, current, proposal_contexts.cause, sink);
+            let cause = self.note_fenced(control, &command, current, context.cause, sink);
             return self.acknowledge(control, &command, cause, sink);
         }
         if !self.is_repetition(control, &command) {
-            self.propose(control, command, proposal_contexts, sink);
+            self.propose(control, command, context, sink);
         }
     }
 }

@@ -1,5 +1,4 @@
-//! Membership changes of a replicated control plane: step by step through inputs to the leader, or by a simulated
-//! operator who sees a whole change through, across leader changes.
+//! Membership changes of a replicated control plane. They are made step by step through inputs to the leader, or by a simulated operator who drives a whole change to completion, across leader changes.
 
 use crate::world::control::node::Replica;
 use crate::world::{Timer, World};
@@ -10,18 +9,18 @@ use switchyard_consensus::{CONTROL_NODES, Change, Membership, Protocol as _, Rep
 use switchyard_scenario::{ChangeWay, Input};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
-/// How often the operator looks how far a change of members has come, and asks for the next step.
+/// The interval at which the operator checks the progress of a membership change and requests the next step.
 const OPERATOR_INTERVAL: Duration = Duration::from_millis(100);
 
 impl World {
-    /// Whether an input is about members, and then whether it would be taken.
+    /// Checks whether a membership `input` would be accepted. Returns `None` for any other input.
     pub(in crate::world) fn check_membership_input(&self, input: &Input) -> Option<Result<(), String>> {
-        let asked = |name: &str, wanted: fn(&Membership, ReplicaId) -> bool, otherwise: &str| {
+        let require = |name: &str, condition: fn(&Membership, ReplicaId) -> bool, error: &str| {
             let id = self.member(name)?;
             let members = self.members().ok_or("there is no leader")?;
-            if wanted(&members, id) { Ok(()) } else { Err(format!("{name} {otherwise}")) }
+            if condition(&members, id) { Ok(()) } else { Err(format!("{name} {error}")) }
         };
-        let there = |name: &str| match self.control_by_name(name) {
+        let require_exists = |name: &str| match self.control_by_name(name) {
             Some(_) => Ok(()),
             None => Err(format!("there is no control node {name:?}")),
         };
@@ -34,23 +33,23 @@ impl World {
             Input::SetReplicas { voters, .. } if voters.is_empty() => Err("no voting member would be left".to_owned()),
             Input::SetReplicas { voters, .. } => voters.iter().try_for_each(|name| control_index(name).map(drop)),
             Input::AddLearner(name) => {
-                asked(name, |members, id| !members.everybody().contains(id), "is a member already")
+                require(name, |members, id| !members.everybody().contains(id), "is a member already")
             }
             Input::Promote(name) => {
-                there(name).and_then(|()| asked(name, |members, id| !members.voters.contains(id), "votes already"))
+                require_exists(name).and_then(|()| require(name, |members, id| !members.voters.contains(id), "votes already"))
             }
             Input::RemoveMember(name) => {
-                there(name).and_then(|()| asked(name, |members, id| members.everybody().contains(id), "is no member"))
+                require_exists(name).and_then(|()| require(name, |members, id| members.everybody().contains(id), "is no member"))
             }
             _ => return None,
         })
     }
 
-    /// Does what such an input says; false when it is about something else.
+    /// Handles a membership `input`. Returns `false` for any other input.
     pub(in crate::world) fn on_membership_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         let change = |change: fn(ReplicaId) -> Change, name: &str| self.member(name).map(change);
         let change = match input {
-            Input::SetReplicas { voters, way } => return self.set_replicas(voters, *way, sink),
+            Input::SetReplicas { voters, way: method } => return self.set_replicas(voters, *method, sink),
             Input::AddLearner(name) => change(Change::AddLearner, name),
             Input::Promote(name) => change(Change::AddVoter, name),
             Input::RemoveMember(name) => change(Change::Remove, name),
@@ -69,33 +68,33 @@ impl World {
         true
     }
 
-    /// The control node with this name, there or not.
+    /// Returns the ID of the control node called `name`, whether or not the node exists yet.
     fn member(&self, name: &str) -> Result<ReplicaId, String> {
         self.control_by_name(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
     }
 
-    /// The members as the leader has them.
+    /// Returns the membership according to the leader.
     pub(in crate::world) fn members(&self) -> Option<Membership> {
         let replica = self.control_nodes[self.leader()?.index()].replica.as_ref()?;
         replica.process.as_ref().map(|process| process.view().membership)
     }
 
-    /// Makes control nodes until there are so many.
+    /// Creates and starts control nodes until there are `count` of them.
     fn make_controls(&mut self, count: usize, sink: &mut AnySink<'_>) {
-        for made in self.control_nodes.len()..count {
-            let control = ReplicaId(made as u8);
+        for index in self.control_nodes.len()..count {
+            let control = ReplicaId(index as u8);
             self.add_control(self.setup.control_region);
             let cause = self.emit(sink, Site::Control(control), None, EventKind::ReplicaAdded);
             self.boot_replica(control, cause, sink);
         }
     }
 
-    /// Makes the control nodes that are not there, and lets the operator see to the rest.
-    fn set_replicas(&mut self, voters: &[String], way: ChangeWay, sink: &mut AnySink<'_>) -> bool {
+    /// Creates the `voters` that do not exist yet, and starts the operator that changes the membership to them.
+    fn set_replicas(&mut self, voters: &[String], method: ChangeWay, sink: &mut AnySink<'_>) -> bool {
         let goal: ReplicaSet = voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
         self.make_controls(goal.iter().last().map_or(0, |last| last.index() + 1), sink);
         if let Some(plane) = &mut self.replicated_plane {
-            let idle = plane.target_voters.replace((goal, way)).is_none();
+            let idle = plane.target_voters.replace((goal, method)).is_none();
             if idle {
                 self.event_queue.push(self.now, Rank::Timer, Timer::MembershipOperator);
             }
@@ -103,13 +102,13 @@ impl World {
         true
     }
 
-    /// The operator asks the leader for the next step towards the members that are wanted.
+    /// Runs the operator, which asks the leader for the next step towards the target membership.
     #[inline(never)]
     pub(in crate::world) fn on_operator(&mut self, sink: &mut AnySink<'_>) {
-        let Some((goal, way)) = self.replicated_plane.as_ref().and_then(|plane| plane.target_voters) else { return };
+        let Some((goal, method)) = self.replicated_plane.as_ref().and_then(|plane| plane.target_voters) else { return };
         let leader = self.leader().filter(|leader| self.control_nodes[leader.index()].serving);
-        let well = |replica: &&Replica| replica.is_healthy();
-        let replica = leader.and_then(|leader| self.control_nodes[leader.index()].replica.as_deref()).filter(well);
+        let is_healthy = |replica: &&Replica| replica.is_healthy();
+        let replica = leader.and_then(|leader| self.control_nodes[leader.index()].replica.as_deref()).filter(is_healthy);
         let members = replica.and_then(|replica| replica.process.as_ref()).map(|process| process.view().membership);
         if let (Some(leader), Some(members)) = (leader, members) {
             if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
@@ -118,7 +117,7 @@ impl World {
                 }
                 return;
             }
-            if let Some(change) = next_step(goal, way, &members) {
+            if let Some(change) = next_step(goal, method, &members) {
                 let request = Request::Change(RequestId(0), change);
                 self.step_on_request(leader, request, None, sink);
             }
@@ -127,23 +126,23 @@ impl World {
     }
 }
 
-/// The place of the control node with this name, there or not.
+/// Parses a control node name such as `n1` into its index, whether or not the node exists.
 fn control_index(name: &str) -> Result<u8, String> {
-    let place = name.strip_prefix('n').and_then(|place| place.parse::<u8>().ok());
-    let place = place.filter(|place| (1..=CONTROL_NODES as u8).contains(place));
-    place.map(|place| place - 1).ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES}"))
+    let number = name.strip_prefix('n').and_then(|number| number.parse::<u8>().ok());
+    let number = number.filter(|number| (1..=CONTROL_NODES as u8).contains(number));
+    number.map(|number| number - 1).ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES}"))
 }
 
-/// New voters learn first; then they vote, all at once or one after the other; then others leave.
-fn next_step(goal: ReplicaSet, way: ChangeWay, members: &Membership) -> Option<Change> {
+/// Returns the next membership change towards `goal`. New voters join as learners first and are then promoted, all at once or one at a time. The other members are removed last.
+fn next_step(goal: ReplicaSet, method: ChangeWay, members: &Membership) -> Option<Change> {
     if members.is_joint() {
-        return None; // the leader leaves it by itself
+        return None; // the leader leaves the joint configuration by itself
     }
     let missing = goal.difference(members.voters);
     if let Some(new) = missing.difference(members.learners).iter().next() {
         return Some(Change::AddLearner(new));
     }
-    match way {
+    match method {
         ChangeWay::Joint => Some(Change::Joint { voters: goal, learners: ReplicaSet::EMPTY }),
         ChangeWay::Single => match missing.iter().next() {
             Some(new) => Some(Change::AddVoter(new)),

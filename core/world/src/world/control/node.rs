@@ -24,52 +24,52 @@ use switchyard_trace::trace::Candidate;
 #[derive(Clone)]
 pub(in crate::world) struct ControlNode {
     pub ledger: Ledger,
-    /// In use only while this node serves; what it believes is worth nothing otherwise.
+    /// The task dispatcher. Its state is meaningful only while `serving` is set.
     pub dispatcher: Dispatcher,
-    /// True while it leads and its ledger is complete: then its dispatcher decides. With the control plane `none`
-    /// the one node always does.
+    /// Whether the node is the leader and its ledger is up to date, so that its dispatcher makes decisions. Always `true` with the control plane `none`.
     pub serving: bool,
-    /// `None` with the control plane `none`.
+    /// The consensus replica; `None` with the control plane `none`.
     pub replica: Option<Box<Replica>>,
 }
 
-/// What a control node has besides, in a replicated control plane.
+/// The state that a control node has only in a replicated control plane.
 #[derive(Clone)]
 pub(in crate::world) struct Replica {
     pub name: Arc<str>,
     pub region: RegionId,
-    /// `None` while it is down.
+    /// The running protocol instance; `None` while the node is down.
     pub process: Option<Process>,
     pub disk: Disk,
-    /// True from a failed checksum until it starts.
+    /// Whether the node has failed a checksum and has not started since.
     pub halted: bool,
     pub repairing: Option<RepairState>,
-    /// What waits for the disk, oldest first.
+    /// The effects that wait for the disk, oldest first.
     pub held_effects: VecDeque<HeldEffects>,
     pub paused: bool,
-    /// How long it takes over everything that it handles; 0 unless it is slow.
+    /// The processing time for each message and timer; 0 unless the node is slow.
     pub delay: Duration,
-    /// What it has not read yet, oldest first.
+    /// The inputs that the node has not handled yet, oldest first.
     pub inbox: VecDeque<DeferredInput>,
-    /// When a slow node is done with what it is at.
+    /// The timer that ends a slow node's processing of its current input.
     pub busy_timer: TimerId,
-    /// Timers that are set. A place is used again when its timer has fired.
+    /// The slots of the pending timers. A slot is reused after its timer has fired.
     pub timers: Vec<Option<ArmedTimer>>,
-    /// How fast its clock runs, in thousandths.
+    /// The rate of the node's clock, in thousandths.
     pub clock_rate: u32,
     pub rng: Rng,
-    /// How many of its election timeouts ran out.
+    /// The number of election timeouts that have expired.
     pub election_timeouts: u64,
-    /// The term in which it serves, or did last.
+    /// The term in which the node serves as leader, or last did.
     pub serving_term: Term,
-    /// There while it is the primary and does not serve.
+    /// The saved state of a primary that has temporarily stopped serving.
     pub not_serving: Option<Box<NotServing>>,
-    /// What its dispatcher and its clients want recorded, and the log has not taken yet, in order.
+    /// The commands from the dispatcher and from clients that the log has not accepted yet, in order.
     pub drafts: AscendingMap<RequestId, Draft>,
-    /// The number of the next draft, and of the first that was not yet given to the protocol.
+    /// The request ID of the next draft.
     pub next_draft: u64,
+    /// The request ID of the first draft that has not been passed to the protocol.
     pub next_unproposed: u64,
-    /// The last entry that its ledger contains.
+    /// The index of the last entry applied to the node's ledger.
     pub applied: Index,
     /// The commit index at the last snapshot. That snapshot has answered all requests for one up to this index.
     pub commit_at_snapshot: Index,
@@ -96,34 +96,34 @@ pub(in crate::world) struct ArmedTimer {
     pub id: TimerId,
     pub set_at: Time,
     pub due: Time,
-    /// It was due while the node was frozen.
+    /// Whether the timer expired while the node could not handle it, as when paused.
     pub overdue: bool,
 }
 
-/// A command on its way into the log, with its reason.
+/// A command that is queued for proposal, with its reason.
 #[derive(Clone)]
 pub(in crate::world) struct Draft {
     pub command: Command,
     pub reason: ProposalReason,
 }
 
-/// Why a command was proposed.
+/// The context and explanation of a proposed command, for the trace.
 #[derive(Clone, Default)]
 pub(in crate::world) struct ProposalReason {
     pub context: crate::world::control::propose::ProposalContext,
-    /// What the decision compared.
+    /// The candidates that the decision compared.
     pub candidates: Vec<Candidate>,
-    /// What it takes to explain it in full.
+    /// The data needed to explain a placement decision in full.
     pub decision: Option<crate::world::scheduler::explain::PlacementDecision>,
 }
 
 impl ControlNode {
-    /// The one control node of the control plane `none`.
+    /// Creates the only control node of the control plane `none`.
     pub fn standalone(dispatcher: Dispatcher) -> Self {
         Self { ledger: Ledger::default(), dispatcher, serving: true, replica: None }
     }
 
-    /// A node that is down.
+    /// Creates a node of a replicated control plane, initially down.
     pub fn replicated(name: Arc<str>, region: RegionId, dispatcher: Dispatcher, sync: Duration, rng: Rng) -> Self {
         let replica = Replica {
             name,
@@ -164,7 +164,7 @@ impl ControlNode {
         Some(Request::Snapshot { index, state: Arc::new(self.ledger.clone()), bytes: self.ledger.bytes() })
     }
 
-    /// Replaces the ledger by such a snapshot.
+    /// Replaces the ledger with the snapshot `state`, which contains all entries up to `index`.
     #[cold]
     pub fn restore(&mut self, index: Index, state: &Ledger) {
         self.ledger = state.clone();
@@ -175,12 +175,12 @@ impl ControlNode {
 }
 
 impl Replica {
-    /// True when it does something.
+    /// Returns whether the node is up and not paused.
     pub fn is_healthy(&self) -> bool {
         self.process.is_some() && !self.paused
     }
 
-    /// True while it leads in this term, as far as it knows.
+    /// Returns whether the replica considers itself the leader of `term`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn leads_in(&self, term: Term) -> bool {
         self.process.as_ref().is_some_and(|process| {
@@ -189,17 +189,17 @@ impl Replica {
         })
     }
 
-    /// How many entries of its log it keeps.
+    /// Returns the number of entries that the log retains.
     pub fn log_len(&self) -> usize {
         self.last_index().since(self.base_index()) as usize
     }
 
-    /// The last entry of its log, up or down.
+    /// Returns the index of the last log entry, reading it from the disk if the node is down.
     pub fn last_index(&self) -> Index {
         self.process.as_ref().map_or_else(|| Process::stored(&self.disk.storage).last, |process| process.status().last)
     }
 
-    /// The entry before the first of its log, up or down.
+    /// Returns the index before the first retained log entry, reading it from the disk if the node is down.
     fn base_index(&self) -> Index {
         self.process.as_ref().map_or_else(|| Process::stored(&self.disk.storage).base, |process| process.status().base)
     }
@@ -208,7 +208,7 @@ impl Replica {
         self.process.is_some()
     }
 
-    /// How many writes are not yet durable.
+    /// Returns the number of writes that are not yet durable.
     pub fn unsynced(&self) -> u32 {
         self.held_effects.iter().map(HeldEffects::writes).sum::<usize>() as u32
     }

@@ -1,9 +1,6 @@
 //! Proposals: the control plane turns messages into commands, and acts on them once they are recorded.
 //!
-//! With the control plane `none` there is one copy of the ledger and a proposed command is applied at once. Whatever
-//! comes of a command has two halves, so that a replicated log can stand between proposal and record: what the world
-//! takes note of (`note_…`: figures and the event), once however many copies there are; and what the serving control
-//! node does about it (`follow_…`: its dispatcher, orders, answers).
+//! When the control plane is `none`, there is one copy of the ledger and a proposed command is applied at once. The consequences of a command are split in two, so that a replicated log can come between proposing and applying it. The `note_…` functions update the metrics and emit the event, once however many replicas there are. The `follow_…` functions perform the serving leader's side effects: updating its dispatcher, and sending orders and replies.
 
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::stats::Sample;
@@ -19,82 +16,82 @@ use switchyard_trace::trace::{
     AnySink, DecisionReason, DiskEvent, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation,
 };
 
-/// What was known of a command when it was proposed, and matters once it is recorded.
+/// Information from the time that a command was proposed, which is needed when it is applied.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::world) struct ProposalContext {
-    /// The event that led to it.
+    /// The event that led to the proposal.
     pub cause: Option<Seq>,
-    /// Why it was decided so; what was compared waits in [`World::candidates`].
-    pub why: Option<DecisionReason>,
-    /// Why the task is not taken in.
+    /// The rule behind the decision. The compared candidates are in [`World::candidates`].
+    /*>>decision_reason*/ pub why: Option<DecisionReason>,
+    /// The reason for rejecting the task.
     pub reject_reason: Option<RejectReason>,
-    /// Why the worker sent it back.
+    /// The reason why the worker returned the task.
     pub return_reason: ReturnReason,
-    /// Which client asked for it, and as which of its own.
+    /// The client session and serial number of the request.
     pub stamp: Stamp,
-    /// The reported result is not what the task computed.
+    /// Whether the reported result differs from the one that the task computed.
     pub corrupted: bool,
 }
 
 impl ProposalContext {
-    pub fn of(cause: Option<Seq>) -> Self {
+    /*>>caused_by*/ pub fn of(cause: Option<Seq>) -> Self {
         Self { cause, ..Self::default() }
     }
 }
 
 impl World {
-    /// The ledger that readers see: the only one, or the one that is furthest on.
+    /// Returns the ledger that views show: the only one, or the most up-to-date one.
     #[inline]
     pub(in crate::world) fn ledger(&self) -> &Ledger {
         self.replicated_plane.as_ref().map_or(&self.control_nodes[0].ledger, |plane| &plane.ledger)
     }
 
-    /// The dispatcher that readers see.
+    /// Returns the dispatcher that views show: that of the serving leader with the highest term, or else that of the first node.
     pub(in crate::world) fn dispatcher(&self) -> &Dispatcher {
         let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.serving_term);
         let serving = self.control_nodes.iter().filter(|node| node.serving).max_by_key(|node| term(node));
         &serving.unwrap_or(&self.control_nodes[0]).dispatcher
     }
 
-    /// Has a command recorded, and sees to what follows.
+    /// Proposes `command`. It is queued for the log in a replicated control plane, and otherwise applied at once with its side effects.
     #[inline(always)] // callers know which command it is
     pub(in crate::world) fn propose(
         &mut self,
         control: ReplicaId,
         command: Command,
-        proposal_contexts: ProposalContext,
+        context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) {
         if self.replicated_plane.is_some() {
-            return self.add_draft(control, command, proposal_contexts);
+            return self.add_draft(control, command, context);
         }
         let outcome = self.control_nodes[control.index()].ledger.apply(&command);
-        let cause = self.note_command(control, &command, outcome, proposal_contexts, sink);
-        self.follow_command(control, &command, outcome, proposal_contexts, cause, sink);
+        let cause = self.note_command(control, &command, outcome, context, sink);
+        self.follow_command(control, &command, outcome, context, cause, sink);
     }
 
-    /// A command was recorded for the first time: takes note, and returns the cause of what follows.
+    /// Updates the metrics and emits the event for a command that is applied for the first time. Returns the event to use as the cause of later ones.
     #[inline(always)]
     pub(in crate::world) fn note_command(
         &mut self,
         control: ReplicaId,
         command: &Command,
         outcome: Outcome,
-        proposal_contexts: ProposalContext,
+        context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let cause = proposal_contexts.cause;
+        let cause = context.cause;
         let site = Site::Control(control);
         let attempt = match outcome {
             Outcome::Applied { attempt } => attempt,
             Outcome::Fenced { current } => return self.note_fenced(control, command, current, cause, sink),
-            Outcome::Repeated => return self.note_repeated(control, command, proposal_contexts.stamp, cause, sink),
+            Outcome::Repeated => return self.note_repeated(control, command, context.stamp, cause, sink),
             Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
                 self.candidates.clear();
                 return cause;
             }
         };
-        let told = match *command {
+        let event = match *command {
             Command::Submit { task, .. } => {
                 self.counts.submits_applied += 1;
                 if let Some(task) = self.replicated_plane.as_ref().and_then(|_| self.tasks.get_mut(task)) {
@@ -102,31 +99,31 @@ impl World {
                 }
                 self.emit_routine(sink, site, cause, EventKind::TaskSubmitted { task })
             }
-            Command::Reject { task } => self.note_rejected(control, task, proposal_contexts, sink),
+            Command::Reject { task } => self.note_rejected(control, task, context, sink),
             Command::Assign { task, node } => {
-                if let Some(known) = self.tasks.get_mut(task) {
-                    known.attempt = attempt;
-                    if known.attributes.key != TaskKey::Own {
+                if let Some(task_state) = self.tasks.get_mut(task) {
+                    task_state.attempt = attempt;
+                    if task_state.attributes.key != TaskKey::Own {
                         self.count_remapping(task, node);
                     }
                 }
-                match proposal_contexts.why {
-                    Some(why) => {
-                        self.emit_routine(sink, site, cause, EventKind::TaskAssigned { task, node, attempt, why })
+                match context.why {
+                    Some(reason) => {
+                        self.emit_routine(sink, site, cause, EventKind::TaskAssigned { task, node, attempt, why: reason })
                     }
                     None => cause,
                 }
             }
             Command::Finish { task, node, .. } => {
-                let told = self.note_finished(control, task, node, attempt, cause, sink);
-                if proposal_contexts.corrupted {
-                    self.note_disk_event(site, DiskEvent::WrongResultAccepted { task, node }, told, sink);
+                let event = self.note_finished(control, task, node, attempt, cause, sink);
+                if context.corrupted {
+                    self.note_disk_event(site, DiskEvent::WrongResultAccepted { task, node }, event, sink);
                 }
-                told
+                event
             }
             Command::Return { task, .. } => {
                 self.counts.last_return_at = self.now;
-                let reason = requeue_reason(proposal_contexts);
+                let reason = requeue_reason(context);
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::Requeue { task, reason, .. } => {
@@ -143,7 +140,7 @@ impl World {
             }
             Command::SetPolicy { family, choice } => self.note_policy(control, family, choice, cause, sink),
             Command::Container(ref change) => {
-                self.note_container_command(control, change, attempt, proposal_contexts, sink)
+                self.note_container_command(control, change, attempt, context, sink)
             }
             Command::Register { session } => {
                 self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
@@ -151,22 +148,22 @@ impl World {
             Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
         };
         if self.resilience.is_some() {
-            self.on_recorded(*command, told, sink);
+            self.on_recorded(*command, event, sink);
         }
         if self.batch.is_some() {
-            self.note_batch(control, *command, told, sink);
+            self.note_batch(control, *command, event, sink);
         }
-        told
+        event
     }
 
-    /// A command was recorded at the serving control node: does what is to be done about it.
+    /// Performs the serving leader's side effects for a command that it has applied.
     #[inline(always)]
     pub(in crate::world) fn follow_command(
         &mut self,
         control: ReplicaId,
         command: &Command,
         outcome: Outcome,
-        proposal_contexts: ProposalContext,
+        context: ProposalContext,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -197,7 +194,7 @@ impl World {
             }
             Command::Return { task, node, .. } => {
                 self.release_assignment(control, node, task, None);
-                self.dispatch_returned(control, task, requeue_reason(proposal_contexts), cause, sink);
+                self.dispatch_returned(control, task, requeue_reason(context), cause, sink);
             }
             Command::Requeue { task, reason, .. } => self.follow_requeue(control, task, reason, cause, sink),
             Command::Join { node, boot } => self.follow_join(control, node, boot, cause, sink),
@@ -208,7 +205,7 @@ impl World {
         }
     }
 
-    /// The gateway received a task: have it recorded.
+    /// Asks the control plane to record a task that the gateway has received.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn on_submit(
         &mut self,
@@ -241,14 +238,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let proposal_contexts = ProposalContext::of(cause);
+        let context = ProposalContext::of(cause);
         match *body {
             MessageBody::Report { task, attempt, .. } => {
-                self.propose(control, Command::Finish { task, node, attempt }, proposal_contexts, sink);
+                self.propose(control, Command::Finish { task, node, attempt }, context, sink);
             }
             MessageBody::Returned { task, attempt, remaining, stopped: return_reason } => {
                 let command = Command::Return { task, node, attempt, remaining };
-                self.propose(control, command, ProposalContext { return_reason, ..proposal_contexts }, sink);
+                self.propose(control, command, ProposalContext { return_reason, ..context }, sink);
             }
             MessageBody::ContainerState { container, attempt, state } => {
                 self.on_container_report(control, node, (container, attempt, state), cause, sink);
@@ -256,7 +253,7 @@ impl World {
             MessageBody::Heartbeat { sent } => self.on_heard_from(control, node, Some(sent), cause, sink),
             MessageBody::Hello { boot } => {
                 self.on_heard_from(control, node, None, cause, sink);
-                self.propose(control, Command::Join { node, boot }, proposal_contexts, sink);
+                self.propose(control, Command::Join { node, boot }, context, sink);
             }
             _ => {}
         }
@@ -274,14 +271,14 @@ impl World {
     ) -> Option<Seq> {
         let now = self.now;
         let task = self.tasks.get_mut(id)?;
-        let promise = if task.ended_at.is_some() {
+        let violated = if task.ended_at.is_some() {
             Some(Invariant::ExactlyOnce)
         } else if task.attempt != attempt {
             Some(Invariant::Fencing)
         } else {
             None
         };
-        if let Some(invariant) = promise {
+        if let Some(invariant) = violated {
             let violation = Violation { invariant, replica: control, term: Term(0), index: Index::ZERO };
             self.report_violation(violation, cause, sink);
             return cause;
@@ -296,8 +293,9 @@ impl World {
         let sample = Sample::new(task.work, response, turnaround.saturating_sub(task.busy_time), turnaround);
         if task.arrival >= self.setup.warm_up_end {
             self.class_stats[task.class.index()].record(sample, task.attributes.weight, lateness);
-            let share = &mut self.tenant_slowdowns[task.attributes.tenant.index()];
-            *share = (share.0 + 1, share.1 + u128::from(sample.slowdown));
+            let (completed, slowdown_sum) = &mut self.tenant_slowdowns[task.attributes.tenant.index()];
+*completed += 1;
+*slowdown_sum += u128::from(sample.slowdown);
         }
         let predicted = task.predicted_work.unwrap_or(task.work);
         self.counts.deadlines_missed += u64::from(late);
@@ -310,7 +308,7 @@ impl World {
         self.emit_routine(sink, Site::Control(control), cause, kind)
     }
 
-    /// Tells the client that its task is done.
+    /// Notifies the client that `task` is completed. A replicated control plane does this in `acknowledge` instead.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.replicated_plane.is_none()
@@ -322,7 +320,7 @@ impl World {
         }
     }
 
-    /// Takes everything away that was given to a node, and gives it out anew.
+    /// Proposes to requeue every task that is assigned to `node`.
     pub(in crate::world) fn requeue_all(
         &mut self,
         control: ReplicaId,
@@ -331,14 +329,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let held = self.control_nodes[control.index()].ledger.assigned_to(node);
-        let held: Vec<_> = held.map(|(task, record)| (task, record.attempt)).collect();
-        for (task, attempt) in held {
+        let assigned = self.control_nodes[control.index()].ledger.assigned_to(node);
+        let assigned: Vec<_> = assigned.map(|(task, record)| (task, record.attempt)).collect();
+        for (task, attempt) in assigned {
             self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::of(cause), sink);
         }
     }
 
-    /// A task was taken away from the node it is recorded with.
+    /// Releases a requeued task from its recorded node, and dispatches it again.
     fn follow_requeue(
         &mut self,
         control: ReplicaId,
@@ -350,13 +348,13 @@ impl World {
         let Some(&record) = self.control_nodes[control.index()].ledger.get(task) else { return };
         let Some(node) = record.node else { return };
         if let Some(task) = self.tasks.get_mut(task) {
-            task.io_until = Time::ZERO; // it begins anew
+            task.io_until = Time::ZERO; // the task starts over
         }
         self.release_assignment(control, node, task, None);
         self.dispatch_returned(control, task, reason, cause, sink);
     }
 
-    /// Records that a task is not taken in.
+    /// Proposes to reject `task`.
     pub(in crate::world) fn reject(
         &mut self,
         control: ReplicaId,
@@ -365,20 +363,20 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let proposal_contexts = ProposalContext { reject_reason: Some(reason), ..ProposalContext::of(cause) };
-        self.propose(control, Command::Reject { task }, proposal_contexts, sink);
+        let context = ProposalContext { reject_reason: Some(reason), ..ProposalContext::of(cause) };
+        self.propose(control, Command::Reject { task }, context, sink);
     }
 
     fn note_rejected(
         &mut self,
         control: ReplicaId,
         id: TaskId,
-        proposal_contexts: ProposalContext,
+        context: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         let task = self.tasks.get_mut(id)?;
         if task.ended_at.is_some() {
-            return proposal_contexts.cause; // recorded anew after a disk had lost it
+            return context.cause; // recorded again after a disk had lost the first record
         }
         task.end(&mut self.flow, self.now);
         self.counts.deadlines_missed += u64::from(task.attributes.deadline.is_some());
@@ -386,11 +384,11 @@ impl World {
         self.flow.leave(self.now);
         self.note_vertex_end(id, None);
         self.counts.cancelled += u64::from(self.is_cancelled(id) || self.batch_task_cancelled(id));
-        let reason = proposal_contexts.reject_reason.unwrap_or(RejectReason::QueueFull);
-        self.emit(sink, Site::Control(control), proposal_contexts.cause, EventKind::TaskRejected { task: id, reason })
+        let reason = context.reject_reason.unwrap_or(RejectReason::QueueFull);
+        self.emit(sink, Site::Control(control), context.cause, EventKind::TaskRejected { task: id, reason })
     }
 
-    /// A client asked again for what is recorded.
+    /// Emits the event for a client's duplicate of a submission that is already recorded.
     pub(in crate::world) fn note_repeated(
         &mut self,
         control: ReplicaId,
@@ -417,19 +415,19 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let (task, node, attempt, what) = match *command {
+        let (task, node, attempt, message_kind) = match *command {
             Command::Finish { task, node, attempt } => (task, node, attempt, MessageKind::Report),
             Command::Return { task, node, attempt, .. } => (task, node, attempt, MessageKind::Returned),
             _ => return cause,
         };
         self.counts.fenced += 1;
-        self.emit(sink, Site::Control(control), cause, EventKind::Fenced { task, node, attempt, current, what })
+        self.emit(sink, Site::Control(control), cause, EventKind::Fenced { task, node, attempt, current, what: message_kind })
     }
 }
 
-/// Why a task came back that its worker stopped.
-fn requeue_reason(proposal_contexts: ProposalContext) -> RequeueReason {
-    match proposal_contexts.return_reason {
+/// Converts a worker's reason for returning a task to a `RequeueReason`.
+fn requeue_reason(context: ProposalContext) -> RequeueReason {
+    match context.return_reason {
         ReturnReason::Recalled => RequeueReason::Preempted,
         ReturnReason::SliceOver => RequeueReason::SliceOver,
         ReturnReason::Dropped => RequeueReason::Dropped,

@@ -1,11 +1,10 @@
-//! A control node repairs corrupted entries of its log from its peers, one entry a round trip.
+//! Repair of a control node's corrupted log entries from its peers, at one entry per round trip.
 //!
-//! The node neither votes nor stores entries meanwhile, so what it acknowledged before cannot be outvoted. It asks every
-//! peer for the entry by index and term, and again after each shortest election timeout. Three answers settle an entry:
+//! The node neither votes nor stores entries during a repair, so entries that it acknowledged before cannot be outvoted. It asks every peer for the entry by index and term, and retries after each shortest election timeout. Any of three answers resolves an entry:
 //!
 //! - a copy, which by log matching is the same entry;
 //! - a snapshot that reaches its index, which holds what was committed there;
-//! - the word of a leader that it has no such entry, if the leader's term is not before the node's own. The node
+//! - a leader's statement that it has no such entry, if the leader's term is not before the node's own. The node
 //!   acknowledged nothing in a later term, so by leader completeness the entry and those after it were not committed.
 //!
 //! Nodes under repair answer from their intact entries, so a cluster recovers in which every log is damaged somewhere else.
@@ -21,20 +20,20 @@ use switchyard_base::pending::{Rank, TimerId};
 use switchyard_consensus::{Entry, Protocol as _, Role, Settings as _, Term, raft};
 use switchyard_trace::trace::{AnySink, DiskEvent, RepairMessage, Site};
 
-/// A repair that is going on.
+/// The state of a repair in progress.
 #[derive(Clone, Copy)]
 pub(in crate::world) struct RepairState {
-    /// When the node asks again.
+    /// The timer for the next retry.
     timer: TimerId,
-    /// The event that made it ask.
+    /// The event that triggered the request.
     cause: Option<Seq>,
 }
 
-/// A message about one entry.
+/// A repair request or reply for one log entry.
 #[derive(Clone)]
 pub(in crate::world) struct Repair {
-    about: EntryId,
-    /// `None` in a request.
+    /*>>entry_id*/ about: EntryId,
+    /// The content of a reply; `None` in a request.
     answer: Option<Answer>,
 }
 
@@ -53,7 +52,7 @@ impl Repair {
 }
 
 impl Replica {
-    /// What it can say about an entry. A node that runs has its log in memory, where no disk corrupts it.
+    /// Returns the replica's answer to a repair request, if it has one. A running node answers from its log in memory, which the disk cannot corrupt.
     fn answer(&self, (index, term): EntryId) -> Option<Answer> {
         let storage = self.disk.raft()?;
         let entry = match &self.process {
@@ -72,7 +71,7 @@ impl Replica {
 }
 
 fn install(storage: &mut RaftStorage, snapshot: &raft::Snapshot<Arc<Ledger>>) {
-    // A replica holds nothing of a term after its own.
+    // A replica must never hold data from a term later than its current term.
     if storage.current_term < snapshot.last_included_term {
         storage.write(raft::Write::Vote { current_term: snapshot.last_included_term, voted_for: None });
     }
@@ -88,7 +87,7 @@ impl World {
         else {
             return;
         };
-        let Some(&about) = replica.disk.corrupted_entries.first() else {
+        let Some(&entry_id) = replica.disk.corrupted_entries.first() else {
             return self.start_replica(control, cause, sink);
         };
         let timer = self.event_queue.set(self.now + plane.params.patience()[0], Rank::Timer, Timer::Repair(control));
@@ -97,7 +96,7 @@ impl World {
             self.send_packet(
                 control,
                 peer,
-                PacketContent::Repair(Box::new(Repair { about, answer: None })),
+                PacketContent::Repair(Box::new(Repair { about: entry_id, answer: None })),
                 cause,
                 sink,
             );
@@ -111,7 +110,7 @@ impl World {
         }
     }
 
-    /// No answer has settled the entry.
+    /// Retries a repair request that no answer has resolved in time.
     #[inline(never)]
     pub(in crate::world) fn on_repair_due(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let replica = self.control_nodes[control.index()].replica.as_mut();
@@ -125,28 +124,28 @@ impl World {
         &mut self,
         control: ReplicaId,
         from: ReplicaId,
-        Repair { about, answer }: Repair,
+        Repair { about: entry_id, answer }: Repair,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let Some(answer) = answer else {
-            if let answer @ Some(_) = replica.answer(about) {
-                self.send_packet(control, from, PacketContent::Repair(Box::new(Repair { about, answer })), cause, sink);
+            if let answer @ Some(_) = replica.answer(entry_id) {
+                self.send_packet(control, from, PacketContent::Repair(Box::new(Repair { about: entry_id, answer })), cause, sink);
             }
             return;
         };
         let disk = &mut replica.disk;
-        if replica.repairing.is_none() || disk.full || !disk.corrupted_entries.contains(&about) {
+        if replica.repairing.is_none() || disk.full || !disk.corrupted_entries.contains(&entry_id) {
             return;
         }
         let site = Site::Control(control);
-        let index = about.0;
-        let damaged = disk.corrupted_entries.len();
+        let index = entry_id.0;
+        let corrupted_before = disk.corrupted_entries.len();
         let event = match answer {
             Answer::Copy(entry) => {
                 disk.rewrite(&|storage| overwrite(storage, index, &entry));
-                disk.corrupted_entries.retain(|id| *id != about);
+                disk.corrupted_entries.retain(|id| *id != entry_id);
                 DiskEvent::EntryRepaired { index: index.0, from }
             }
             Answer::Snapshot(snapshot) => {
@@ -162,7 +161,7 @@ impl World {
             Answer::Absent(_) => return,
         };
         if let Some(plane) = &mut self.replicated_plane {
-            plane.disk_counts.repaired += (damaged - disk.corrupted_entries.len()) as u64;
+            plane.disk_counts.repaired += (corrupted_before - disk.corrupted_entries.len()) as u64;
         }
         let cause = self.note_disk_event(site, event, cause, sink);
         self.repair_next(control, cause, sink);

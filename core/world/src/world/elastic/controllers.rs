@@ -8,17 +8,17 @@ use switchyard_base::ids::{ContainerId, NodeId};
 use switchyard_trace::trace::Retirement;
 
 impl World {
-    /// The last turn of a horizontal autoscaler; `None` before its first.
+    /// Returns the latest iteration of a horizontal autoscaler, or `None` before its first.
     pub fn scaling_turn(&self, autoscaler: usize) -> Option<ScalingTurn> {
         self.scalers().get(autoscaler)?.last_turn
     }
 
-    /// The load before each turn: the containers that the requests being served would fill. Older turns are thinned out.
+    /// Returns the load before each iteration, as the number of containers that the running requests would fill. Older iterations are downsampled.
     pub fn scaling_loads(&self, autoscaler: usize) -> &[(Time, f64)] {
         self.scalers().get(autoscaler).map_or(&[], |scaler| &scaler.loads)
     }
 
-    /// The share of a container's slots that serve a request; `None` unless it is ready and has an autoscaler.
+    /// Returns the fraction of a container's request slots that are in use, or `None` unless it is ready and has an autoscaler.
     pub fn container_load(&self, container: ContainerId) -> Option<f64> {
         self.scalers().iter().find_map(|scaler| {
             let node = scaler.endpoints.ready().find(|endpoint| endpoint.container == Some(container))?.node;
@@ -27,22 +27,22 @@ impl World {
         })
     }
 
-    /// For each node that is ordered: its pool's place in the scenario, and when it joins.
+    /// Returns the pool's index in the scenario and the joining time of each node that is being provisioned.
     pub fn ordered_nodes(&self) -> Vec<(usize, Time)> {
         let orders = self.is_elastic().then(|| &self.elastic().pools.orders);
         orders.into_iter().flatten().map(|order| (order.pool, order.due)).collect()
     }
 
-    /// The nodes of pools that are being drained to be removed, and why.
+    /// Returns the pool nodes that are being drained for removal, each with the reason.
     pub fn retiring_nodes(&self) -> Vec<(NodeId, Retirement)> {
         let members = self.is_elastic().then(|| self.pool_members());
-        members.into_iter().flatten().filter_map(|member| Some((member.node, member.retiring?.1))).collect()
+        members.into_iter().flatten().filter_map(|member| Some((member.node, member.retiring?.reason))).collect()
     }
 
-    /// The mean of the replicas that a service was to have at its autoscaler's looks.
+    /// Returns the desired replica count of `service`, averaged over its autoscaler's iterations.
     pub(in crate::world) fn mean_replicas(&self, service: &str) -> Option<f64> {
-        let (sum, looks) = self.scalers().iter().find(|scaler| scaler.view.name == service)?.desired_totals;
-        (looks > 0).then(|| sum as f64 / looks as f64)
+        let scaler = self.scalers().iter().find(|scaler| scaler.view.name == service)?;
+(scaler.iterations > 0).then(|| scaler.desired_sum as f64 / scaler.iterations as f64)
     }
 
     pub(super) fn scalers(&self) -> &[Scaler] {

@@ -22,11 +22,11 @@ pub(in crate::world) struct Endpoints {
     pub(super) class: ClassId,
     /// A container's limits, or else its requests.
     size: Resources,
-    /// The most that a request of the class needs.
+    /// The largest resource demand of any request in the class.
     request_max: Resources,
     entries: Vec<Endpoint>,
-    /// So many nodes have their first entry.
-    nodes: usize,
+    /// The number of nodes for which a first entry has been created.
+    /*>>node_count*/ nodes: usize,
     /// Requests that are recorded and have not ended.
     pub backlog: Gauge,
 }
@@ -35,10 +35,10 @@ pub(in crate::world) struct Endpoints {
 pub(super) struct Endpoint {
     pub node: NodeId,
     name: Arc<str>,
-    /// `None` while the entry is vacant.
+    /// The container behind the entry; `None` while the entry is vacant.
     pub container: Option<ContainerId>,
     is_ready: bool,
-    /// `None` for a container that was ready before the run began.
+    /// The time at which the container became ready; `None` if it was ready before the run began.
     pub ready_since: Option<Time>,
 }
 
@@ -50,23 +50,23 @@ impl Endpoint {
 
 impl Endpoints {
     fn new(setup: &Setup, service: ServiceId, class: ClassId) -> Self {
-        let drawn = setup.sources.iter().map(|source| (source.class, source.attributes));
+        let generated = setup.sources.iter().map(|source| (source.class, source.attributes));
         let listed =
             setup.sources.iter().flat_map(|source| &source.listed_tasks).map(|task| (task.class, task.attributes));
-        let demands = drawn.chain(listed).filter(|(of, _)| *of == class).map(|(_, traits)| traits.demand);
+        let demands = generated.chain(listed).filter(|(task_class, _)| *task_class == class).map(|(_, attributes)| attributes.demand);
         let request_max =
             demands.fold(Resources::default(), |request_max, demand| combine(&request_max, &demand, u32::max));
         let limits = &setup.services[service.index()].spec.limits;
         let requests = setup.services[service.index()].demand;
-        // Memory and disk that a container does not state are those of its node.
-        let stated = |limit: Option<f64>, request| limit.map_or(if request > 0 { request } else { u32::MAX }, milli);
-        let memory = stated(limits.memory, requests.memory);
-        let disk = stated(limits.disk, requests.disk);
+        // A container that specifies no memory or disk is limited only by its node.
+        let effective_limit = |limit: Option<f64>, request| limit.map_or(if request > 0 { request } else { u32::MAX }, milli);
+        let memory = effective_limit(limits.memory, requests.memory);
+        let disk = effective_limit(limits.disk, requests.disk);
         let size = Resources { cpu: limits.cpu.map_or(requests.cpu, milli), memory, disk };
         Self { service, class, size, request_max, entries: Vec::new(), nodes: 0, backlog: Gauge::default() }
     }
 
-    /// The room for requests in a replica on a node of this capacity. Any one request fits.
+    /// Returns the capacity for requests of a replica on a node with the resources `node`. Any single request fits in it.
     pub fn capacity_on(&self, node: &Resources) -> Resources {
         combine(&combine(&self.size, node, u32::min), &self.request_max, u32::max)
     }
@@ -82,10 +82,10 @@ impl Endpoints {
         }
         self.nodes = world.workers.len();
         for Endpoint { node, container, .. } in &mut self.entries {
-            container.take_if(|id| containers.get(*id).is_none_or(|it| it.holds() != Some(*node) || it.stop.is_some()));
+            container.take_if(|id| containers.get(*id).is_none_or(|record| record.holds() != Some(*node) || record.stop.is_some()));
         }
-        let known: BTreeSet<_> = self.entries.iter().filter_map(|entry| entry.container).gather();
-        for (id, record) in containers.iter().filter(|(id, record)| record.is_ready() && !known.contains(id)) {
+        let registered: BTreeSet<_> = self.entries.iter().filter_map(|entry| entry.container).gather();
+        for (id, record) in containers.iter().filter(|(id, record)| record.is_ready() && !registered.contains(id)) {
             if let Some(node) = record.node.filter(|_| record.service == self.service) {
                 let entry = self.vacant_on(world, node);
                 entry.container = Some(id);
@@ -100,10 +100,10 @@ impl Endpoints {
         }
     }
 
-    /// A vacant entry of a node. Entries of removed nodes are used again, which bounds their number.
+    /// Returns a vacant entry for `node`, creating one if necessary. Entries of removed nodes are reused, which bounds their number.
     fn vacant_on(&mut self, world: &World, node: NodeId) -> &mut Endpoint {
         let vacant =
-            |is: &dyn Fn(NodeId) -> bool| self.entries.iter().position(|it| it.container.is_none() && is(it.node));
+            |predicate: &dyn Fn(NodeId) -> bool| self.entries.iter().position(|entry| entry.container.is_none() && predicate(entry.node));
         if let Some(index) = vacant(&|other| other == node) {
             return &mut self.entries[index];
         }
@@ -136,11 +136,11 @@ impl World {
         self.scalers().iter().map(|scaler| &scaler.endpoints).chain(fixed.into_iter().flatten())
     }
 
-    /// Brings the endpoints to the containers that the ledger has as ready.
+    /// Updates the endpoints to match the containers that are ready according to the ledger.
     pub(super) fn sync_endpoints(&mut self) {
         let mut scalers = std::mem::take(&mut state!(self).scalers);
         let mut fixed = std::mem::take(&mut state!(self).fixed_endpoints);
-        scalers.iter_mut().map(|scaler| &mut scaler.endpoints).chain(&mut fixed).for_each(|it| it.sync(self));
+        scalers.iter_mut().map(|scaler| &mut scaler.endpoints).chain(&mut fixed).for_each(|endpoints| endpoints.sync(self));
         let elastic = state!(self);
         elastic.scalers = scalers;
         elastic.fixed_endpoints = fixed;
@@ -154,48 +154,48 @@ impl World {
         self.endpoints_of(self.class_of(task)?)
     }
 
-    /// True for a task that a container serves.
+    /// Returns whether `task` is a request, that is, a task that a container serves.
     pub(in crate::world) fn is_request(&self, task: TaskId) -> bool {
         self.endpoints_for(task).is_some()
     }
 
-    /// True for a request whose service has no ready container.
+    /// Returns whether `task` is a request whose service has no ready container.
     pub(in crate::world) fn lacks_replicas(&self, task: TaskId) -> bool {
         self.endpoints_for(task).is_some_and(|endpoints| endpoints.ready().next().is_none())
     }
 
-    /// The service of a request, and the nodes of its ready containers.
+    /// Returns the name of the service that serves `task`, and the nodes of its ready containers.
     pub(in crate::world) fn serving_nodes(&self, task: TaskId) -> Option<(&str, Vec<NodeId>)> {
         let endpoints = self.endpoints_for(task)?;
-        Some((&self.setup.services[endpoints.service.index()].spec.name, endpoints.ready().map(|it| it.node).collect()))
+        Some((&self.setup.services[endpoints.service.index()].spec.name, endpoints.ready().map(|entry| entry.node).collect()))
     }
 
-    /// The recorded requests of one class, or of all, that neither run nor do I/O.
+    /// Returns the number of recorded requests that are neither running nor in I/O, for one class or, with `None`, for all.
     pub(in crate::world) fn waiting_requests(&self, class: Option<ClassId>) -> u32 {
         let waiting = |endpoints: &Endpoints| {
             let replicas = self.workers.iter().flat_map(|worker| &worker.replicas);
             let servers =
                 replicas.filter(|replica| replica.service == endpoints.service).map(|replica| &replica.server);
-            let busy: usize = servers.map(|it| it.running.len() - it.switches.len() + it.blocked.len()).sum();
+            let busy: usize = servers.map(|server| server.running.len() - server.switches.len() + server.blocked.len()).sum();
             endpoints.backlog.count.saturating_sub(busy as u32)
         };
         self.all_endpoints().filter(|endpoints| class.is_none_or(|class| class == endpoints.class)).map(waiting).sum()
     }
 
-    /// A task was recorded, or has ended.
+    /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1 when it ends.
     pub(super) fn count_backlog(&mut self, task: TaskId, change: i32) {
         let Some(task) = self.tasks.get_mut(task) else { return };
         let Some(endpoints) = state!(self).endpoints_mut(task.class) else { return };
         endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
-        // An input may submit a request that is too wide for a replica: it takes a whole one.
+        // An input may submit a request that needs more than a replica has. Cap its demand at one whole replica.
         if !endpoints.request_max.fits(&task.attributes.demand) {
-            let rooms = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.own_server.capacity));
+            let capacities = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.own_server.capacity));
             task.attributes.demand =
-                rooms.fold(task.attributes.demand, |demand, room| combine(&demand, &room, u32::min));
+                capacities.fold(task.attributes.demand, |demand, capacity| combine(&demand, &capacity, u32::min));
         }
     }
 
-    /// The endpoints as a balancer sees them. As in Kubernetes, a container on a cordoned node goes on serving.
+    /// Returns the endpoints as candidates for a load balancer. As in Kubernetes, a container on a cordoned node keeps serving.
     pub(in crate::world) fn replica_candidates(
         &self,
         control: ReplicaId,

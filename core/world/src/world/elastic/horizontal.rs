@@ -1,8 +1,6 @@
-//! The horizontal autoscaler in a run: at each look the meters become a recommendation by the rules of [`switchyard_algorithms::kube::hpa`].
+//! The horizontal autoscaler in a run. Each iteration turns the measured usage into a recommendation, by the rules of [`switchyard_algorithms::kube::hpa`].
 //!
-//! A container that became ready since the last look has no metrics yet. A forecast and a schedule can only raise the
-//! recommendation, which then passes windows, policies and bounds. As upstream, a service that was scaled to no containers is
-//! left alone.
+//! A container that became ready since the last iteration has no metrics yet. A forecast and a schedule can only raise the recommendation, which then passes through stabilisation windows, scaling policies and bounds. As in Kubernetes, a service that was scaled to zero is left alone.
 
 use super::endpoints::Endpoints;
 use super::state;
@@ -24,30 +22,33 @@ use switchyard_policies::script::autoscaler::{AutoscalerMetrics, ScriptedAutosca
 use switchyard_scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
 use switchyard_trace::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
 
-/// The most loads that are kept; then every other one is left out.
+/// The maximum number of load samples kept. At this limit, every second sample is dropped.
 const LOADS_MAX: usize = 128;
 
 /// The autoscaler of one service.
 #[derive(Clone)]
 pub(super) struct Scaler {
     pub endpoints: Endpoints,
-    /// How many requests a container serves at once.
+    /// The number of requests that a container serves at once.
     pub slots: u32,
     pub history: History,
     pub view: AutoscalerView,
-    /// For readers only: no decision depends on these two.
+    /// The latest iteration. This field and `loads` are only for display, and no decision depends on them.
     pub last_turn: Option<ScalingTurn>,
     pub loads: Vec<(Time, f64)>,
-    /// The replicas desired at each look so far: their sum, and the number of looks.
-    pub desired_totals: (u64, u64),
-    /// Thousandths of a processor: what a container requests, and what it uses while it warms up.
-    cpu: [u32; 2],
+    /// The sum of the desired replica counts over all `iterations` so far.
+    pub desired_sum: u64,
+pub iterations: u64,
+    /// The CPU request of a container, in thousandths of a processor.
+    cpu_request: u32,
+/// The CPU limit of a container, or else its request, in thousandths. The container uses all of it while warming up.
+cpu_limit: u32,
     rule: Autoscaler,
-    /// Recommends in place of the metric's rule.
+    /// A user script that replaces the built-in recommendation from the metric.
     script: Option<ScriptedAutoscaler>,
     forecast: Option<Forecast>,
-    /// The number of its last order, and whether that went up.
-    last: Option<(u16, bool)>,
+    /// The sequence number of the last scale request, and whether it scaled up.
+    /*>>last_change*/ last: Option<(u16, bool)>,
     limit: Option<ScaleLimit>,
 }
 
@@ -56,80 +57,83 @@ impl World {
     pub(super) fn scaler(&self, spec: &Horizontal, up_percents: impl Iterator<Item = Option<u32>>) -> Option<Scaler> {
         let endpoints = self.new_endpoints(&spec.service, &spec.class)?;
         let setup = &self.setup.services[endpoints.service.index()];
-        let task = self.setup.class_attributes(endpoints.class).demand.cpu;
+        let task_cpu = self.setup.class_attributes(endpoints.class).demand.cpu;
         let request = setup.demand.cpu;
-        let most = setup.spec.limits.cpu.map_or(request, milli);
+        let cpu_limit = setup.spec.limits.cpu.map_or(request, milli);
         let mut up = behavior(&spec.up, Behavior::up());
         for (policy, percent) in up.policies.iter_mut().zip(up_percents) {
             policy.value = percent.unwrap_or(policy.value);
         }
         let behaviors = [up, behavior(&spec.down, Behavior::down())];
-        let looks = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
+        let iterations_in = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
         Some(Scaler {
             endpoints,
-            slots: (most / task.max(1)).max(1),
+            slots: (cpu_limit / task_cpu.max(1)).max(1),
             history: History::default(),
             view: AutoscalerView { name: spec.service.clone(), peak: setup.spec.replicas, ..AutoscalerView::default() },
             last_turn: None,
             loads: Vec::new(),
-            desired_totals: (0, 0),
-            cpu: [request, most],
+            desired_sum: 0,
+iterations: 0,
+            cpu_request: request,
+cpu_limit,
             rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
             script: self.setup.policies.script(Role::Autoscaler).map(|script| {
                 ScriptedAutoscaler::new(script, Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)))
             }),
-            forecast: spec.predict.map(|predict| Forecast::new(looks(predict.lead), predict.season.map(looks))),
+            forecast: spec.predict.map(|predict| Forecast::new(iterations_in(predict.lead), predict.season.map(iterations_in))),
             last: None,
             limit: None,
         })
     }
 
-    /// What the first scripted autoscaler was shown last.
+    /// Returns the metrics that the first autoscaler's script last received.
     pub(in crate::world) fn script_metrics(&self) -> Option<Datum> {
         let scaler = self.resilience.as_ref()?.elastic.as_ref()?.scalers.first()?;
         scaler.script.as_ref()?.last_metrics.as_ref().map(AutoscalerMetrics::to_record)
     }
 
-    pub(super) fn scale_service(&mut self, place: u16, sink: &mut AnySink<'_>) {
-        let all = self.elastic().spec.clone();
+    pub(super) fn scale_service(&mut self, index: u16, sink: &mut AnySink<'_>) {
+        let autoscale = self.elastic().spec.clone();
         let now = self.now;
-        let spec = &all.services[usize::from(place)];
-        let service = self.elastic().scalers[usize::from(place)].endpoints.service;
-        self.set_timer_after(spec.every, Timer::ScaleService(place));
+        let spec = &autoscale.services[usize::from(index)];
+        let service = self.elastic().scalers[usize::from(index)].endpoints.service;
+        self.set_timer_after(spec.every, Timer::ScaleService(index));
         let containers = self.ledger().containers();
         let record = containers.services()[service.index()];
         let target_replicas =
             containers.iter().filter(|(_, record)| record.service == service && record.stop.is_none());
         let unready = target_replicas.filter(|(_, record)| !record.is_ready()).count();
         let may_act = self.serving_control().is_some() && self.services.has_orders_left() && record.replicas > 0;
-        let scaler = &mut state!(self).scalers[usize::from(place)];
+        let scaler = &mut state!(self).scalers[usize::from(index)];
         let from = record.replicas;
-        scaler.desired_totals = (scaler.desired_totals.0 + u64::from(from), scaler.desired_totals.1 + 1);
+        scaler.desired_sum += u64::from(from);
+scaler.iterations += 1;
         let (by_metric, demand, measured) = scaler.measure(&mut self.workers, spec, now, from.into(), unready);
         let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
-        let asked = (recommended, basis);
+        let recommendation = (recommended, basis);
         let replicas = (from, from);
-        let turn = ScalingTurn { at: now, measured, by_metric, recommended: asked, replicas, limit: None };
+        let turn = ScalingTurn { at: now, measured, by_metric, recommended: recommendation, replicas, limit: None };
         scaler.last_turn = Some(turn);
         if !may_act || scaler.last.is_some_and(|(order, _)| order > record.scale_order) {
-            return; // a second order would count from a number that is about to change
+            return; // a second request would be based on a replica count that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
         let to = step.desired as u16;
         let limit = limit_of(step, spec);
         scaler.last_turn = Some(ScalingTurn { replicas: (from, to), limit, ..turn });
-        let is_news = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
-        if to == from && !is_news {
+        let has_new_limit = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
+        if to == from && !has_new_limit {
             return;
         }
-        let sharing =
+        let replica_count =
             if spec.metric == ScaleMetric::Backlog { from.into() } else { scaler.endpoints.ready().count().max(1) };
-        let load = (demand / sharing as f64 * 100.0).round() as u32;
+        let load = (demand / replica_count as f64 * 100.0).round() as u32;
         let decision = Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit };
         let cause = self.emit_control_adjustment(sink, None, decision);
         if to != from {
             let order = self.services.next_order();
-            state!(self).scalers[usize::from(place)].count_change(order, from, to);
+            state!(self).scalers[usize::from(index)].count_change(order, from, to);
             self.propose_for_input(
                 Command::Container(ContainerCommand::Scale { service, replicas: to, order }),
                 cause,
@@ -140,7 +144,7 @@ impl World {
 }
 
 impl Scaler {
-    /// Reads the meters: the containers that the metric asks for, the load in containers at their target, and what was measured.
+    /// Reads and resets the usage meters. Returns the replica count that the metric calls for, the load as a number of containers at their target, and the pair of containers measured and metric value.
     fn measure(
         &mut self,
         workers: &mut [Worker],
@@ -149,32 +153,32 @@ impl Scaler {
         current: u32,
         unready: usize,
     ) -> (u32, f64, (u32, f64)) {
-        let [request, most] = self.cpu;
+        let request = self.cpu_request;
         let period = spec.every.0 as f64;
         let mut pods = vec![Measured { request: request.into(), usage: Usage::Unready }; unready];
-        let mut sum = 0.0;
+        let mut busy_sum = 0.0;
         let mut cpu_sum = 0.0;
         for replica in self.endpoints.ready() {
             let is_younger = |length| replica.ready_since.is_some_and(|since| now.since(since) < length);
             let is_new = is_younger(spec.every);
             let is_warming = is_younger(spec.warm_up);
-            let is_believed = !is_younger(spec.initialization);
+            let is_initialized = !is_younger(spec.initialization);
             let mut hosted = workers[replica.node.index()].replicas.iter_mut();
-            let meters = hosted.find(|it| it.is_open() && Some(it.container) == replica.container);
+            let meters = hosted.find(|candidate| candidate.is_open() && Some(candidate.container) == replica.container);
             let [busy, cpu] =
-                meters.map_or([0.0; 2], |it| [it.busy.take_area(now) / period, it.cpu.take_area(now) / period]);
-            let used = cpu.max(if is_warming { most.into() } else { 0.0 }).round();
-            if is_believed && !is_new {
+                meters.map_or([0.0; 2], |gauges| [gauges.busy.take_area(now) / period, gauges.cpu.take_area(now) / period]);
+            let used = cpu.max(if is_warming { self.cpu_limit.into() } else { 0.0 }).round();
+            if is_initialized && !is_new {
                 self.history.add(now, used as u32);
             }
             let value = if spec.metric == ScaleMetric::Cpu { used } else { (busy * 1e3).round() };
-            let usage = if spec.metric == ScaleMetric::Cpu && !is_believed {
+            let usage = if spec.metric == ScaleMetric::Cpu && !is_initialized {
                 Usage::Unready
             } else {
                 Usage::Ready((!is_new).then_some(value as i64))
             };
-            // A forecast goes by the requests served, which neither a warm-up nor a young container distorts.
-            sum += busy;
+            // The forecast uses the load from served requests, which neither a warm-up nor a new container distorts.
+            busy_sum += busy;
             cpu_sum += cpu;
             pods.push(Measured { request: request.into(), usage });
         }
@@ -189,7 +193,7 @@ impl Scaler {
             }
             ScaleMetric::Concurrency => {
                 let values: Vec<_> = pods.iter().map(|pod| pod.usage).collect();
-                (hpa::by_pod_value(current, target, &values, tolerance).ok(), sum)
+                (hpa::by_pod_value(current, target, &values, tolerance).ok(), busy_sum)
             }
             ScaleMetric::Backlog => (Some(hpa::by_value_per_pod(current, value, target, tolerance)), backlog),
             ScaleMetric::TotalBacklog => (
@@ -213,14 +217,14 @@ impl Scaler {
                 ready,
                 value,
                 target,
-                busy: sum,
+                busy: busy_sum,
                 slots,
                 backlog,
                 now,
                 service,
             })
         });
-        self.note_load(now, sum / f64::from(self.slots));
+        self.note_load(now, busy_sum / f64::from(self.slots));
         (recommended.unwrap_or(current), amount / spec.target, measured)
     }
 
@@ -231,35 +235,35 @@ impl Scaler {
         self.loads.push((now, load));
     }
 
-    /// The largest of what the metric, the forecast and the schedule ask for.
+    /// Returns the largest of the replica counts from the metric, the forecast and the schedule, together with its source.
     fn raise(&mut self, spec: &Horizontal, now: Time, by_metric: u32, demand: f64) -> (u32, ScaleBasis) {
         let by_forecast = self.forecast.as_mut().map_or(0, |forecast| forecast.next(demand).ceil() as u32);
-        let is_on = |entry: &&Scheduled| {
+        let is_active = |entry: &&Scheduled| {
             now >= entry.at && now.since(entry.at).0 % entry.every.map_or(u64::MAX, |every| every.0) < entry.length.0
         };
-        let by_schedule = spec.schedule.iter().filter(is_on).map(|entry| entry.min.into()).max().unwrap_or(0);
+        let by_schedule = spec.schedule.iter().filter(is_active).map(|entry| entry.min.into()).max().unwrap_or(0);
         match by_metric.max(by_forecast).max(by_schedule) {
-            most if most == by_metric => (most, ScaleBasis::Metric),
-            most if most == by_forecast => (most, ScaleBasis::Forecast),
-            most => (most, ScaleBasis::Schedule),
+            max if max == by_metric => (max, ScaleBasis::Metric),
+            max if max == by_forecast => (max, ScaleBasis::Forecast),
+            max => (max, ScaleBasis::Schedule),
         }
     }
 
     fn count_change(&mut self, order: u16, from: u16, to: u16) {
-        let before = self.last.replace((order, to > from));
+        let previous = self.last.replace((order, to > from));
         self.view.changes += 1;
-        self.view.reversals += u32::from(before.is_some_and(|(_, went_up)| went_up != (to > from)));
+        self.view.reversals += u32::from(previous.is_some_and(|(_, went_up)| went_up != (to > from)));
         self.view.peak = self.view.peak.max(to);
     }
 }
 
-/// How many containers have metrics, and the mean of those in another unit.
-fn mean_usage(pods: &[Measured], unit: impl Fn(f64) -> f64) -> (u32, f64) {
+/// Returns the number of containers that have metrics, and their mean usage passed through `convert`.
+fn mean_usage(pods: &[Measured], convert: impl Fn(f64) -> f64) -> (u32, f64) {
     let (count, sum) = pods.iter().fold((0, 0.0), |(count, sum), pod| match pod.usage {
         Usage::Ready(Some(value)) => (count + 1, sum + value as f64),
         _ => (count, sum),
     });
-    (count, unit(sum / f64::from(count.max(1))))
+    (count, convert(sum / f64::from(count.max(1))))
 }
 
 fn limit_of(Step { recommended, stabilized, desired }: Step, spec: &Horizontal) -> Option<ScaleLimit> {
@@ -275,18 +279,18 @@ fn limit_of(Step { recommended, stabilized, desired }: Step, spec: &Horizontal) 
     }
 }
 
-fn behavior(pace: &Pace, usual: Behavior) -> Behavior {
+fn behavior(pace: &Pace, defaults: Behavior) -> Behavior {
     let policy = |policy: &PacePolicy| match policy.by {
         Portion::Count(pods) => Policy { kind: PolicyKind::Pods, value: pods.into(), period: policy.per },
         Portion::Percent(percent) => Policy { kind: PolicyKind::Percent, value: percent.into(), period: policy.per },
     };
     Behavior {
-        stabilization: pace.window.unwrap_or(usual.stabilization),
+        stabilization: pace.window.unwrap_or(defaults.stabilization),
         select: match pace.select {
             PaceSelect::Max => Select::Max,
             PaceSelect::Min => Select::Min,
             PaceSelect::Disabled => Select::Disabled,
         },
-        policies: if pace.policies.is_empty() { usual.policies } else { pace.policies.iter().map(policy).collect() },
+        policies: if pace.policies.is_empty() { defaults.policies } else { pace.policies.iter().map(policy).collect() },
     }
 }

@@ -1,4 +1,4 @@
-//! The bill, the trend, and the view of all parts.
+//! The bill, the time series and the view of autoscalers, node pools and shards.
 
 use super::horizontal::Scaler;
 use super::state;
@@ -9,13 +9,15 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_scenario::Shared;
 
-/// How many samples a whole run has, unless they would be further apart than [`INTERVAL_MAX`].
+/// The number of samples in a whole run, unless they would be further apart than [`INTERVAL_MAX`].
 const SAMPLES: u64 = 120;
-/// The longest time between two samples at first. When a line has twice [`SAMPLES`], every other one is left out.
+/// The maximum initial interval between samples. When a series reaches twice [`SAMPLES`], every second sample is dropped.
 const INTERVAL_MAX: Duration = Duration::from_secs(5);
+/// The number of time series that `sample_trend` records.
+const SERIES_COUNT: usize = 6;
 
 pub(super) fn trend(until: Time) -> Trend {
-    Trend { width: Duration((until.0 / SAMPLES).clamp(1, INTERVAL_MAX.0)), lines: vec![Vec::new(); 6] }
+    Trend { width: Duration((until.0 / SAMPLES).clamp(1, INTERVAL_MAX.0)), lines: vec![Vec::new(); SERIES_COUNT] }
 }
 
 impl World {
@@ -43,10 +45,10 @@ impl World {
     fn bill(&self) -> Bill {
         let state = self.elastic();
         let mut bill = Bill::default();
-        // Members are in the order of their nodes.
+        // Pool members are sorted by node ID.
         let mut members = state.pools.members.iter().peekable();
         for (node, worker) in (0..).map(NodeId).zip(&self.workers) {
-            let pool = members.next_if(|member| member.node == node).map_or("", |it| &state.spec.pools[it.pool].name);
+            let pool = members.next_if(|member| member.node == node).map_or("", |member| &state.spec.pools[member.pool].name);
             let hours = worker.left_at.unwrap_or(self.now).since(worker.joined_at).as_secs_f64() / 3_600.0;
             let price = worker.price;
             match bill.lines.iter_mut().find(|line| line.pool == pool && line.price == price) {
@@ -59,16 +61,16 @@ impl World {
         bill
     }
 
-    /// `None` in a run without autoscalers and data.
+    /// Returns the view of the elastic state, or `None` in a run without it.
     #[inline(never)]
     pub(in crate::world) fn elastic_view(&self) -> Option<Shared<ElasticView>> {
         let state = self.is_elastic().then(|| self.elastic())?;
         let autoscaler = |scaler: &Scaler| AutoscalerView {
             replicas: self.replicas_of(scaler),
-            cpu: scaler.history.recommendation().map(|found| RequestAdvice {
-                target: found.target / 1e3,
-                lower: found.lower / 1e3,
-                upper: found.upper / 1e3,
+            cpu: scaler.history.recommendation().map(|advice| RequestAdvice {
+                target: advice.target / 1e3,
+                lower: advice.lower / 1e3,
+                upper: advice.upper / 1e3,
             }),
             ..scaler.view.clone()
         };
@@ -85,14 +87,14 @@ impl World {
 
 impl ShardStore {
     fn view(&self) -> DataFigures {
-        let all = f64::from(self.spec.shards) * f64::from(self.spec.replicas);
-        let fullest = self.shards_by_node.iter().map(|held| held.count()).max().unwrap_or(0);
+        let total_replicas = f64::from(self.spec.shards) * f64::from(self.spec.replicas);
+        let fullest = self.shards_by_node.iter().map(|shards| shards.count()).max().unwrap_or(0);
         DataFigures {
-            moved_share: self.figures.moved / (all * self.spec.size),
+            moved_share: self.figures.moved / (total_replicas * self.spec.size),
             pending: self.transfers.iter().map(|transfers| transfers.pending()).sum(),
             under_replicated: self.copy_counts.iter().filter(|copies| **copies < self.spec.replicas).count() as u32,
             lost: self.lost.count(),
-            imbalance: f64::from(fullest) * self.layout.members().len() as f64 / all,
+            imbalance: f64::from(fullest) * self.layout.members().len() as f64 / total_replicas,
             ..self.figures
         }
     }

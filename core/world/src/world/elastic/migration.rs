@@ -1,9 +1,6 @@
 //! Rebalancing: shard replicas are copied to the nodes that the partitioner assigns them to.
 //!
-//! A move has three steps. The shard is copied while its old holders go on serving; the ledger records the new holder in the
-//! place of an old one; the old copy is dropped once no read of it is under way there. So a move never lowers the number of
-//! copies, whenever it is broken off. Members are the nodes that the ledger has as accepting work: a drained node hands its
-//! shards over, and those of a node believed to be down are copied from their other holders. Left out: writes during a copy.
+//! A move has three steps. First the shard is copied while its old holders keep serving. Then the ledger replaces an old holder with the new one. Finally the old copy is dropped once no read of it is in progress. So a move never lowers the number of copies, no matter when it is aborted. The members of the layout are the nodes that accept work according to the ledger: a drained node hands its shards over, and those of a node believed to be down are copied from their other holders. Writes during a copy are not modelled.
 
 use super::state;
 use super::store::ShardStore;
@@ -18,20 +15,27 @@ use switchyard_scenario::DATA_NODES;
 use switchyard_trace::trace::{Adjustment, AnySink, Site};
 
 /// The time between two rounds of the controller.
-const ROUND: Duration = Duration::from_secs(1);
-/// How many shards without a free source a node passes over before it waits.
+/*>>REBALANCE_INTERVAL*/ const ROUND: Duration = Duration::from_secs(1);
+/// The number of shards without a free source that a node skips before it waits.
 const LOOKAHEAD: usize = 32;
-/// The least share of its speed that transfers leave a node.
+/// The minimum fraction of its speed that a node keeps during transfers.
 const SPEED_SHARE_MIN: f64 = 0.05;
 
-/// What a node receives and sends.
+/// The incoming and outgoing shard transfers of one node.
 #[derive(Clone, Default)]
 pub(super) struct Transfers {
     todo: VecDeque<u32>,
-    receives: Option<Transfer>,
-    sends: bool,
-    /// While transfers slow it down: its speed without them, and with them.
-    speeds: Option<[Speed; 2]>,
+    /*>>incoming*/ receives: Option<Transfer>,
+    /*>>is_sending*/ sends: bool,
+    /// The node's speeds while transfers slow it down.
+    speeds: Option<Speeds>,
+}
+
+/// The speed of a node without and with the load of its transfers.
+#[derive(Clone, Copy)]
+struct Speeds {
+base: Speed,
+reduced: Speed,
 }
 
 #[derive(Clone, Copy)]
@@ -43,7 +47,7 @@ struct Transfer {
 }
 
 impl Transfers {
-    /// The copies that the node is still to get.
+    /// Returns the number of shard copies that the node has yet to receive.
     pub fn pending(&self) -> u32 {
         self.todo.len() as u32 + u32::from(self.receives.is_some())
     }
@@ -78,7 +82,7 @@ impl World {
         self.start_transfers(sink);
     }
 
-    /// True when the members have changed.
+    /// Updates the layout's members from the ledger, and returns whether they changed.
     fn update_members(&mut self) -> bool {
         let mut previous = None;
         for node in (0..self.workers.len() as u16).map(NodeId) {
@@ -100,9 +104,9 @@ impl World {
 
     fn plan_moves(&mut self, sink: &mut AnySink<'_>) {
         let mut unmapped = Vec::new();
-        for (node, held) in (0..).map(NodeId).zip(&self.store().shards_by_node) {
+        for (node, shards) in (0..).map(NodeId).zip(&self.store().shards_by_node) {
             let is_unmapped = |shard: &u32| !self.ledger().shards().holders(*shard).contains(&node);
-            unmapped.extend(held.iter().filter(is_unmapped).map(|shard| (shard, node)));
+            unmapped.extend(shards.iter().filter(is_unmapped).map(|shard| (shard, node)));
         }
         let store = store!(self);
         store.unmapped = unmapped;
@@ -122,8 +126,7 @@ impl World {
             self.emit_control_adjustment(sink, None, Adjustment::RebalancePlanned { nodes, copies });
     }
 
-    /// Has each copy outside the map recorded if it is wanted, else drops it when that is safe. A proposal that went down with
-    /// its leader is made again here.
+    /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout wants it, and otherwise drops it when that is safe. This also repeats proposals that were lost with their leader.
     fn settle_unmapped(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let unmapped = std::mem::take(&mut store!(self).unmapped);
         if unmapped.is_empty() {
@@ -137,12 +140,12 @@ impl World {
             if !store.has(node, shard) || holders.contains(&node) {
                 continue;
             }
-            let is_spare = holders.iter().all(|holder| store.has(*holder, shard))
+            let can_drop = holders.iter().all(|holder| store.has(*holder, shard))
                 && !reads.contains(&(shard, node))
-                && !store.transfers.iter().any(|it| it.receives.is_some_and(|it| (it.shard, it.from) == (shard, node)));
+                && !store.transfers.iter().any(|transfers| transfers.receives.is_some_and(|transfer| (transfer.shard, transfer.from) == (shard, node)));
             if store.target_replicas(shard).contains(&node) {
                 self.propose_holder(control, (shard, node), store.plan_event, sink);
-            } else if is_spare && self.workers[node.index()].is_healthy() {
+            } else if can_drop && self.workers[node.index()].is_healthy() {
                 store!(self).drop_copy(node, shard);
                 continue;
             }
@@ -150,7 +153,7 @@ impl World {
         }
     }
 
-    /// Proposes a wanted node in the place of a holder that is not wanted; a vacant slot goes first, then a node that is down.
+    /// Proposes `to` as a holder of `shard` in place of one that the layout does not want. A vacant slot is replaced first, then a node that is down.
     fn propose_holder(
         &mut self,
         control: ReplicaId,
@@ -169,12 +172,13 @@ impl World {
         }
     }
 
-    /// The shard map has changed.
+    /// Emits the event for a recorded move, and marks the old holder's copy as unmapped.
     #[inline(never)]
     pub(in crate::world) fn note_shard_moved(
         &mut self,
         shard: u32,
-        [from, to]: [NodeId; 2],
+        from: NodeId,
+to: NodeId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
@@ -191,22 +195,22 @@ impl World {
     fn start_transfers(&mut self, sink: &mut AnySink<'_>) {
         let nodes = (0..self.store().transfers.len() as u16).map(NodeId);
         for to in nodes.clone() {
-            let mut passed = 0;
-            while passed < LOOKAHEAD
+            let mut skipped = 0;
+            while skipped < LOOKAHEAD
                 && self.workers[to.index()].is_healthy()
                 && self.store().transfers[to.index()].receives.is_none()
                 && let Some(shard) = store!(self).transfers[to.index()].todo.pop_front()
             {
                 if !self.start_transfer(shard, to, sink) {
                     store!(self).transfers[to.index()].todo.push_back(shard);
-                    passed += 1;
+                    skipped += 1;
                 }
             }
         }
         nodes.for_each(|node| self.apply_transfer_load(node));
     }
 
-    /// False when the shard has no source that is free.
+    /// Starts copying `shard` to `to`, if that is still needed. Returns `false` if no source is free.
     fn start_transfer(&mut self, shard: u32, to: NodeId, sink: &mut AnySink<'_>) -> bool {
         let store = self.store();
         if store.has(to, shard) || !store.target_replicas(shard).contains(&to) {
@@ -220,9 +224,9 @@ impl World {
             store.has(*from, shard) && !store.transfers[from.index()].sends && self.is_connected(*from, to)
         };
         let Some(from) = (0..store.shards_by_node.len() as u16).map(NodeId).find(is_source) else { return false };
-        let takes = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
+        let duration = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
         let cause = self.emit_adjustment(sink, to, store.plan_event, Adjustment::ShardCopying { shard, from, to });
-        let timer = self.set_timer_at(self.now + takes, Timer::ShardCopied(to));
+        let timer = self.set_timer_at(self.now + duration, Timer::ShardCopied(to));
         let transfers = &mut store!(self).transfers;
         transfers[to.index()].receives = Some(Transfer { shard, from, timer, cause });
         transfers[from.index()].sends = true;
@@ -249,22 +253,22 @@ impl World {
         }
     }
 
-    /// Breaks off each transfer whose ends have lost each other.
+    /// Aborts each transfer whose sender and receiver can no longer reach each other.
     pub(super) fn abort_transfers(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         for to in (0..self.store().transfers.len() as u16).map(NodeId) {
-            let broken = self.store().transfers[to.index()].receives.filter(|it| !self.is_connected(it.from, to));
-            let Some(Transfer { shard, from, timer, cause: begun }) = broken else { continue };
+            let disconnected = self.store().transfers[to.index()].receives.filter(|transfer| !self.is_connected(transfer.from, to));
+            let Some(Transfer { shard, from, timer, cause: start_event }) = disconnected else { continue };
             self.event_queue.cancel(timer);
             let store = store!(self);
             store.transfers[to.index()].receives = None;
             store.transfers[from.index()].sends = false;
             store.transfers[to.index()].todo.push_back(shard);
             store.figures.aborted += 1;
-            self.emit_adjustment(sink, to, cause.or(begun), Adjustment::ShardCopyAborted { shard, from, to });
+            self.emit_adjustment(sink, to, cause.or(start_event), Adjustment::ShardCopyAborted { shard, from, to });
         }
     }
 
-    /// Gives a node the speed that its transfers leave it. A speed that an input or a restart has set since is its new own.
+    /// Reduces the speed of `node` by the load of its transfers. A speed that an input or a restart has set in the meantime becomes the new base speed.
     fn apply_transfer_load(&mut self, node: NodeId) {
         let worker = &self.workers[node.index()];
         let store = store!(self);
@@ -272,11 +276,11 @@ impl World {
             return;
         }
         let transfers = &mut store.transfers[node.index()];
-        let own = transfers.speeds.filter(|[_, set]| *set == worker.speed).map_or(worker.speed, |[own, _]| own);
+        let base = transfers.speeds.filter(|speeds| speeds.reduced == worker.speed).map_or(worker.speed, |speeds| speeds.base);
         let count = u8::from(transfers.sends) + u8::from(transfers.receives.is_some());
-        let left = (1.0 - store.transfer_load * f64::from(count)).max(SPEED_SHARE_MIN);
-        let speed = Speed(((f64::from(own.0) * left).round() as u32).max(1));
-        transfers.speeds = (speed != own).then_some([own, speed]);
+        let speed_share = (1.0 - store.transfer_load * f64::from(count)).max(SPEED_SHARE_MIN);
+        let speed = Speed(((f64::from(base.0) * speed_share).round() as u32).max(1));
+        transfers.speeds = (speed != base).then_some(Speeds { base, reduced: speed });
         if speed != worker.speed {
             self.hold_worker(node);
             self.workers[node.index()].speed = speed;

@@ -1,9 +1,6 @@
 //! Scale-up of node pools: nodes are ordered for pending work, join after their start-up, and may be reclaimed.
 //!
-//! Pending are the containers that the scheduler found no node for, and the tasks that wait at the dispatcher for room. Nodes
-//! that are starting or still empty count as there, or every look would order them again. One pool grows at each look. The
-//! estimate goes by resources, selectors, node affinity and taints; what rules between containers leave pending is seen at a
-//! later look.
+//! Pending work consists of containers for which the scheduler found no node, and tasks that wait at the dispatcher for capacity. Nodes that are starting or still empty count as available, or every iteration would order them again. One pool grows per iteration. The estimate considers resources, selectors, node affinity and taints. Containers that stay pending because of inter-pod rules are handled in a later iteration.
 
 use super::state;
 use crate::view::PoolFigures;
@@ -28,7 +25,7 @@ pub(super) struct Pools {
     pub members: Vec<PoolNode>,
     pub orders: Vec<NodeOrder>,
     pub last_add: Option<Time>,
-    pub figures: PoolFigures,
+    /*>>metrics*/ pub figures: PoolFigures,
     rng: Rng,
 }
 
@@ -37,8 +34,17 @@ pub(super) struct PoolNode {
     pub node: NodeId,
     pub pool: usize,
     pub unneeded: Unneeded,
-    /// Since when and why it is drained, and the event that told so.
-    pub retiring: Option<(Time, Retirement, Option<Seq>)>,
+    /// The drain in progress, if the node is to be removed.
+    pub retiring: Option<Retiring>,
+}
+
+/// The drain of a node that is to be removed from its pool.
+#[derive(Clone, Copy)]
+pub(super) struct Retiring {
+pub since: Time,
+pub reason: Retirement,
+/// The event that announced the drain.
+pub cause: Option<Seq>,
 }
 
 /// A node that is starting.
@@ -46,12 +52,12 @@ pub(super) struct PoolNode {
 pub(super) struct NodeOrder {
     pub pool: usize,
     pub due: Time,
-    /// The nodes that retire when it has joined.
+    /// The nodes to retire once the new node has joined.
     replaces: Vec<NodeId>,
     cause: Option<Seq>,
 }
 
-/// So many equal containers of a service, or tasks.
+/// A group of `count` identical pending containers of a service, or of tasks if `service` is `None`.
 #[derive(Clone, Copy)]
 pub(super) struct PendingDemand {
     pub service: Option<ServiceId>,
@@ -61,9 +67,9 @@ pub(super) struct PendingDemand {
 
 impl Pools {
     pub fn new(seed: u64) -> Self {
-        let figures = PoolFigures::default();
+        let metrics = PoolFigures::default();
         let rng = Rng::stream(seed, "pools");
-        Self { members: Vec::new(), orders: Vec::new(), last_add: None, figures, rng }
+        Self { members: Vec::new(), orders: Vec::new(), last_add: None, figures: metrics, rng }
     }
 }
 
@@ -73,20 +79,20 @@ impl World {
         self.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
         let Some(control) = self.serving_control().filter(|_| self.services.has_orders_left()) else { return };
         self.finish_retirements(control, sink);
-        for (place, pool) in spec.pools.iter().enumerate() {
-            let missing = usize::from(pool.min).saturating_sub(self.pool_size(place));
-            self.order_nodes(place, missing, 0, sink);
+        for (index, pool) in spec.pools.iter().enumerate() {
+            let missing = usize::from(pool.min).saturating_sub(self.pool_size(index));
+            self.order_nodes(index, missing, 0, sink);
         }
         self.grow(control, sink);
         self.shrink_pools(control, sink);
     }
 
-    /// The members in service.
+    /// Returns the pool nodes that are in service.
     pub(super) fn pool_members(&self) -> impl Iterator<Item = &PoolNode> {
         self.elastic().pools.members.iter().filter(|member| !self.workers[member.node.index()].removed)
     }
 
-    /// The nodes of a pool that are starting, or in service and not on their way out.
+    /// Returns the number of nodes in `pool` that are starting, or in service and not retiring.
     pub(super) fn pool_size(&self, pool: usize) -> usize {
         self.pool_members().filter(|member| member.pool == pool && member.retiring.is_none()).count()
             + self.starting_count(pool)
@@ -96,10 +102,10 @@ impl World {
         self.elastic().pools.orders.iter().filter(|order| order.pool == pool).count()
     }
 
-    /// How many more nodes a pool may have. Those on their way out count until they are gone.
+    /// Returns the number of nodes that `pool` may still add. Retiring nodes count until they are removed.
     pub(super) fn pool_headroom(&self, pool: usize) -> usize {
-        let there = self.pool_members().filter(|member| member.pool == pool).count() + self.starting_count(pool);
-        usize::from(self.elastic().spec.pools[pool].max).saturating_sub(there)
+        let existing = self.pool_members().filter(|member| member.pool == pool).count() + self.starting_count(pool);
+        usize::from(self.elastic().spec.pools[pool].max).saturating_sub(existing)
     }
 
     fn grow(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
@@ -108,26 +114,26 @@ impl World {
         if pending.is_empty() {
             return;
         }
-        for (place, pool) in spec.pools.iter().enumerate() {
+        for (index, pool) in spec.pools.iter().enumerate() {
             let is_spare = |member: &&PoolNode| {
                 let record = self.ledger().node(member.node);
                 let is_open = member.retiring.is_none() && !record.down && !record.cordoned;
-                member.pool == place
+                member.pool == index
                     && is_open
                     && !self.has_containers(member.node)
                     && !self.has_dispatched(control, member.node)
             };
-            self.pack(pool, self.starting_count(place) + self.pool_members().filter(is_spare).count(), &mut pending);
+            self.pack(pool, self.starting_count(index) + self.pool_members().filter(is_spare).count(), &mut pending);
         }
-        let offer = |(place, pool): (usize, &Pool)| Offer {
-            packing: self.pack(pool, self.pool_headroom(place), &mut pending.clone()),
+        let offer = |(index, pool): (usize, &Pool)| Offer {
+            packing: self.pack(pool, self.pool_headroom(index), &mut pending.clone()),
             priority: pool.priority,
             price: price(pool),
         };
         let offers: Vec<_> = spec.pools.iter().enumerate().map(offer).collect();
-        if let Some(place) = spec.nodes.expander.pick(&offers, &mut state!(self).pools.rng) {
-            let packing = &offers[place].packing;
-            self.order_nodes(place, packing.nodes(), packing.pods() as u32, sink);
+        if let Some(index) = spec.nodes.expander.pick(&offers, &mut state!(self).pools.rng) {
+            let packing = &offers[index].packing;
+            self.order_nodes(index, packing.nodes(), packing.pods() as u32, sink);
         }
     }
 
@@ -146,27 +152,27 @@ impl World {
             }
         }
         // A request waits for a container and a read for its shard: another node helps neither.
-        let needs_room = |task: &TaskId| self.shard_read_by(*task).is_none() && !self.is_request(*task);
-        let parked = node.dispatcher.parked().filter(needs_room).filter_map(|task| self.tasks.get(task));
+        let needs_node = |task: &TaskId| self.shard_read_by(*task).is_none() && !self.is_request(*task);
+        let parked = node.dispatcher.parked().filter(needs_node).filter_map(|task| self.tasks.get(task));
         parked.for_each(|task| add(None, task.attributes.demand));
         node.dispatcher.central_queue.for_each(&mut |item: &Item| add(None, item.demand));
         pending
     }
 
-    /// Packs what is pending into at most so many empty nodes of a pool, beside their daemons, and leaves the rest.
-    pub(super) fn pack(&self, pool: &Pool, room: usize, pending: &mut [PendingDemand]) -> Packing {
+    /// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their daemons. Leaves whatever does not fit in `pending`.
+    pub(super) fn pack(&self, pool: &Pool, max_nodes: usize, pending: &mut [PendingDemand]) -> Packing {
         let NodeAttributes { labels, taints, extended_resources, .. } = NodeAttributes::of(&pool.name, &pool.node);
         let taints = taints.iter().map(pod::kube_taint).collect();
         let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
         let suits = |setup: &ServiceSetup| {
-            let has = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
-            node.suits(&setup.pod) && setup.spec.extended().iter().all(has)
+            let has_enough = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
+            node.suits(&setup.pod) && setup.spec.extended().iter().all(has_enough)
         };
         let mut free = size(capacity(&pool.node));
         for daemon in self.setup.services.iter().filter(|setup| setup.is_daemon() && suits(setup)) {
-            (0..3).for_each(|kind| free[kind] = free[kind].saturating_sub(size(daemon.demand)[kind]));
+            (0..free.len()).for_each(|resource| free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource]));
         }
-        let mut packing = Packing::new(free, room);
+        let mut packing = Packing::new(free, max_nodes);
         for group in pending {
             if group.service.is_none_or(|service| suits(&self.setup.services[service.index()])) {
                 group.count = packing.add(size(group.demand), group.count);
@@ -175,10 +181,10 @@ impl World {
         packing
     }
 
-    /// Ids of nodes are never used again, so the pools stop growing when a run has had [`NODES`] of them.
+    /// Provisions up to `nodes` nodes for `pool`. Node IDs are never reused, so pools stop growing once a run has had [`NODES`] nodes.
     fn order_nodes(&mut self, pool: usize, nodes: usize, pending: u32, sink: &mut AnySink<'_>) {
-        let left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
-        let nodes = nodes.min(self.pool_headroom(pool)).min(left) as u16;
+        let ids_left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
+        let nodes = nodes.min(self.pool_headroom(pool)).min(ids_left) as u16;
         if nodes > 0 {
             let cause =
                 self.emit_control_adjustment(sink, None, Adjustment::NodesOrdered { pool: pool as u8, nodes, pending });
@@ -197,10 +203,10 @@ impl World {
         let spec = self.elastic().spec.clone();
         let node = NodeId(self.workers.len() as u16);
         let pools = &mut state!(self).pools;
-        let Some(place) = pools.orders.iter().position(|order| order.due <= self.now) else { return };
-        let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(place);
-        let before = pools.members.iter().filter(|member| member.pool == pool).count();
-        let mut names = (before + 1..=before + 1 + NODES).map(|number| format!("{}-{number}", spec.pools[pool].name));
+        let Some(index) = pools.orders.iter().position(|order| order.due <= self.now) else { return };
+        let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(index);
+        let earlier_count = pools.members.iter().filter(|member| member.pool == pool).count();
+        let mut names = (earlier_count + 1..=earlier_count + 1 + NODES).map(|number| format!("{}-{number}", spec.pools[pool].name));
         let name = names.find(|name| self.node_by_name(name).is_err());
         self.on_input(&Input::AddNode(NodeSpec { name, ..spec.pools[pool].node.clone() }), cause, sink);
         if self.workers.len() == node.index() {
@@ -213,8 +219,8 @@ impl World {
         pools.figures.added += 1;
         pools.figures.peak = pools.figures.peak.max(in_service);
         if let Some(spot) = spec.pools[pool].spot {
-            let life = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.unit());
-            self.set_timer_after(Duration(life as u64), Timer::SpotNotice(node));
+            let lifetime = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.unit());
+            self.set_timer_after(Duration(lifetime as u64), Timer::SpotNotice(node));
         }
         replaces.into_iter().for_each(|old| self.retire(old, Retirement::Replaced, cause, sink));
     }
@@ -227,7 +233,7 @@ impl World {
     }
 }
 
-/// What an hour of a pool's node costs.
+/// Returns the hourly price of one node of `pool`.
 pub(super) fn price(pool: &Pool) -> f64 {
     pool.node.price.unwrap_or(pool.node.cpu)
 }

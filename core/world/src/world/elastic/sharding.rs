@@ -1,44 +1,44 @@
-//! The shards at one moment, for pictures. A view has only their figures, as there may be very many.
+//! The current state of individual shards, for visualisation. A `View` has only their aggregate metrics, because there may be very many shards.
 
 use super::store::ShardStore;
 use crate::world::World;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::partition::Layout;
 
-/// Where shards are to be, where they are, and which are being copied.
+/// A read-only view of the shards: their target nodes, their actual copies, and the transfers in progress.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct Sharding<'a>(&'a ShardStore);
 
 impl World {
-    /// `None` in a run without data.
+    /// Returns the state of the shards, or `None` in a run without sharded data.
     pub fn sharding(&self) -> Option<Sharding<'_>> {
         self.is_elastic().then(|| self.elastic().store.as_ref().map(Sharding))?
     }
 }
 
 impl<'a> Sharding<'a> {
-    /// Where shards are to be.
+    /// Returns the target assignment of shards to nodes.
     pub fn layout(self) -> &'a Layout {
         &self.0.layout
     }
 
-    /// Where they were to be before the members last changed; `None` until they do.
+    /// Returns the layout before the last change of members, or `None` if they have not changed.
     pub fn previous(self) -> Option<&'a Layout> {
         self.0.previous_layout.as_ref()
     }
 
-    /// True when the node has a whole copy of the shard.
+    /// Returns whether `node` has a complete copy of `shard`.
     pub fn has(self, node: NodeId, shard: u32) -> bool {
         self.0.has(node, shard)
     }
 
-    /// True when the content of the shard is gone.
+    /// Returns whether the content of `shard` has been lost.
     pub fn is_lost(self, shard: u32) -> bool {
         self.0.lost.contains(shard)
     }
 
-    /// The shard that a node is receiving, its sender, and the event that began the copy.
+    /// Returns the shard that `node` is receiving, its sender, and the event that began the copy.
     pub fn incoming(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
         self.0.transfers.get(node.index())?.incoming()
     }

@@ -1,8 +1,6 @@
 //! The shard replicas that nodes actually hold, and the reads that are routed to them.
 //!
-//! The dispatcher routes a read by the shard map in its ledger. A worker that lacks the shard sends the read back; that takes a
-//! node which came back empty and is not yet recorded so. A shard whose last copy is gone is made anew without its content, and
-//! every read of it fails.
+//! The dispatcher routes a read by the shard map in its ledger. A worker that lacks the shard sends the read back, which happens only if it has restarted without its data and the ledger has not recorded that yet. A shard whose last copy is gone is recreated without its content, and every read of it fails.
 
 use super::migration::Transfers;
 use super::state;
@@ -15,7 +13,7 @@ use switchyard_policies::partition::{Layout, shard_of};
 use switchyard_scenario::{Data, Scenario, Shared};
 use switchyard_trace::trace::{Adjustment, AnySink};
 
-/// A set of shards.
+/// A set of shards, stored as a bitset with 64 shards per word.
 #[derive(Clone, Default)]
 pub(super) struct Shards(Vec<u64>);
 
@@ -24,7 +22,7 @@ impl Shards {
         self.0.get(shard as usize / 64).is_some_and(|word| word >> (shard % 64) & 1 == 1)
     }
 
-    /// Adds a shard that it lacks, or takes out one that it has.
+    /// Toggles the membership of `shard`.
     fn flip(&mut self, shard: u32) {
         let word = shard as usize / 64;
         self.0.resize(self.0.len().max(word + 1), 0);
@@ -44,42 +42,42 @@ impl Shards {
 pub(super) struct ShardStore {
     pub spec: Shared<Data>,
     pub layout: Layout,
-    /// The layout before the members last changed. Nothing is decided by it.
+    /// The layout before the members last changed. It is only for display.
     pub previous_layout: Option<Layout>,
     /// The share of a node's speed that one transfer takes.
     pub transfer_load: f64,
-    /// By node.
+    /// The shards that each node actually holds, indexed by node.
     pub shards_by_node: Vec<Shards>,
-    /// By node.
+    /// The transfers, indexed by node.
     pub transfers: Vec<Transfers>,
-    /// By shard. Invariant: the number of nodes whose `held` has it.
+    /// The number of copies, indexed by shard. Invariant: equal to the number of sets in `shards_by_node` that contain the shard.
     pub copy_counts: Vec<u16>,
     pub lost: Shards,
     /// Copies that the shard map does not name: new ones, and those that were replaced.
     pub unmapped: Vec<(u32, NodeId)>,
     /// Holders that have sent a read of a shard back since the last round.
     pub misdirected_reads: Vec<(u32, NodeId)>,
-    /// True when copies may be missing although the members are the same.
+    /// Whether moves must be replanned because copies may be missing, although the members are unchanged.
     pub must_plan: bool,
     /// The event of the last plan.
     pub plan_event: Option<Seq>,
-    pub figures: DataFigures,
+    /*>>metrics*/ pub figures: DataFigures,
     readers: Vec<ClassId>,
 }
 
-/// What a worker makes of a task that is about to run.
+/// The result of a worker's shard lookup for a task that is about to run.
 pub(in crate::world) enum ShardRead {
-    /// It needs no shard, or finds it.
+    /// The task needs no shard, or the worker has it.
     Served,
-    /// Its shard is elsewhere; the event that told so.
+    /// The worker does not have the shard. Contains the event that reported this.
     Misdirected(Option<Seq>),
-    /// Its shard is lost.
+    /// The shard is lost.
     Failed,
 }
 
 impl ShardStore {
     pub fn has(&self, node: NodeId, shard: u32) -> bool {
-        self.shards_by_node.get(node.index()).is_some_and(|held| held.contains(shard))
+        self.shards_by_node.get(node.index()).is_some_and(|shards| shards.contains(shard))
     }
 
     pub fn add_copy(&mut self, node: NodeId, shard: u32) {
@@ -89,23 +87,23 @@ impl ShardStore {
         }
     }
 
-    /// The node has the copy.
+    /// Drops a copy of `shard`, which `node` must have.
     pub fn drop_copy(&mut self, node: NodeId, shard: u32) {
         self.shards_by_node[node.index()].flip(shard);
         self.copy_counts[shard as usize] -= 1;
     }
 
-    /// The nodes that are to hold a shard.
+    /// Returns the nodes that should hold `shard`.
     pub fn target_replicas(&self, shard: u32) -> Vec<NodeId> {
         self.layout.holders(shard, self.spec.replicas.into())
     }
 
-    /// True when every shard keeps its replicas without so many members.
+    /// Returns whether enough members for full replication would remain after removing `nodes` of them.
     pub fn can_spare(&self, nodes: usize) -> bool {
         self.layout.members().len() >= nodes + usize::from(self.spec.replicas)
     }
 
-    /// Takes note of the workers that are new.
+    /// Extends the per-node state to the workers that were added since the last call.
     pub fn add_new_workers(&mut self, workers: &[Worker]) {
         for (node, worker) in (0..).map(NodeId).zip(workers).skip(self.shards_by_node.len()) {
             if let Some(zone) = self.spec.spread_by.as_ref().and_then(|label| worker.attributes.labels.get(label)) {
@@ -117,7 +115,9 @@ impl ShardStore {
     }
 
     pub fn size_bytes(&self) -> usize {
-        self.copy_counts.len() * (self.layout.members().len() / 8 + 16 * usize::from(self.spec.replicas))
+        const REPLICA_BYTES: usize = 16;
+// Each shard also takes one bit per member.
+self.copy_counts.len() * (self.layout.members().len() / 8 + REPLICA_BYTES * usize::from(self.spec.replicas))
     }
 }
 
@@ -160,22 +160,22 @@ impl World {
         store.readers.contains(&task.class).then(shard)
     }
 
-    /// The nodes that the ledger names for the shard that a task reads.
+    /// Returns the holders, according to the ledger, of the shard that `task` reads.
     pub(in crate::world) fn shard_replicas(&self, task: TaskId) -> Option<&[NodeId]> {
         let shard = self.is_elastic().then(|| self.shard_read_by(task))??;
         Some(self.ledger().shards().holders(shard))
     }
 
-    /// True while a node has a copy.
+    /// Returns whether `node` holds a copy of any shard.
     pub(super) fn has_shards(&self, node: NodeId) -> bool {
         self.elastic()
             .store
             .as_ref()
             .and_then(|store| store.shards_by_node.get(node.index()))
-            .is_some_and(|held| held.count() > 0)
+            .is_some_and(|shards| shards.count() > 0)
     }
 
-    /// The nodes to which a dispatcher may send a task that reads a shard.
+    /// Returns the nodes to which a dispatcher may send `task`, if it reads a shard.
     pub(in crate::world) fn readable_replicas(&self, control: ReplicaId, task: TaskId) -> Option<Vec<NodeId>> {
         let (shard, store) =
             self.is_elastic().then(|| self.shard_read_by(task).zip(self.elastic().store.as_ref()))??;
@@ -183,7 +183,7 @@ impl World {
         Some(holders.iter().copied().filter(|node| !store.misdirected_reads.contains(&(shard, *node))).collect())
     }
 
-    /// A worker is about to run a task.
+    /// Looks up the shard of a task that `node` is about to run, and counts failed and misdirected reads.
     #[inline(never)]
     pub(in crate::world) fn read_shard(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) -> ShardRead {
         let (Some(shard), Some(store)) = (self.shard_read_by(task), &mut state!(self).store) else {
@@ -201,24 +201,24 @@ impl World {
         ShardRead::Misdirected(self.emit_adjustment(sink, node, None, Adjustment::ReadMisdirected { task, shard }))
     }
 
-    /// A worker crashed, froze, left or came back.
+    /// Updates copies and transfers after a worker has crashed, paused, left or come back.
     #[inline(never)]
     pub(in crate::world) fn on_holder_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(store) = &mut state!(self).store else { return };
         store.add_new_workers(&self.workers);
-        let mut shards = 0;
+        let mut lost_count = 0;
         if !self.workers[node.index()].is_reachable() {
             for shard in store.shards_by_node[node.index()].clone().iter() {
                 store.drop_copy(node, shard);
                 if store.copy_counts[shard as usize] == 0 && !store.lost.contains(shard) {
                     store.lost.flip(shard);
-                    shards += 1;
+                    lost_count += 1;
                 }
             }
         }
         self.abort_transfers(cause, sink);
-        if shards > 0 {
-            self.emit_adjustment(sink, node, cause, Adjustment::ShardsLost { node, shards });
+        if lost_count > 0 {
+            self.emit_adjustment(sink, node, cause, Adjustment::ShardsLost { node, shards: lost_count });
         }
     }
 }

@@ -10,30 +10,30 @@ use switchyard_scenario::{DirectedLink, FOLLOWER, Input, LEADER, OTHERS, Slow};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
-    /// Whether an input is about the control plane or the network, and then whether it would be taken.
+    /// Checks whether an `input` about the control plane or the network would be accepted. Returns `None` for any other input.
     pub(in crate::world) fn check_outage_input(&self, input: &Input) -> Option<Result<(), String>> {
         let replica = |name: &str| {
             self.control_by_name(name).and_then(|id| Some((id, self.control_nodes[id.index()].replica.as_deref()?)))
         };
-        let health = |name: &str, wanted: fn(&Replica) -> bool, otherwise: &str| {
+        let require = |name: &str, condition: fn(&Replica) -> bool, error: &str| {
             let (_, replica) = replica(name)?;
-            Some(if wanted(replica) { Ok(()) } else { Err(format!("{name} {otherwise}")) })
+            Some(if condition(replica) { Ok(()) } else { Err(format!("{name} {error}")) })
         };
-        let must = |found: Option<Result<(), String>>, name: &str| {
+        let or_unknown_node = |found: Option<Result<(), String>>, name: &str| {
             Some(found.unwrap_or_else(|| Err(format!("there is no control node {name:?}"))))
         };
         match input {
             Input::Crash(name) => {
-                health(name, |replica| replica.is_up() || replica.repairing.is_some(), "is down already")
+                require(name, |replica| replica.is_up() || replica.repairing.is_some(), "is down already")
             }
-            Input::Restart(name) => health(name, |replica| !replica.is_up(), "is not down"),
-            Input::Pause(name) => health(name, Replica::is_healthy, "is down or paused already"),
-            Input::Resume(name) => health(name, |replica| replica.paused, "is not paused"),
+            Input::Restart(name) => require(name, |replica| !replica.is_up(), "is not down"),
+            Input::Pause(name) => require(name, Replica::is_healthy, "is down or paused already"),
+            Input::Resume(name) => require(name, |replica| replica.paused, "is not paused"),
             Input::Slow(slow) => {
-                let health = health(&slow.node, Replica::is_up, "is down")?;
-                Some(health.and_then(|()| self.check_delay(slow)))
+                let is_up = require(&slow.node, Replica::is_up, "is down")?;
+                Some(is_up.and_then(|()| self.check_delay(slow)))
             }
-            Input::Timeout(name) => must(health(name, Replica::is_healthy, "is down or paused"), name),
+            Input::Timeout(name) => or_unknown_node(require(name, Replica::is_healthy, "is down or paused"), name),
             Input::Transfer(name) => {
                 let target = self.control_by_name(name);
                 Some(match (target, self.leader()) {
@@ -60,7 +60,7 @@ impl World {
         }
     }
 
-    /// Does what an input on the control plane or the network says; false when it is about something else.
+    /// Handles an `input` about the control plane or the network. Returns `false` for any other input.
     pub(in crate::world) fn on_outage_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         match input {
             Input::Crash(name) => self.with_control(name, |world, node| world.crash_replica(node, sink)),
@@ -89,8 +89,8 @@ impl World {
             Input::Cut(DirectedLink { from, to }) => {
                 let ends = self.site_by_name(from).and_then(|from| Ok((from, self.site_by_name(to)?)));
                 if let Ok((from, to)) = ends {
-                    let ways = u32::from(self.network.cut(from, to));
-                    self.emit(sink, from, None, EventKind::NetworkCut { ways });
+                    let cut_links = u32::from(self.network.cut(from, to));
+                    self.emit(sink, from, None, EventKind::NetworkCut { ways: cut_links });
                 }
                 true
             }
@@ -104,33 +104,33 @@ impl World {
     }
 
     fn check_delay(&self, slow: &Slow) -> Result<(), String> {
-        let now = self.control_by_name(&slow.node).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
-        let now = now.map_or(Duration::ZERO, |replica| replica.delay);
+        let replica = self.control_by_name(&slow.node).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+        let current_delay = replica.map_or(Duration::ZERO, |replica| replica.delay);
         match (slow.factor, slow.delay) {
-            (None, Some(delay)) if delay != now => Ok(()),
+            (None, Some(delay)) if delay != current_delay => Ok(()),
             (None, Some(_)) => Err(format!("{} is as slow as that already", slow.node)),
             _ => Err(format!("{} is a control node: expected a delay, and nothing else", slow.node)),
         }
     }
 
-    /// Sites of different groups do not hear each other.
+    /// Cuts every link between sites in different `groups`.
     fn partition(&mut self, groups: &[Vec<String>], sink: &mut AnySink<'_>) -> bool {
         let sites = groups.iter().map(|group| group.iter().filter_map(|name| self.site_by_name(name).ok()).collect());
         let mut sites: Vec<Vec<Site>> = sites.collect();
-        if let Some(place) = groups.iter().position(|group| group.iter().any(|name| self.is_role(name, OTHERS))) {
+        if let Some(index) = groups.iter().position(|group| group.iter().any(|name| self.is_role(name, OTHERS))) {
             let named = sites.concat();
             let controls = (0..self.control_nodes.len() as u8).map(ReplicaId).map(Site::Control);
-            sites[place].extend(controls.filter(|site| !named.contains(site)));
+            sites[index].extend(controls.filter(|site| !named.contains(site)));
         }
-        let mut ways = 0;
-        for (place, group) in sites.iter().enumerate() {
-            for other in sites.iter().enumerate().filter(|(other, _)| *other != place).flat_map(|(_, group)| group) {
+        let mut cut_links = 0;
+        for (index, group) in sites.iter().enumerate() {
+            for other in sites.iter().enumerate().filter(|(other, _)| *other != index).flat_map(|(_, group)| group) {
                 for site in group {
-                    ways += u32::from(self.network.cut(*site, *other));
+                    cut_links += u32::from(self.network.cut(*site, *other));
                 }
             }
         }
-        self.emit(sink, Site::Gateway, None, EventKind::NetworkCut { ways });
+        self.emit(sink, Site::Gateway, None, EventKind::NetworkCut { ways: cut_links });
         true
     }
 
@@ -141,7 +141,7 @@ impl World {
         let timers = std::mem::take(&mut replica.timers);
         replica.process = None;
         replica.not_serving = None;
-        let forgotten = replica.disk.crash();
+        let lost_acknowledged = replica.disk.crash();
         if let Some(plane) = &mut self.replicated_plane {
             plane.checker.crashed(control);
             if lost > 0 {
@@ -153,12 +153,12 @@ impl World {
         replica.paused = false;
         replica.delay = Duration::ZERO;
         self.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
-        for set in timers.into_iter().flatten() {
-            self.event_queue.cancel(set.id);
+        for armed in timers.into_iter().flatten() {
+            self.event_queue.cancel(armed.id);
         }
         let mut cause = self.emit(sink, Site::Control(control), None, EventKind::ReplicaCrashed { lost });
-        if forgotten > 0 {
-            let kind = EventKind::DiskForgot { writes: forgotten };
+        if lost_acknowledged > 0 {
+            let kind = EventKind::DiskForgot { writes: lost_acknowledged };
             cause = self.emit(sink, Site::Control(control), cause, kind).or(cause);
         }
         self.step_down(control, cause, sink);
@@ -176,7 +176,7 @@ impl World {
         }
     }
 
-    /// A node starts from a disk that it takes for intact.
+    /// Starts a node from a disk that it considers intact.
     pub(in crate::world) fn start_replica(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.update_replica(control, |replica| replica.halted = false);
         let cause = self.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
@@ -190,12 +190,12 @@ impl World {
         }
     }
 
-    /// Whether `name` stands for this role among the control nodes.
+    /// Returns whether `name` is the keyword `role` for control nodes, rather than the name of a worker.
     fn is_role(&self, name: &str, role: &str) -> bool {
         name == role && self.replicated_plane.is_some() && self.node_by_name(name).is_err()
     }
 
-    /// The control node with this name.
+    /// Returns the control node that `name` refers to, either directly or by its role as leader or follower.
     pub(in crate::world) fn control_by_name(&self, name: &str) -> Option<ReplicaId> {
         if name == LEADER {
             return self.leader();
@@ -207,19 +207,19 @@ impl World {
             return next.find(|id| self.is_reachable(Site::Control(*id)));
         }
         let named = |replica: &Replica| &*replica.name == name;
-        let place = self.control_nodes.iter().position(|node| node.replica.as_deref().is_some_and(named));
-        place.map(|place| ReplicaId(place as u8))
+        let index = self.control_nodes.iter().position(|node| node.replica.as_deref().is_some_and(named));
+        index.map(|index| ReplicaId(index as u8))
     }
 
-    pub(in crate::world) fn with_control(&mut self, name: &str, act: impl FnOnce(&mut Self, ReplicaId)) -> bool {
+    pub(in crate::world) fn with_control(&mut self, name: &str, action: impl FnOnce(&mut Self, ReplicaId)) -> bool {
         let found = self.control_by_name(name);
         if let Some(node) = found {
-            act(self, node);
+            action(self, node);
         }
         found.is_some()
     }
 
-    /// How long a length of time is on a clock of this rate.
+    /// Converts a duration on a clock with the given `rate`, in thousandths, to simulated time.
     pub(in crate::world) fn scale_by_clock(time: Duration, rate: u32) -> Duration {
         if rate == 1_000 {
             return time;

@@ -13,32 +13,32 @@ use switchyard_consensus::{Alarm, Named as _, Reads, Request, RequestId, Setting
 use switchyard_scenario::{Impair, Input, ReadWay};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
-/// The number of the first read; drafts have smaller ones.
+/// The request ID of the first read. Proposals have smaller IDs.
 pub(in crate::world) const FIRST_READ_ID: u64 = 1 << 48;
 
 impl World {
     pub(in crate::world) fn check_injection(&self, input: &Input) -> Option<Result<(), String>> {
-        let known = |name: &str| match self.control_by_name(name) {
+        let require_exists = |name: &str| match self.control_by_name(name) {
             Some(_) => Ok(()),
             None => Err(format!("there is no control node {name:?}")),
         };
-        let well = |name: &str| match self
+        let require_healthy = |name: &str| match self
             .control_by_name(name)
             .and_then(|id| self.control_nodes[id.index()].replica.as_ref())
         {
             Some(replica) if replica.is_healthy() => Ok(()),
             Some(_) => Err(format!("{name} is down or paused")),
-            None => known(name),
+            None => require_exists(name),
         };
-        let disk = |name: &str, full: bool, otherwise: &str| {
+        let require_disk = |name: &str, full: bool, error: &str| {
             let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
             match replica {
                 Some(replica) if replica.disk.full == full => Ok(()),
-                Some(_) => Err(format!("the disk of {name} {otherwise}")),
-                None => known(name),
+                Some(_) => Err(format!("the disk of {name} {error}")),
+                None => require_exists(name),
             }
         };
-        let replicated =
+        let require_replicated =
             || if self.replicated_plane.is_some() { Ok(()) } else { Err("there are no control nodes".to_owned()) };
         match input {
             Input::Isolate(name) => Some(self.site_by_name(name).map(drop)),
@@ -47,18 +47,18 @@ impl World {
                 Some(Err(format!("a rate of {rate} for {node}: expected 0.1 to 10")))
             }
             Input::LyingDisk { node, writes } => Some(self.check_lie(node, *writes)),
-            Input::CorruptDisk { node, back } => Some(self.check_corruption(node, *back)),
+            Input::CorruptDisk { node, back: from_end } => Some(self.check_corruption(node, *from_end)),
             Input::CorruptResults(name) => Some(self.check_results(name)),
-            Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(known(node)),
-            Input::FillDisk(name) => Some(disk(name, false, "is full already")),
-            Input::FreeDisk(name) => Some(disk(name, true, "is not full")),
-            Input::Snapshot(name) | Input::Read(name) => Some(well(name)),
+            Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(require_exists(node)),
+            Input::FillDisk(name) => Some(require_disk(name, false, "is full already")),
+            Input::FreeDisk(name) => Some(require_disk(name, true, "is not full")),
+            Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
             Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => {
-                Some(well(node).and(Err("there are no leases: set reads: lease on the control plane".to_owned())))
+                Some(require_healthy(node).and(Err("there are no leases: set reads: lease on the control plane".to_owned())))
             }
-            Input::ReadAs { node, .. } => Some(well(node)),
+            Input::ReadAs { node, .. } => Some(require_healthy(node)),
             Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_) | Input::Write(_) => {
-                Some(replicated())
+                Some(require_replicated())
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
                 Some(if self.is_in_flight(Seq(*message)) {
@@ -71,7 +71,7 @@ impl World {
         }
     }
 
-    /// Does what such an input says; false when it is about something else.
+    /// Handles a fault injection `input`. Returns `false` for any other input.
     pub(in crate::world) fn on_injection(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         match input {
             Input::Isolate(name) => {
@@ -100,8 +100,8 @@ impl World {
                 world.update_replica(node, |replica| replica.disk.set_unsynced_max(*writes));
                 world.emit(sink, Site::Control(node), None, EventKind::DiskLies { writes: *writes });
             }),
-            Input::CorruptDisk { node, back } => {
-                self.with_control(node, |world, node| world.corrupt_disk(node, *back, sink))
+            Input::CorruptDisk { node, back: from_end } => {
+                self.with_control(node, |world, node| world.corrupt_disk(node, *from_end, sink))
             }
             Input::CorruptResults(name) => self.node_by_name(name).map(|node| self.corrupt_results(node, sink)).is_ok(),
             Input::FillDisk(name) => self.with_control(name, |world, node| {
@@ -122,16 +122,16 @@ impl World {
                 world.step_on_request(node, request, None, sink);
             }),
             Input::Read(name) => self.with_control(name, |world, node| world.read_at(node, Request::Read, sink)),
-            Input::ReadAs { node, way } => self.with_control(node, |world, node| {
-                let reads = match way {
+            Input::ReadAs { node, way: method } => self.with_control(node, |world, node| {
+                let reads = match method {
                     ReadWay::Stale => Reads::Local,
                     ReadWay::ReadIndex => Reads::ReadIndex,
                     ReadWay::Lease => Reads::Lease,
                 };
                 world.read_at(node, |id| Request::ReadAs(id, reads), sink);
             }),
-            Input::Write(letter) => {
-                self.send_probe_write(Some(*letter), sink);
+            Input::Write(label) => {
+                self.send_probe_write(Some(*label), sink);
                 true
             }
             Input::SplitVote(_) => self.set_election_timers(|world, _| world.now),
@@ -144,7 +144,7 @@ impl World {
                     return true;
                 };
                 let step = Duration(max.0 / 2);
-                self.set_election_timers(|world, place| world.now + min + Duration(step.0 * place as u64))
+                self.set_election_timers(|world, index| world.now + min + Duration(step.0 * index as u64))
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
                 if !self.intercept_message(Seq(*message), input) {
@@ -160,7 +160,7 @@ impl World {
         self.replicated_plane.as_ref().is_some_and(|plane| plane.params.abilities().leases)
     }
 
-    /// A client asks a control node for what is recorded.
+    /// Issues a client's read of the ledger at the control node `node`.
     fn read_at(
         &mut self,
         node: ReplicaId,
@@ -173,54 +173,54 @@ impl World {
         self.step_on_request(node, request(id), None, sink);
     }
 
-    fn check_lie(&self, name: &str, writes: u32) -> Result<(), String> {
+    /*>>check_lying_disk*/ fn check_lie(&self, name: &str, writes: u32) -> Result<(), String> {
         let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.unsynced_max()) {
             None => Err(format!("there is no control node {name:?}")),
-            Some(lies) if lies == writes && writes == 0 => Err(format!("the disk of {name} tells the truth already")),
-            Some(lies) if lies == writes => Err(format!("the disk of {name} lies already")),
+            Some(unsynced_max) if unsynced_max == writes && writes == 0 => Err(format!("the disk of {name} tells the truth already")),
+            Some(unsynced_max) if unsynced_max == writes => Err(format!("the disk of {name} lies already")),
             Some(_) => Ok(()),
         }
     }
 
-    fn check_corruption(&self, name: &str, back: u32) -> Result<(), String> {
+    fn check_corruption(&self, name: &str, from_end: u32) -> Result<(), String> {
         let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
-        match replica.map(|replica| replica.disk.corruptible_entry(back)) {
+        match replica.map(|replica| replica.disk.corruptible_entry(from_end)) {
             None => Err(format!("there is no control node {name:?}")),
             Some(None) => Err(format!("the disk of {name} has no entry to corrupt there")),
             Some(Some(_)) => Ok(()),
         }
     }
 
-    /// Cuts every way between a site and those it talks to.
-    fn isolate(&mut self, here: Site, sink: &mut AnySink<'_>) {
-        let mut ways = 0;
-        for other in self.peers_of(here) {
-            ways += u32::from(self.network.cut(here, other)) + u32::from(self.network.cut(other, here));
+    /// Cuts the links in both directions between `site` and all its peers.
+    fn isolate(&mut self, site: Site, sink: &mut AnySink<'_>) {
+        let mut cut_links = 0;
+        for other in self.peers_of(site) {
+            cut_links += u32::from(self.network.cut(site, other)) + u32::from(self.network.cut(other, site));
         }
-        self.emit(sink, here, None, EventKind::NetworkCut { ways });
+        self.emit(sink, site, None, EventKind::NetworkCut { ways: cut_links });
     }
 
-    /// The election timers that are set, with their nodes.
+    /// Returns each node that has a pending election timer, with the time at which it is due.
     fn election_timers(&self) -> Vec<(ReplicaId, Time)> {
         let due = |replica: &Replica| {
-            let mut set = replica.timers.iter().flatten();
-            set.find(|set| set.timer.alarm() == Alarm::Election).map(|set| set.due)
+            let mut timers = replica.timers.iter().flatten();
+            timers.find(|armed| armed.timer.alarm() == Alarm::Election).map(|armed| armed.due)
         };
         let nodes = self.control_nodes.iter().zip(0..);
         nodes.filter_map(|(node, id)| Some((ReplicaId(id), due(node.replica.as_deref()?)?))).collect()
     }
 
-    /// Sets every election timer that is set to another moment; which one depends on its place among them.
+    /// Reschedules every pending election timer to the time that `due` returns for its index among those timers.
     fn set_election_timers(&mut self, due: impl Fn(&Self, usize) -> Time) -> bool {
-        for (place, (control, _)) in self.election_timers().into_iter().enumerate() {
-            let due = due(self, place).max(self.now);
+        for (index, (control, _)) in self.election_timers().into_iter().enumerate() {
+            let due = due(self, index).max(self.now);
             let Some(replica) = &mut self.control_nodes[control.index()].replica else { continue };
-            for (slot, set) in replica.timers.iter_mut().enumerate() {
-                let Some(set) = set.as_mut().filter(|set| set.timer.alarm() == Alarm::Election) else { continue };
-                self.event_queue.cancel(set.id);
-                set.due = due;
-                set.id = self.event_queue.set(due, Rank::Timer, Timer::Replica { control, index: slot as u16 });
+            for (slot, armed) in replica.timers.iter_mut().enumerate() {
+                let Some(armed) = armed.as_mut().filter(|armed| armed.timer.alarm() == Alarm::Election) else { continue };
+                self.event_queue.cancel(armed.id);
+                armed.due = due;
+                armed.id = self.event_queue.set(due, Rank::Timer, Timer::Replica { control, index: slot as u16 });
             }
         }
         true

@@ -14,19 +14,25 @@ use switchyard_consensus::Settings as _;
 use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
-/// The most workers that a world holds.
+/// The maximum number of workers in a world.
 pub const NODES_MAX: usize = 10_000;
 
-/// The most tasks submitted by one input.
+/// The maximum number of tasks that one input may submit.
 pub const SUBMIT_MAX: u32 = 10_000;
 
+/// The number of evenly spaced offsets within the heartbeat interval at which new workers send their first heartbeat.
+const HEARTBEAT_PHASES: u16 = 16;
+
+/// The longest delay before the first heartbeat of a worker that has restarted or resumed.
+const RESUME_HEARTBEAT_DELAY: Duration = Duration::from_millis(1);
+
 impl World {
-    /// Takes an input unless it no longer makes sense. `cause` is the event of the alarm or the rule that set it off.
+    /// Applies `input`, or ignores it if it is no longer valid. `cause` is the event of the alarm or rule that triggered it.
     pub(in crate::world) fn on_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let _ = self.try_input(input, cause, sink);
     }
 
-    /// The same, with the reason for a refusal. An input for a label is refused only if it is for each of its workers.
+    /// Applies `input`, or returns the reason for refusing it. An input with a selector is refused only if it is refused for every selected node.
     pub(super) fn try_input(
         &mut self,
         input: &Input,
@@ -34,8 +40,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Result<(), String> {
         if self.has_selector(input) {
-            let each = self.expand_selector(input)?.into_iter().map(|one| self.try_input(&one, cause, sink));
-            return each.reduce(Result::or).unwrap_or(Ok(()));
+            let results = self.expand_selector(input)?.into_iter().map(|expanded| self.try_input(&expanded, cause, sink));
+            return results.reduce(Result::or).unwrap_or(Ok(()));
         }
         self.check_input(input)?;
         self.apply_input(input, cause, sink);
@@ -49,8 +55,8 @@ impl World {
         {
             return;
         }
-        let strikes = matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
-        let leader = self.leader().filter(|_| strikes);
+        let may_affect_leader = matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
+        let leader = self.leader().filter(|_| may_affect_leader);
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
                 self.note_leader_fault(leader);
@@ -106,37 +112,37 @@ impl World {
         if let Some(verdict) = verdict {
             return verdict;
         }
-        let health = |name: &str, wanted: fn(&Worker) -> bool, otherwise: &str| {
+        let require = |name: &str, condition: fn(&Worker) -> bool, error: &str| {
             let node = self.node_by_name(name)?;
             let worker = &self.workers[node.index()];
             if worker.removed {
                 Err(format!("{name} was taken out of service"))
-            } else if wanted(worker) {
+            } else if condition(worker) {
                 Ok(())
             } else {
-                Err(format!("{name} {otherwise}"))
+                Err(format!("{name} {error}"))
             }
         };
         match input {
-            Input::Crash(name) => health(name, |worker| worker.up, "is down already"),
-            Input::Restart(name) => health(name, |worker| !worker.up, "is not down"),
-            Input::Pause(name) => health(name, |worker| worker.up && !worker.paused, "is down or paused already"),
-            Input::Resume(name) => health(name, |worker| worker.paused, "is not paused"),
-            Input::RemoveNode(name) => health(name, |_| true, ""),
+            Input::Crash(name) => require(name, |worker| worker.up, "is down already"),
+            Input::Restart(name) => require(name, |worker| !worker.up, "is not down"),
+            Input::Pause(name) => require(name, |worker| worker.up && !worker.paused, "is down or paused already"),
+            Input::Resume(name) => require(name, |worker| worker.paused, "is not paused"),
+            Input::RemoveNode(name) => require(name, |_| true, ""),
             Input::Slow(Slow { node, factor: Some(factor), delay: None }) => {
                 if !(*factor > 0.0 && *factor <= 100.0) {
                     return Err(format!("a factor of {factor}: expected more than 0, at most 100"));
                 }
-                health(node, |worker| worker.up, "is down")
+                require(node, |worker| worker.up, "is down")
             }
             Input::Slow(Slow { node, .. }) => self
                 .node_by_name(node)
                 .and_then(|_| Err(format!("{node} is a worker: expected a factor, and nothing else"))),
             Input::AddNode(spec) => {
-                let taken = (0..spec.count)
+                let duplicate_name = (0..spec.count)
                     .filter_map(|copy| node_name(spec, copy))
                     .find(|name| self.node_by_name(name).is_ok());
-                match taken {
+                match duplicate_name {
                     Some(name) => Err(format!("there is a node {name} already")),
                     None if self.workers.len() + spec.count as usize > NODES_MAX => {
                         Err(format!("more than {NODES_MAX} nodes"))
@@ -169,8 +175,8 @@ impl World {
         if submit.count == 0 || submit.count > SUBMIT_MAX {
             return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
         }
-        let traits = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
-        let fits = |worker: &Worker| !worker.removed && worker.own_server.capacity.fits(&traits.demand);
+        let attributes = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
+        let fits = |worker: &Worker| !worker.removed && worker.own_server.capacity.fits(&attributes.demand);
         if !self.workers.iter().any(fits) {
             return Err("no node is large enough for such a task".to_owned());
         }
@@ -178,36 +184,36 @@ impl World {
     }
 
     pub(in crate::world) fn class_by_name(&self, name: &str) -> Option<ClassId> {
-        self.setup.classes.iter().position(|class| class == name).map(|place| ClassId(place as u16))
+        self.setup.classes.iter().position(|class| class == name).map(|index| ClassId(index as u16))
     }
 
-    /// The node with this name.
+    /// Returns the ID of the worker called `name`.
     pub(in crate::world) fn node_by_name(&self, name: &str) -> Result<NodeId, String> {
         self.index_by_name(name)
-            .map(|place| self.workers_by_name[place])
+            .map(|index| self.workers_by_name[index])
             .map_err(|_| format!("there is no node {name:?}"))
     }
 
-    /// Where a name stands in `workers_by_name`, or would.
+    /// Returns the index of `name` in `workers_by_name`, or else the index at which it would be inserted.
     fn index_by_name(&self, name: &str) -> Result<usize, usize> {
         self.workers_by_name.binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
     }
 
-    fn with_node(&mut self, name: &str, act: impl FnOnce(&mut Self, NodeId)) {
+    fn with_node(&mut self, name: &str, action: impl FnOnce(&mut Self, NodeId)) {
         if let Ok(node) = self.node_by_name(name) {
-            act(self, node);
+            action(self, node);
         }
     }
 
-    /// Makes a worker and lets it join.
+    /// Creates a worker and adds it to the cluster. `copy` is its index among the `spec.count` nodes of `spec`.
     pub(in crate::world) fn add_worker(&mut self, spec: &NodeSpec, copy: u16) -> Result<NodeId, String> {
         if self.workers.len() >= NODES_MAX {
             return Err(format!("more than {NODES_MAX} nodes"));
         }
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
-        let Err(place) = self.index_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
-        self.workers_by_name.insert(place, node);
+        let Err(index) = self.index_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
+        self.workers_by_name.insert(index, node);
         let region = self.setup.region(spec.region.as_deref());
         let queue_stream = self.policy_choices.len();
         let queue = self.local_queue(ServerId::own(node), 1, queue_stream);
@@ -222,7 +228,7 @@ impl World {
         if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes.push(ReportOutbox::default());
         } else {
-            // No event is emitted, so there is no need to carry all that may follow a command into this place.
+            // Joining emits no event, so apply the command directly instead of going through `propose` and all its side effects.
             self.control_nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
             self.add_node(ReplicaId(0), node);
         }
@@ -275,16 +281,16 @@ impl World {
         self.request_scheduling(node);
     }
 
-    /// Nodes made together do not all speak at once.
+    /// Schedules a worker's first heartbeat, staggered so that workers created together do not all send at once.
     pub(in crate::world) fn schedule_first_heartbeat(&mut self, node: NodeId) {
         if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.arm_heartbeat(node, Duration((heartbeat.0 * u64::from(node.0 % 16 + 1) / 16).max(1)));
+            self.arm_heartbeat(node, Duration((heartbeat.0 * u64::from(node.0 % HEARTBEAT_PHASES + 1) / u64::from(HEARTBEAT_PHASES)).max(1)));
         }
     }
 
     fn start_heartbeats(&mut self, node: NodeId) {
         if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.arm_heartbeat(node, Duration(heartbeat.0.min(1_000)));
+            self.arm_heartbeat(node, Duration(heartbeat.0.min(RESUME_HEARTBEAT_DELAY.0)));
         }
     }
 
@@ -312,24 +318,24 @@ impl World {
 
     fn submit_by_hand(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
         let Some(class) = self.class_by_name(&submit.class) else { return };
-        let mut traits = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
+        let mut attributes = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
         if let Some(key) = &submit.key {
-            traits.key = self.keys.intern(key);
+            attributes.key = self.keys.intern(key);
         }
         let source = self.setup.sources.iter().position(|source| source.class == class).unwrap_or(0);
         for _ in 0..submit.count {
-            self.arrive(source as u16, (class, submit.work, traits), None, sink);
+            self.arrive(source as u16, (class, submit.work, attributes), None, sink);
         }
     }
 }
 
-/// The name of the `copy`-th node of a spec; `None` when it has the name of its number.
+/// Returns the name of the node with index `copy` in `spec`, or `None` if the node is named after its ID.
 fn node_name(spec: &NodeSpec, copy: u16) -> Option<String> {
     let name = spec.name.as_ref()?;
     Some(if spec.count == 1 { name.clone() } else { format!("{name}{}", copy + 1) })
 }
 
-/// What a node holds, as people write it: processors, memory, disk.
+/// Converts `resources` from thousandths to the scenario's units: processors, memory, disk.
 pub(in crate::world) fn amounts(resources: &Resources) -> [f64; 3] {
     resources.amounts().map(|amount: f64| amount / 1_000.0)
 }

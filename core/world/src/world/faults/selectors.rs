@@ -5,7 +5,7 @@ use crate::world::control::node::Replica;
 use switchyard_scenario::{Input, Selector};
 
 impl World {
-    /// True when it names nodes by a selector.
+    /// Returns whether `input` names nodes by a selector.
     pub(super) fn has_selector(&self, input: &Input) -> bool {
         match input {
             Input::Partition(groups) => groups.iter().flatten().any(|name| self.selector(name).is_some()),
@@ -13,7 +13,7 @@ impl World {
         }
     }
 
-    /// The inputs that one with a selector stands for. The error tells of one that selects no node in service.
+    /// Expands an input with a selector into inputs that name individual nodes. Returns an error if a selector matches no node in service.
     #[inline(never)]
     pub(super) fn expand_selector(&self, input: &Input) -> Result<Vec<Input>, String> {
         if let Input::Partition(groups) = input {
@@ -30,19 +30,19 @@ impl World {
             return Ok(Vec::new());
         };
         let for_node = |name: String| {
-            let mut one = input.clone();
-            *one.selector_mut(&|other| other == text)? = name;
-            Some(one)
+            let mut expanded = input.clone();
+            *expanded.selector_mut(&|other| other == text)? = name;
+            Some(expanded)
         };
         Ok(self.names(&text, input)?.into_iter().filter_map(for_node).collect())
     }
 
-    /// It is taken if it is for one of its nodes: a zone can crash although one of its nodes is down already.
+    /// Checks an input with a selector, which is accepted if it is valid for at least one node: a zone can crash although one of its nodes is already down.
     #[inline(never)]
     pub(super) fn check_selected(&self, input: &Input) -> Result<(), String> {
         let mut verdict = Ok(());
-        for one in self.expand_selector(input)? {
-            verdict = self.check_input(&one);
+        for expanded in self.expand_selector(input)? {
+            verdict = self.check_input(&expanded);
             if verdict.is_ok() {
                 break;
             }
@@ -50,7 +50,7 @@ impl World {
         verdict
     }
 
-    /// The name of a worker is no selector, and neither is a word that selects nothing.
+    /// Parses `text` as a selector. Returns `None` for the name of a worker, and for a plain name that selects nothing.
     fn selector<'a>(&self, text: &'a str) -> Option<Selector<'a>> {
         let selector = Selector::parse(text).filter(|_| self.node_by_name(text).is_err())?;
         let is_known = matches!(selector, Selector::Label(..))
@@ -81,7 +81,7 @@ impl World {
             .map(|replica| replica.name.to_string())
     }
 
-    /// The names that a text means in an input; a name means itself.
+    /// Returns the names of the nodes that `text` refers to in `input`. A text that is not a selector is returned as it is.
     fn names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
         let controls = self.selected_controls(selector).filter(|_| input.strikes_any_node());

@@ -4,7 +4,7 @@ use crate::world::World;
 use switchyard_scenario::Note;
 use switchyard_trace::trace::AnySink;
 
-/// Later ones get no note.
+/// The maximum number of skipped steps that get a note.
 const NOTES_MAX: usize = 20;
 
 #[derive(Clone, Default)]
@@ -21,12 +21,12 @@ impl SkippedSteps {
 }
 
 impl World {
-    /// A note for each step of the scenario's script that was skipped so far, with the reason; at most 20.
+    /// Returns a note with the reason for each script step that has been skipped so far, up to 20.
     pub fn skipped_steps(&self) -> &[Note] {
         &self.skipped_steps.notes
     }
 
-    /// The notes of its run: those about the input, and then those of the skipped steps.
+    /// Returns all notes of the run: the given `notes` about the input, followed by those about skipped steps.
     #[doc(hidden)]
     pub fn notes_after(&self, mut notes: Vec<Note>) -> Vec<Note> {
         notes.extend_from_slice(&self.skipped_steps.notes);

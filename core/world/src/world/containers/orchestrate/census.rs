@@ -13,12 +13,12 @@ pub(in crate::world) struct ContainerCensus<'a> {
     pub containers: &'a Containers,
     pub setup: &'a [ServiceSetup],
     pub by_service: Vec<Vec<(ContainerId, &'a ContainerRecord)>>,
-    /// The nodes that each daemon is to be on. Only for what decides about them.
+    /// The nodes on which each daemon service should run. Filled in only for reconciliation.
     pub daemons: BTreeMap<usize, Vec<NodeId>>,
 }
 
 impl<'a> ContainerCensus<'a> {
-    pub fn of(containers: &'a Containers, setup: &'a [ServiceSetup]) -> Self {
+    /*>>new*/ pub fn of(containers: &'a Containers, setup: &'a [ServiceSetup]) -> Self {
         let mut by_service = vec![Vec::new(); setup.len()];
         for (container, record) in containers.iter() {
             by_service[record.service.index()].push((container, record));
@@ -26,37 +26,37 @@ impl<'a> ContainerCensus<'a> {
         Self { containers, setup, by_service, daemons: BTreeMap::new() }
     }
 
-    /// How many containers of a service there are to be.
+    /// Returns the desired number of containers of `service`.
     pub fn desired(&self, service: usize) -> u16 {
         self.containers.services()[service].replicas
     }
 
-    /// How many containers of a service are as `is` asks.
-    pub fn count(&self, service: usize, is: impl Fn(&ContainerRecord) -> bool) -> u16 {
-        self.by_service[service].iter().filter(|(_, record)| is(record)).count() as u16
+    /// Returns the number of containers of `service` that satisfy `predicate`.
+    pub fn count(&self, service: usize, predicate: impl Fn(&ContainerRecord) -> bool) -> u16 {
+        self.by_service[service].iter().filter(|(_, record)| predicate(record)).count() as u16
     }
 
-    /// Whether a service is as far as another asks.
+    /// Returns whether the desired number of containers of `service` meet the dependency `condition`.
     pub fn is_met(&self, service: ServiceId, condition: Condition) -> bool {
         let completed = |record: &ContainerRecord| record.status == ContainerStatus::Completed;
-        let far_enough = self.count(service.index(), |record| match condition {
+        let matching = self.count(service.index(), |record| match condition {
             Condition::Started => record.started,
             Condition::Healthy => record.is_ready() || completed(record),
             Condition::Completed => completed(record),
         });
-        far_enough >= self.desired(service.index())
+        matching >= self.desired(service.index())
     }
 
-    /// Whether the first container of a service may be made.
+    /// Returns whether `service` may create containers: it has done so before, or its dependencies are met.
     pub fn may_start(&self, service: usize) -> bool {
-        let opened = self.containers.services()[service].opened;
-        opened || self.setup[service].depends_on.iter().all(|(other, condition)| self.is_met(*other, *condition))
+        let has_started = self.containers.services()[service].opened;
+        has_started || self.setup[service].depends_on.iter().all(|(other, condition)| self.is_met(*other, *condition))
     }
 
-    /// Whether no dependent of a service has a container left.
+    /// Returns whether no dependent of `service` has a container left.
     pub fn may_stop(&self, service: usize) -> bool {
         let depends = |other: &ServiceSetup| other.depends_on.iter().any(|(needed, _)| needed.index() == service);
-        let mut left = self.setup.iter().zip(&self.by_service).filter(|(_, containers)| !containers.is_empty());
-        !left.any(|(other, _)| depends(other))
+        let mut remaining = self.setup.iter().zip(&self.by_service).filter(|(_, containers)| !containers.is_empty());
+        !remaining.any(|(other, _)| depends(other))
     }
 }

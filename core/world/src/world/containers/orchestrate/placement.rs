@@ -1,10 +1,6 @@
 //! Container placement, by the kube-scheduler's rules.
 //!
-//! Each round of placements looks at the cluster as the ledger and the dispatcher have it: nodes with their labels,
-//! taints and images, the containers that are placed, and what tasks hold. A node that is drained is unschedulable, and
-//! one that is believed to be down has the taint that Kubernetes gives such nodes; no container tolerates either. Of several
-//! nodes with the highest score the first is chosen. Nothing of a round is needed for the next, so a new leader
-//! places as the one before would have.
+//! Each round of placements builds a model of the cluster from the ledger and the dispatcher: nodes with their labels, taints and images, the placed containers, and the resources that tasks hold. A cordoned node is unschedulable, and a node that is believed to be down has the taint that Kubernetes gives unreachable nodes. No container tolerates either, except that daemons may go to cordoned nodes. The first of several nodes with the highest score is chosen. No state carries over between rounds, so a new leader places containers as its predecessor would have.
 
 use super::census::ContainerCensus;
 use super::pod;
@@ -24,10 +20,10 @@ use switchyard_trace::trace::{Candidate, Verdict};
 /// The taint of a node that is believed to be down.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
-/// The most containers that one round places: as many as a scheduler remembers.
-pub(super) const ROUND: usize = 1_000;
+/// The maximum number of containers that one round places, which is the number of decisions that a `Scheduler` retains.
+/*>>MAX_PLACEMENTS_PER_ROUND*/ pub(super) const ROUND: usize = 1_000;
 
-/// A service, a version of it, and the one node of its container as a number, if it belongs to one (a daemon), else 0.
+/// The key of a pod template: the service, its version, and the node ID plus 1 for a daemon's container, or otherwise 0.
 pub(super) type TemplateKey = (ServiceId, u16, u16);
 
 /// Nodes, each with its score and verdict.
@@ -37,69 +33,69 @@ pub(super) type ComparedNodes = Vec<Candidate>;
 #[derive(Debug)]
 pub(in crate::world) struct PlacementRound {
     scheduler: Scheduler,
-    /// The world's numbers of the engine's nodes.
+    /// The world's ID of each node, indexed by the node's ID in `scheduler`.
     nodes: Vec<NodeId>,
     attempts: usize,
 }
 
-/// A round in the making.
+/// A placement round in progress.
 pub(super) struct RoundBuilder<'a> {
     world: &'a World,
     round: PlacementRound,
-    /// The names of the taints that nodes were given.
+    /// The keys of the taints that are configured on nodes.
     taints: Vec<&'a str>,
     templates: BTreeMap<TemplateKey, TemplateId>,
     containers: BTreeMap<PodId, ContainerId>,
 }
 
 impl<'a> RoundBuilder<'a> {
-    /// The cluster without some nodes and what is on them.
-    pub fn of(world: &'a World, control: ReplicaId, census: &ContainerCensus, without: &[NodeId]) -> Self {
+    /// Builds a model of the cluster without the `excluded` nodes and their containers.
+    /*>>new*/ pub fn of(world: &'a World, control: ReplicaId, census: &ContainerCensus, excluded: &[NodeId]) -> Self {
         let dispatcher = &world.control_nodes[control.index()].dispatcher;
-        let there = || {
+        let included_nodes = || {
             dispatcher
                 .nodes
                 .iter()
                 .zip(&dispatcher.liveness)
-                .filter(|(state, member)| !member.removed && !without.contains(&state.id))
+                .filter(|(state, liveness)| !liveness.removed && !excluded.contains(&state.id))
         };
-        let marks = |node: NodeId| &world.workers[node.index()].attributes;
+        let attributes = |node: NodeId| &world.workers[node.index()].attributes;
         let mut taints: Vec<&str> =
-            there().flat_map(|(state, _)| &marks(state.id).taints).map(|taint| taint.key.as_str()).collect();
+            included_nodes().flat_map(|(state, _)| &attributes(state.id).taints).map(|taint| taint.key.as_str()).collect();
         taints.order_by(Ord::cmp);
         taints.dedup();
         let round = PlacementRound { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
         let templates = BTreeMap::new();
         let containers = BTreeMap::new();
-        let mut spots = Self { world, round, taints, templates, containers };
-        let held = &dispatcher.orchestrator.held;
-        for (state, member) in there() {
-            let mut node = spots.kube_node(control, state.id, &state.name, &state.capacity, member);
-            // What tasks hold is one pod more.
-            let has_tasks = node.pods_max.is_some() && held_by_tasks(state, held) != Resources::default();
-            node.pods_max = node.pods_max.map(|most| most.saturating_add(u32::from(has_tasks)));
-            spots.round.scheduler.add_node(node).expect("names differ, and amounts are small");
-            spots.round.nodes.push(state.id);
+        let mut builder = Self { world, round, taints, templates, containers };
+        let reservations = &dispatcher.orchestrator.held;
+        for (state, liveness) in included_nodes() {
+            let mut node = builder.kube_node(control, state.id, &state.name, &state.capacity, liveness);
+            // All tasks on a node are modelled as one extra pod, which must not count against the pod limit.
+            let has_tasks = node.pods_max.is_some() && held_by_tasks(state, reservations) != Resources::default();
+            node.pods_max = node.pods_max.map(|max| max.saturating_add(u32::from(has_tasks)));
+            builder.round.scheduler.add_node(node).expect("names differ, and amounts are small");
+            builder.round.nodes.push(state.id);
         }
-        for (state, _) in there() {
-            let by_tasks = held_by_tasks(state, held);
+        for (state, _) in included_nodes() {
+            let by_tasks = held_by_tasks(state, reservations);
             if by_tasks != Resources::default() {
                 let template =
-                    spots.round.scheduler.template(pod::tasks_template(&by_tasks)).expect("amounts are small");
-                spots.bind(template, state.id, 0);
+                    builder.round.scheduler.template(pod::tasks_template(&by_tasks)).expect("amounts are small");
+                builder.bind(template, state.id, 0);
             }
         }
-        for (container, (node, _)) in held {
+        for (container, (node, _)) in reservations {
             let Some(record) = census.containers.get(*container) else { continue };
-            let template = spots.template(census, (record.service, record.version, 0));
-            let since = world.services.container_info.get(container.index()).map_or(0, |known| known.since.0 as i64);
-            let Some(pod) = spots.bind(template, *node, since) else { continue };
-            spots.containers.insert(pod, *container);
+            let template = builder.template(census, (record.service, record.version, 0));
+            let since = world.services.container_info.get(container.index()).map_or(0, |info| info.since.0 as i64);
+            let Some(pod) = builder.bind(template, *node, since) else { continue };
+            builder.containers.insert(pod, *container);
             if record.stop.is_some() {
-                spots.round.scheduler.terminate(pod);
+                builder.round.scheduler.terminate(pod);
             }
         }
-        spots
+        builder
     }
 
     fn kube_node(
@@ -108,25 +104,25 @@ impl<'a> RoundBuilder<'a> {
         node: NodeId,
         name: &str,
         capacity: &Resources,
-        member: &NodeLiveness,
+        liveness: &NodeLiveness,
     ) -> kube::Node {
         let world = self.world;
         let worker = &world.workers[node.index()];
         let unreachable = kube::Taint { key: UNREACHABLE.into(), value: String::new(), effect: Effect::NoSchedule };
-        let there = worker.agent.images.iter().filter(|(_, there)| *there <= world.now);
+        let pulled_images = worker.agent.images.iter().filter(|(_, pulled_at)| *pulled_at <= world.now);
         let services = &world.services;
         kube::Node {
             name: name.to_owned(),
             allocatable: pod::with_extended(pod::quantities(capacity), &worker.attributes.extended_resources),
             pods_max: worker.attributes.containers_max,
             labels: worker.attributes.labels.clone(),
-            taints: member
+            taints: liveness
                 .suspected
                 .then_some(unreachable)
                 .into_iter()
                 .chain(worker.attributes.taints.iter().map(pod::kube_taint))
                 .collect(),
-            images: there
+            images: pulled_images
                 .map(|(image, _)| {
                     let (name, bytes) = &services.images[usize::from(*image)];
                     (name.to_string(), *bytes)
@@ -137,15 +133,15 @@ impl<'a> RoundBuilder<'a> {
     }
 
     fn bind(&mut self, template: TemplateId, node: NodeId, since: i64) -> Option<PodId> {
-        let node = self.round.nodes.iter().position(|known| *known == node)?;
+        let node = self.round.nodes.iter().position(|candidate| *candidate == node)?;
         self.round.scheduler.bind(template, kube::NodeId(node as u32), since).ok()
     }
 
-    fn template(&mut self, census: &ContainerCensus, kind: TemplateKey) -> TemplateId {
-        if let Some(template) = self.templates.get(&kind) {
+    fn template(&mut self, census: &ContainerCensus, key: TemplateKey) -> TemplateId {
+        if let Some(template) = self.templates.get(&key) {
             return *template;
         }
-        let (service, version, place) = kind;
+        let (service, version, daemon_node) = key;
         let setup = &census.setup[service.index()];
         let mut template = setup.pod.clone();
         let image = self.world.services.get(service, version).image;
@@ -156,38 +152,38 @@ impl<'a> RoundBuilder<'a> {
         }
         if setup.is_daemon() {
             template.tolerations.push(pod::unschedulable_toleration());
-            let node = place.checked_sub(1).and_then(|node| self.world.workers.get(usize::from(node)));
+            let node = daemon_node.checked_sub(1).and_then(|node| self.world.workers.get(usize::from(node)));
             template.node_name = node.map(|worker| worker.name.to_string());
         }
         let template = self.round.scheduler.template(template).expect("it was checked with the scenario");
-        self.templates.insert(kind, template);
+        self.templates.insert(key, template);
         template
     }
 
-    /// Chooses a node for a container of a service and takes its room; which attempt of the round that was.
-    pub fn choose(&mut self, census: &ContainerCensus, kind: TemplateKey) -> (Option<NodeId>, u32) {
+    /// Chooses a node for a container and reserves its resources. Returns the node, if any, and the index of this attempt within the round.
+    pub fn choose(&mut self, census: &ContainerCensus, key: TemplateKey) -> (Option<NodeId>, u32) {
         let attempt = self.round.attempts as u32;
-        let template = self.template(census, kind);
+        let template = self.template(census, key);
         self.round.attempts += 1;
         let Some(node) = self.round.scheduler.schedule(template).node else { return (None, attempt) };
         let pod = self.round.scheduler.bind(template, node, self.world.now.0 as i64);
-        // Others may take its room only from the next round on.
+        // The pod is not added to `containers`, so it can be preempted only from the next round on.
         drop(pod);
         (Some(self.round.nodes[node.0 as usize]), attempt)
     }
 
-    /// What keeps containers of a version of a service from each node.
-    pub fn ruled_out(&mut self, census: &ContainerCensus, kind: TemplateKey) -> ComparedNodes {
-        let template = self.template(census, kind);
+    /// Returns each node's verdict for a container with the template `key`.
+    pub fn ruled_out(&mut self, census: &ContainerCensus, key: TemplateKey) -> ComparedNodes {
+        let template = self.template(census, key);
         self.round.scheduler.verdicts(template).iter().map(|verdict| self.round.candidate(verdict)).collect()
     }
 
-    /// The containers of lower priority that have to go so that one of a service finds room.
-    pub fn victims(&mut self, census: &ContainerCensus, kind: TemplateKey) -> Vec<ContainerId> {
-        let template = self.template(census, kind);
-        let budget = |(place, setup): (usize, &ServiceSetup)| {
-            let ready = i64::from(census.count(place, |record| record.is_ready()));
-            let must_stay = setup.spec.budget?.must_stay(census.desired(place));
+    /// Returns the lower-priority containers that must be preempted so that a container with the template `key` fits.
+    pub fn victims(&mut self, census: &ContainerCensus, key: TemplateKey) -> Vec<ContainerId> {
+        let template = self.template(census, key);
+        let budget = |(index, setup): (usize, &ServiceSetup)| {
+            let ready = i64::from(census.count(index, |record| record.is_ready()));
+            let must_stay = setup.spec.budget?.must_stay(census.desired(index));
             Some(Budget {
                 namespace: pod::NAMESPACE.to_owned(),
                 selector: Some(pod::same_service(&setup.pod)),
@@ -200,36 +196,36 @@ impl<'a> RoundBuilder<'a> {
         victims.iter().filter_map(|pod| self.containers.get(pod).copied()).collect()
     }
 
-    /// The round as it was, for those who ask why.
+    /// Finishes the round, which is kept to explain its decisions.
     pub fn into_round(self) -> PlacementRound {
         self.round
     }
 }
 
 impl PlacementRound {
-    /// How many nodes were looked at.
+    /// Returns the nodes that the round considered.
     pub fn nodes(&self) -> &[NodeId] {
         &self.nodes
     }
 
-    /// Why an attempt ended as it did.
+    /// Returns the filter and score results that explain the outcome of `attempt`.
     pub fn funnel(&self, attempt: u32) -> Option<Funnel> {
         self.scheduler.funnel((self.attempts - 1).checked_sub(attempt as usize)?)
     }
 
-    /// How the scheduler is set up.
+    /// Returns the scheduler's configuration.
     pub fn profile(&self) -> &kube::Profile {
         self.scheduler.profile()
     }
 
-    /// What an attempt compared, the chosen first.
+    /// Returns the nodes that `attempt` compared, with the chosen one first.
     pub fn compared_nodes(&self, attempt: u32) -> ComparedNodes {
         let Some(funnel) = self.funnel(attempt) else { return ComparedNodes::new() };
         let mut compared: ComparedNodes = funnel.nodes.iter().map(|verdict| self.candidate(verdict)).collect();
         let winner = |verdict: &NodeVerdict| Some(verdict.node) == funnel.winner;
-        if let Some(place) = funnel.nodes.iter().position(winner) {
-            compared[place].verdict = Verdict::Chosen;
-            compared.swap(0, place);
+        if let Some(index) = funnel.nodes.iter().position(winner) {
+            compared[index].verdict = Verdict::Chosen;
+            compared.swap(0, index);
         }
         compared.truncate(switchyard_trace::trace::CANDIDATES);
         compared
@@ -245,23 +241,23 @@ impl PlacementRound {
     }
 }
 
-/// What tasks hold of a node.
-fn held_by_tasks(state: &NodeState, held: &BTreeMap<ContainerId, (NodeId, Resources)>) -> Resources {
+/// Returns the resources that tasks, as opposed to containers, hold on a node.
+fn held_by_tasks(state: &NodeState, reservations: &BTreeMap<ContainerId, (NodeId, Resources)>) -> Resources {
     let mut by_tasks = state.capacity;
     by_tasks.take(&state.free);
-    for (_, (_, demand)) in held.iter().filter(|(_, (node, _))| *node == state.id) {
+    for (_, (_, demand)) in reservations.iter().filter(|(_, (node, _))| *node == state.id) {
         by_tasks.take(demand);
     }
     by_tasks
 }
 
-/// What ruled a node out, in one word: the first filter that did.
+/// Reduces a node's `rejections` to one verdict: `Down` if it is unreachable, and otherwise that of the first filter that rejected it.
 fn summary(rejections: &[kube::Rejection]) -> Verdict {
     let is_down = |rejection: &kube::Rejection| matches!(&rejection.reason, Reason::Untolerated { key, .. } if key == UNREACHABLE);
     if rejections.iter().any(is_down) {
         return Verdict::Down;
     }
-    let too_small = |rejection: &kube::Rejection| matches!(rejection.reason, Reason::Insufficient { asked, allocatable, .. } if asked > allocatable);
+    let too_small = |rejection: &kube::Rejection| matches!(rejection.reason, Reason::Insufficient { asked: requested, allocatable, .. } if requested > allocatable);
     match rejections.first().map(|first| (first.filter, &first.reason)) {
         None => Verdict::Passed,
         Some((Filter::NodeUnschedulable, _)) => Verdict::Cordoned,
@@ -275,7 +271,7 @@ fn summary(rejections: &[kube::Rejection]) -> Verdict {
     }
 }
 
-/// How many were ruled out, for each reason.
+/// Returns the number of nodes that were ruled out for each reason.
 pub(super) fn ruled_out_counts(compared: &[Candidate]) -> Vec<(Verdict, u32)> {
     let mut counts: Vec<(Verdict, u32)> = Vec::new();
     for candidate in compared {

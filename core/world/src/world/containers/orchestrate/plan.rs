@@ -1,4 +1,4 @@
-//! The reconciliation plan, from the ledger alone: the first kind of change that is needed.
+//! The reconciliation plan, computed from the ledger alone. It contains the first kind of change that is needed: replica counts, drains, placements, or completed rollouts and drains.
 
 use super::census::ContainerCensus;
 use super::placement::{ComparedNodes, PlacementRound, ROUND, RoundBuilder};
@@ -12,29 +12,29 @@ use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
 use switchyard_base::order::{Gather as _, sort_by_key, unsigned_key};
 use switchyard_trace::trace::StopReason;
 
-/// Containers that find the same nodes: those of a service, or one of a daemon.
+/// A group of containers with the same feasible nodes: `(service, 0)` for a whole service, or `(service, replica)` for one container of a daemon.
 pub(super) type PlacementGroup = (ServiceId, u16);
 
-/// One change, and for a placement which attempt of the round it was.
+/// One change to propose. For a placement, `attempt` is its index within the placement round.
 pub(super) struct Step {
     pub change: ContainerCommand,
     pub attempt: Option<u32>,
 }
 
-/// What to do, and what cannot be done; `None` where it was not computed because there is something else to do first.
+/// The changes to propose, and the obstacles to others. An optional field is `None` if it was not computed because other changes come first.
 #[derive(Default)]
 pub(super) struct ReconcilePlan {
     pub steps: Vec<Step>,
     pub drain_blockers: Option<Vec<ProtectedView>>,
     pub unplaced: Option<Vec<(ContainerId, PlacementGroup)>>,
-    /// Why containers find no node: which attempt it was, and what it compared.
+    /// The index of the failed placement attempt and the verdict of each node, for each group that fits nowhere.
     pub ruled_out: BTreeMap<PlacementGroup, (u32, ComparedNodes)>,
     /// The round of placements.
     pub round: Option<Arc<PlacementRound>>,
 }
 
 impl ReconcilePlan {
-    fn of(changes: Vec<ContainerCommand>) -> Self {
+    /*>>from_changes*/ fn of(changes: Vec<ContainerCommand>) -> Self {
         let step = |change| Step { change, attempt: None };
         Self { steps: changes.into_iter().map(step).collect(), ..Self::default() }
     }
@@ -44,10 +44,10 @@ impl World {
     pub(super) fn reconcile_plan(&self, control: ReplicaId) -> ReconcilePlan {
         let ledger = &self.control_nodes[control.index()].ledger;
         let mut census = ContainerCensus::of(ledger.containers(), &self.setup.services);
-        let there = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
+        let is_member = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
         let daemons = self.services.daemon_nodes.iter();
         census.daemons =
-            daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(there).collect())).gather();
+            daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(is_member).collect())).gather();
         let changes = if census.containers.is_down() { stops(&census) } else { replica_changes(&census) };
         if !changes.is_empty() {
             return ReconcilePlan::of(changes);
@@ -61,35 +61,35 @@ impl World {
         plan
     }
 
-    /// Containers that are moved off nodes that are drained, as far as budgets allow, and those that may not be.
+    /// Returns the evictions from cordoned nodes that disruption budgets allow, and the containers that the budgets protect.
     fn drains(&self, control: ReplicaId, census: &ContainerCensus) -> (Vec<ContainerCommand>, Vec<ProtectedView>) {
         let ledger = &self.control_nodes[control.index()].ledger;
         let mut changes = Vec::new();
         let mut blocked = Vec::new();
-        let movable = census.by_service.iter().enumerate().filter(|(place, _)| !census.setup[*place].is_daemon());
-        for (place, containers) in movable {
-            let spec = &census.setup[place].spec;
-            let must_stay = spec.budget.map_or(0, |budget| budget.must_stay(census.desired(place)));
-            let mut ready = census.count(place, |record| record.is_ready());
+        let movable = census.by_service.iter().enumerate().filter(|(index, _)| !census.setup[*index].is_daemon());
+        for (index, containers) in movable {
+            let spec = &census.setup[index].spec;
+            let must_stay = spec.budget.map_or(0, |budget| budget.must_stay(census.desired(index)));
+            let mut ready = census.count(index, |record| record.is_ready());
             for (container, record) in containers {
                 let Some(node) = record.holds().filter(|node| ledger.node(*node).cordoned) else { continue };
                 if record.stop.is_some() {
                     continue;
                 }
-                // Taking away one that is not ready costs nothing, as long as those that have to be ready are.
-                let left = ready.saturating_sub(u16::from(record.is_ready()));
-                if spec.budget.is_some() && left < must_stay {
+                // Evicting a container that is not ready uses no budget, as long as the required number are ready.
+                let ready_after = ready.saturating_sub(u16::from(record.is_ready()));
+                if spec.budget.is_some() && ready_after < must_stay {
                     blocked.push(ProtectedView { container: *container, node, ready, must_stay });
                     continue;
                 }
-                ready = left;
+                ready = ready_after;
                 changes.push(ContainerCommand::Stop { container: *container, reason: StopReason::Evicted });
             }
         }
         (changes, blocked)
     }
 
-    /// Nodes for containers that wait, those of the highest priority first; where there is none, others make way.
+    /// Plans the placement of pending containers, highest priority first, and preempts others for one that fits nowhere.
     fn placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
         waiting.retain(|(_, record)| record.status == ContainerStatus::Pending && record.stop.is_none());
@@ -101,55 +101,55 @@ impl World {
         sort_by_key(&mut waiting, |(container, record)| {
             (unsigned_key(-i64::from(priority(record.service))), container.0)
         });
-        let mut spots = RoundBuilder::of(self, control, census, &[]);
-        // While victims terminate, no container of lower priority takes their room.
-        let leaving = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
+        let mut builder = RoundBuilder::of(self, control, census, &[]);
+        // While victims terminate, no container of lower priority may take the capacity that they free.
+        let is_preempting = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
         let mut victims = Vec::new();
-        let mut bar = i32::MIN;
+        let mut min_priority = i32::MIN;
         for (container, record) in waiting {
             let service = record.service;
-            let kin = (service, if census.setup[service.index()].is_daemon() { record.replica } else { 0 });
-            let kind = (service, record.version, kin.1);
-            if priority(service) < bar {
+            let group = (service, if census.setup[service.index()].is_daemon() { record.replica } else { 0 });
+            let template_key = (service, record.version, group.1);
+            if priority(service) < min_priority {
                 continue;
             }
             if plan.steps.len() == ROUND {
                 plan.unplaced = None;
                 break;
             }
-            if !plan.ruled_out.contains_key(&kin) {
-                let (chosen, attempt) = spots.choose(census, kind);
+            if !plan.ruled_out.contains_key(&group) {
+                let (chosen, attempt) = builder.choose(census, template_key);
                 if let Some(node) = chosen {
                     plan.steps
                         .push(Step { change: ContainerCommand::Place { container, node }, attempt: Some(attempt) });
                     continue;
                 }
-                plan.ruled_out.insert(kin, (attempt, spots.ruled_out(census, kind)));
-                if !leaving && victims.is_empty() {
-                    victims = spots.victims(census, kind);
+                plan.ruled_out.insert(group, (attempt, builder.ruled_out(census, template_key)));
+                if !is_preempting && victims.is_empty() {
+                    victims = builder.victims(census, template_key);
                 }
-                if leaving || !victims.is_empty() {
-                    bar = bar.max(priority(service));
+                if is_preempting || !victims.is_empty() {
+                    min_priority = min_priority.max(priority(service));
                 }
             }
-            plan.unplaced.get_or_insert_default().push((container, kin));
+            plan.unplaced.get_or_insert_default().push((container, group));
         }
         let stop = |container| ContainerCommand::Stop { container, reason: StopReason::Preempted };
         plan.steps.extend(ReconcilePlan::of(victims.into_iter().map(stop).collect()).steps);
-        plan.round = Some(Arc::new(spots.into_round()));
+        plan.round = Some(Arc::new(builder.into_round()));
         plan
     }
 
-    /// The services of the containers on these nodes that the scheduler would find no other node for, one for each container.
+    /// Returns the service of each container on `nodes` for which the scheduler would find no other node.
     pub(in crate::world) fn unplaced_services(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
         let census = ContainerCensus::of(self.control_nodes[control.index()].ledger.containers(), &self.setup.services);
-        let mut spots = RoundBuilder::of(self, control, &census, nodes);
+        let mut builder = RoundBuilder::of(self, control, &census, nodes);
         let mut unplaced_services = Vec::new();
         for (_, record) in census.containers.iter() {
-            let moves = record.is_wanted() && !census.setup[record.service.index()].is_daemon();
-            if moves
+            let is_movable = record.is_wanted() && !census.setup[record.service.index()].is_daemon();
+            if is_movable
                 && record.holds().is_some_and(|node| nodes.contains(&node))
-                && spots.choose(&census, (record.service, record.version, 0)).0.is_none()
+                && builder.choose(&census, (record.service, record.version, 0)).0.is_none()
             {
                 unplaced_services.push(record.service);
             }
@@ -157,30 +157,30 @@ impl World {
         unplaced_services
     }
 
-    /// Services that came to where they are to be, and nodes that are empty as they are to be.
+    /// Returns the commands that record completed rollouts and completed drains.
     fn milestones(&self, control: ReplicaId, census: &ContainerCensus) -> Vec<ContainerCommand> {
         let mut changes = Vec::new();
-        for (place, record) in census.containers.services().iter().enumerate() {
+        for (index, record) in census.containers.services().iter().enumerate() {
             let version = record.version;
-            let settled = census.count(place, |container| {
-                if census.setup[place].is_job() {
+            let settled = census.count(index, |container| {
+                if census.setup[index].is_job() {
                     container.status == ContainerStatus::Completed
                 } else {
                     container.is_ready() && container.version == version
                 }
             });
-            let all = census.by_service[place].len();
-            let done = settled >= record.replicas && all == usize::from(record.replicas) && settled > 0;
+            let total = census.by_service[index].len();
+            let done = settled >= record.replicas && total == usize::from(record.replicas) && settled > 0;
             if done && record.settled != Some(version) {
-                changes.push(ContainerCommand::Settle { service: ServiceId(place as u16), version });
+                changes.push(ContainerCommand::Settle { service: ServiceId(index as u16), version });
             }
         }
         let ledger = &self.control_nodes[control.index()].ledger;
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let record = ledger.node(node);
-            let moves = |container: &ContainerRecord| !census.setup[container.service.index()].is_daemon();
-            let mut on = census.containers.iter().filter(|(_, container)| container.holds() == Some(node));
-            let mut is_empty = || !on.any(|(_, container)| moves(container));
+            let is_movable = |container: &ContainerRecord| !census.setup[container.service.index()].is_daemon();
+            let mut on_node = census.containers.iter().filter(|(_, container)| container.holds() == Some(node));
+            let mut is_empty = || !on_node.any(|(_, container)| is_movable(container));
             if record.cordoned && !record.drained && !record.removed && is_empty() {
                 changes.push(ContainerCommand::Drained { node });
             }
@@ -189,10 +189,10 @@ impl World {
     }
 }
 
-/// Everything is to be stopped: first the services without dependents.
+/// Returns the next commands of a shutdown, which first stops the services without remaining dependents.
 fn stops(census: &ContainerCensus) -> Vec<ContainerCommand> {
     let mut changes = Vec::new();
-    for (_, containers) in census.by_service.iter().enumerate().filter(|(place, _)| census.may_stop(*place)) {
+    for (_, containers) in census.by_service.iter().enumerate().filter(|(index, _)| census.may_stop(*index)) {
         let running = containers.iter().filter(|(_, record)| record.is_wanted());
         changes.extend(
             running.map(|(container, _)| ContainerCommand::Stop { container: *container, reason: StopReason::Down }),
@@ -201,9 +201,9 @@ fn stops(census: &ContainerCensus) -> Vec<ContainerCommand> {
     changes
 }
 
-/// Containers that are missing, and those that are too many.
+/// Returns the commands that create missing containers and stop surplus or outdated ones.
 fn replica_changes(census: &ContainerCensus) -> Vec<ContainerCommand> {
-    let mut next = census.containers.next().0;
+    let mut next_id = census.containers.next().0;
     let services = (0..census.setup.len()).filter(|service| census.may_start(*service));
-    services.flat_map(|service| rollout::changes(census, service, &mut next)).collect()
+    services.flat_map(|service| rollout::changes(census, service, &mut next_id)).collect()
 }

@@ -1,8 +1,6 @@
-//! A service's containers, nodes and what runs on them in the kube-scheduler's terms.
+//! Converts services, nodes and running tasks to the types of the kube-scheduler model.
 //!
-//! Amounts are in thousandths, as everywhere in the world. A container that says nothing of processors counts as 100
-//! millicores when nodes are scored, as upstream has it; of memory and disk, whose unit is the scenario's own, it counts
-//! as nothing. Images are taken to be given in mebibytes, as those of imported scenarios are.
+//! Amounts are in thousandths, as everywhere in the simulation. A container without a CPU request counts as 100 millicores when nodes are scored, as in Kubernetes. A missing memory or disk request counts as zero, because their unit is up to the scenario. Image sizes are assumed to be in mebibytes, as in imported scenarios.
 
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
@@ -13,18 +11,18 @@ pub(in crate::world) use switchyard_scenario::constraints::kube_taint;
 use switchyard_scenario::constraints::pod_template;
 use switchyard_scenario::{Image, ServiceKind, ServiceSpec};
 
-/// The label that says of which service a container is.
-const SERVICE: &str = "service";
-/// The labels that tell the versions of a Deployment, and of other services, apart.
-const VERSIONS: [&str; 2] = ["pod-template-hash", "controller-revision-hash"];
+/// The label that identifies a container's service.
+/*>>SERVICE_LABEL*/ const SERVICE: &str = "service";
+/// The labels that identify the version of a Deployment and of other services, respectively.
+/*>>VERSION_LABELS*/ const VERSIONS: [&str; 2] = ["pod-template-hash", "controller-revision-hash"];
 /// The taint of a node that takes no new pods.
 const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
-/// Where services live.
+/// The namespace of all services.
 pub(in crate::world) const NAMESPACE: &str = "default";
-/// Where tasks are told apart from services.
-const TASKS: &str = "tasks";
+/// The namespace that keeps tasks separate from services.
+/*>>TASK_NAMESPACE*/ const TASKS: &str = "tasks";
 
-/// What the containers of a service have in common; their image is that of a version.
+/// Builds the pod template of a service. Its image is later replaced with that of a particular version.
 pub(in crate::world) fn template(spec: &ServiceSpec, demand: &Resources) -> Result<PodTemplate, Invalid> {
     let mut labels = spec.labels.clone();
     labels.entry(SERVICE.to_owned()).or_insert_with(|| spec.name.clone());
@@ -32,20 +30,20 @@ pub(in crate::world) fn template(spec: &ServiceSpec, demand: &Resources) -> Resu
     if spec.requests.cpu.or(spec.limits.cpu).is_none() {
         requests.remove("cpu");
     }
-    let own = [Requirement::equals(SERVICE, labels[SERVICE].clone())].into_iter().collect();
+    let service_selector = [Requirement::equals(SERVICE, labels[SERVICE].clone())].into_iter().collect();
     let mut pod = PodTemplate {
         namespace: NAMESPACE.to_owned(),
         containers: vec![Container { image: spec.image.name.clone(), requests, limits: Quantities::new() }],
         priority: spec.priority,
         never_preempts: !spec.preempts,
         labels,
-        ..pod_template(spec, &own)?
+        ..pod_template(spec, &service_selector)?
     };
     pod.tolerations.extend((spec.kind == ServiceKind::Daemon).then(unschedulable_toleration));
     Ok(pod)
 }
 
-/// Whether containers of a service ask for labels of their own.
+/// Returns whether the service's affinity or spread rules refer to the pod's own label values, through `match_label_keys` or `mismatch_label_keys`.
 pub(in crate::world) fn compares_own_labels(spec: &ServiceSpec) -> bool {
     let affinities = [&spec.affinity.pod, &spec.affinity.anti];
     let required = affinities.iter().flat_map(|affinity| &affinity.required);
@@ -56,8 +54,7 @@ pub(in crate::world) fn compares_own_labels(spec: &ServiceSpec) -> bool {
     required.chain(preferred).chain(spread).next().is_some()
 }
 
-/// Gives containers the labels by which Kubernetes tells the versions of a service apart. Those of the first version may
-/// have them already.
+/// Adds the labels by which Kubernetes distinguishes the versions of a service. Version 0 keeps any such labels that it already has.
 pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
     for key in VERSIONS {
         if version > 0 || !pod.labels.contains_key(key) {
@@ -66,12 +63,12 @@ pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
     }
 }
 
-/// What lets a daemon onto nodes that are being drained.
+/// Returns the toleration that lets a daemon run on cordoned nodes.
 pub(super) fn unschedulable_toleration() -> Toleration {
     Toleration { key: UNSCHEDULABLE.to_owned(), operator: TolerationOperator::Exists, ..Toleration::default() }
 }
 
-/// What tasks hold of a node, all together: they cannot be preempted.
+/// Returns a pod template that represents the resources `held` by all tasks on a node. The pod cannot be preempted.
 pub(in crate::world) fn tasks_template(held: &Resources) -> PodTemplate {
     PodTemplate {
         namespace: TASKS.to_owned(),
@@ -81,39 +78,39 @@ pub(in crate::world) fn tasks_template(held: &Resources) -> PodTemplate {
     }
 }
 
-/// Which containers are of the service of this template.
+/// Returns a selector for the containers of the same service as `pod`.
 pub(super) fn same_service(pod: &PodTemplate) -> Selector {
     [Requirement::equals(SERVICE, pod.labels[SERVICE].clone())].into_iter().collect()
 }
 
-/// The three resources by the names that manifests use.
+/// Converts CPU, memory and disk to quantities with the names that Kubernetes manifests use.
 pub(in crate::world) fn quantities(amounts: &Resources) -> Quantities {
     let named = [("cpu", amounts.cpu), ("memory", amounts.memory), ("ephemeral-storage", amounts.disk)];
     named.map(|(name, amount)| (name.to_owned(), i64::from(amount))).into()
 }
 
-/// The same with what else there is a number of.
+/// Adds extended resources, such as GPUs, to `quantities`.
 pub(super) fn with_extended(mut quantities: Quantities, extended: &BTreeMap<String, u64>) -> Quantities {
     quantities.extend(extended.iter().map(|(name, amount)| (name.clone(), *amount as i64)));
     quantities
 }
 
-/// The size of an image in bytes.
+/// Returns the size of `image` in bytes.
 pub(in crate::world) fn image_bytes(image: &Image) -> i64 {
     const LARGEST: f64 = (1_i64 << 52) as f64;
-    (image.size * 1_048_576.0).clamp(0.0, LARGEST) as i64
+    const BYTES_PER_MIB: f64 = 1_048_576.0;
+(image.size * BYTES_PER_MIB).clamp(0.0, LARGEST) as i64
 }
 
-/// Tolerations as they are when no pod may tolerate that a node is drained or believed to be down: one that is for
-/// every taint is one for each of the taints that nodes were given.
+/// Restricts `tolerations` to the configured taint `keys`, so that they do not cover nodes that are cordoned or believed to be down. A wildcard toleration becomes one toleration per key.
 pub(super) fn tolerations_for_taints(tolerations: &[Toleration], keys: &[&str]) -> Vec<Toleration> {
-    let mut all = Vec::new();
+    let mut restricted = Vec::new();
     for toleration in tolerations {
         match toleration.key.as_str() {
-            "" => all.extend(keys.iter().map(|key| Toleration { key: (*key).to_owned(), ..toleration.clone() })),
-            key if keys.contains(&key) => all.push(toleration.clone()),
+            "" => restricted.extend(keys.iter().map(|key| Toleration { key: (*key).to_owned(), ..toleration.clone() })),
+            key if keys.contains(&key) => restricted.push(toleration.clone()),
             _ => {}
         }
     }
-    all
+    restricted
 }

@@ -1,8 +1,6 @@
 //! Scaling and rolling updates: the number of a service's replicas, and their versions.
 //!
-//! The numbers of a rolling update are those of the Deployment controller of Kubernetes: with new ones up to `surge` more
-//! than there are to be, and old ones taken away as long as no more than `unavailable` are not ready. What is being
-//! stopped counts as there until it is gone, so there are never more than that.
+//! A rolling update follows the Deployment controller of Kubernetes: new containers are created up to `surge` above the desired count, and old ones are stopped as long as no more than `unavailable` are not ready. A stopping container counts until it is gone, so the surge limit is never exceeded.
 
 use super::census::ContainerCensus;
 use crate::ledger::{ContainerCommand, ContainerRecord};
@@ -13,24 +11,24 @@ use switchyard_base::order::sort_by_key;
 use switchyard_scenario::ServiceKind;
 use switchyard_trace::trace::StopReason;
 
-type Listed<'a> = (ContainerId, &'a ContainerRecord);
+/*>>ContainerEntry*/ type Listed<'a> = (ContainerId, &'a ContainerRecord);
 
-/// The changes to one service. `next` is the number of the next container.
-pub(super) fn changes(census: &ContainerCensus, service: usize, next: &mut u32) -> Vec<ContainerCommand> {
-    let mut draft = Draft { census, service, next, changes: Vec::new() };
+/// Returns the commands that move one service towards its desired state. `next_id` is the next unused container ID.
+pub(super) fn changes(census: &ContainerCensus, service: usize, next_id: &mut u32) -> Vec<ContainerCommand> {
+    let mut planner = Draft { census, service, next: next_id, changes: Vec::new() };
     match census.setup[service].spec.kind {
-        ServiceKind::Job => draft.job(),
-        ServiceKind::Daemon => draft.daemon(),
-        ServiceKind::Service if census.setup[service].spec.ordered => draft.ordered(),
-        ServiceKind::Service => draft.rolling(),
+        ServiceKind::Job => planner.job(),
+        ServiceKind::Daemon => planner.daemon(),
+        ServiceKind::Service if census.setup[service].spec.ordered => planner.ordered(),
+        ServiceKind::Service => planner.rolling(),
     }
-    draft.changes
+    planner.changes
 }
 
-struct Draft<'c, 'a> {
+/*>>RolloutPlanner*/ struct Draft<'c, 'a> {
     census: &'c ContainerCensus<'a>,
     service: usize,
-    next: &'c mut u32,
+    /*>>next_id*/ next: &'c mut u32,
     changes: Vec<ContainerCommand>,
 }
 
@@ -39,7 +37,7 @@ impl<'a> Draft<'_, 'a> {
         &self.census.by_service[self.service]
     }
 
-    /// Those that are not to end.
+    /// Returns the service's containers that are not being stopped permanently.
     fn wanted(&self) -> Vec<Listed<'a>> {
         self.all().iter().copied().filter(|(_, record)| record.is_wanted()).collect()
     }
@@ -52,7 +50,7 @@ impl<'a> Draft<'_, 'a> {
         self.changes.push(ContainerCommand::Create { container, service, replica, version });
     }
 
-    /// The lowest numbers that no container has.
+    /// Creates `count` containers with the lowest unused replica numbers.
     fn create_some(&mut self, count: u16) {
         let mut taken: Vec<u16> = self.all().iter().map(|(_, record)| record.replica).collect();
         let mut replica = 0;
@@ -70,20 +68,20 @@ impl<'a> Draft<'_, 'a> {
         self.changes.push(ContainerCommand::Stop { container, reason });
     }
 
-    /// So many of them, those first that are missed least: that wait, that are not ready, that came last.
-    fn stop_some(&mut self, mut among: Vec<Listed<'a>>, count: usize, reason: StopReason) {
-        let missed = |(container, record): &Listed| {
-            let class = if record.node.is_none() {
+    /// Stops up to `count` of the `candidates`: pending ones first, then unready ones, and within each group the newest first.
+    fn stop_some(&mut self, mut candidates: Vec<Listed<'a>>, count: usize, reason: StopReason) {
+        let stop_order = |(container, record): &Listed| {
+            let rank = if record.node.is_none() {
                 0
             } else if !record.is_ready() {
                 1
             } else {
                 2
             };
-            (class, u32::MAX - container.0)
+            (rank, u32::MAX - container.0)
         };
-        sort_by_key(&mut among, missed);
-        for (container, _) in among.into_iter().take(count) {
+        sort_by_key(&mut candidates, stop_order);
+        for (container, _) in candidates.into_iter().take(count) {
             self.stop(container, reason);
         }
     }
@@ -94,43 +92,43 @@ impl<'a> Draft<'_, 'a> {
         let (new, old): (Vec<_>, Vec<_>) = self.wanted().into_iter().partition(|(_, record)| record.version == version);
         let surplus = new.len().saturating_sub(usize::from(desired));
         let missing = desired.saturating_sub(new.len() as u16);
-        let others = self.census.count(self.service, |record| record.version != version);
-        if others == 0 {
+        let outdated = self.census.count(self.service, |record| record.version != version);
+        if outdated == 0 {
             self.create_some(missing);
             self.stop_some(new, surplus, StopReason::Scaled);
             return;
         }
         let (surge, unavailable) = self.census.setup[self.service].spec.update.bounds(desired);
         let present = self.all().len();
-        let room = usize::from(desired.saturating_add(surge)).saturating_sub(present);
-        self.create_some(missing.min(room as u16));
+        let surge_left = usize::from(desired.saturating_add(surge)).saturating_sub(present);
+        self.create_some(missing.min(surge_left as u16));
         let is_ready = |(_, record): &Listed| record.is_ready();
-        let must_stay = usize::from(desired.saturating_sub(unavailable));
-        let ready = new.iter().chain(&old).filter(|listed| is_ready(listed)).count();
-        let unready_new = new.iter().filter(|listed| !is_ready(listed)).count();
-        let to_spare = (new.len() + old.len()).saturating_sub(must_stay + unready_new);
+        let min_available = usize::from(desired.saturating_sub(unavailable));
+        let ready = new.iter().chain(&old).filter(|entry| is_ready(entry)).count();
+        let unready_new = new.iter().filter(|entry| !is_ready(entry)).count();
+        let max_scale_down = (new.len() + old.len()).saturating_sub(min_available + unready_new);
         let (ready_old, unready_old): (Vec<_>, Vec<_>) = old.into_iter().partition(is_ready);
         self.stop_some(new, surplus, StopReason::Scaled);
-        self.stop_some(unready_old, to_spare, StopReason::Updated);
-        if to_spare > 0 {
-            self.stop_some(ready_old, ready.saturating_sub(must_stay), StopReason::Updated);
+        self.stop_some(unready_old, max_scale_down, StopReason::Updated);
+        if max_scale_down > 0 {
+            self.stop_some(ready_old, ready.saturating_sub(min_available), StopReason::Updated);
         }
     }
 
-    /// One at a time, in the order of their numbers; away with them in the order turned round.
+    /// Plans an ordered service, which starts one container at a time in replica order and stops them in reverse order.
     fn ordered(&mut self) {
         let desired = self.census.desired(self.service);
         let version = self.census.containers.services()[self.service].version;
         let all = self.all();
-        let of = |replica: u16| all.iter().find(|(_, record)| record.replica == replica);
+        let find_replica = |replica: u16| all.iter().find(|(_, record)| record.replica == replica);
         if all.iter().any(|(_, record)| !record.is_wanted()) {
-            return; // one is on its way out
+            return; // wait until the stopping container is gone
         }
         for replica in 1..=desired {
-            match of(replica) {
+            match find_replica(replica) {
                 None => return self.create(replica),
                 Some((container, record)) if !record.is_ready() => {
-                    // One of an old version that does not become ready must not stand in the way of the new one.
+                    // An outdated container that never becomes ready must not block the update.
                     if record.version != version {
                         self.stop(*container, StopReason::Updated);
                     }
@@ -149,7 +147,7 @@ impl<'a> Draft<'_, 'a> {
         }
     }
 
-    /// One on each node that takes it, called after the number of the node. Old ones go first, a few at a time.
+    /// Plans a daemon, which has one container on each eligible node, numbered after that node. An update stops old containers before replacing them, a few at a time.
     fn daemon(&mut self) {
         let nodes = self.census.daemons.get(&self.service).map_or(&[][..], Vec::as_slice);
         let desired = nodes.len() as u16;
@@ -159,21 +157,21 @@ impl<'a> Draft<'_, 'a> {
         }
         let version = self.census.containers.services()[self.service].version;
         let wanted: BTreeSet<u16> = nodes.iter().map(|node| node.0 + 1).collect();
-        let there: BTreeSet<u16> = self.all().iter().map(|(_, record)| record.replica).collect();
-        wanted.difference(&there).for_each(|replica| self.create(*replica));
-        let (there, surplus): (Vec<_>, Vec<_>) =
+        let existing: BTreeSet<u16> = self.all().iter().map(|(_, record)| record.replica).collect();
+        wanted.difference(&existing).for_each(|replica| self.create(*replica));
+        let (retained, surplus): (Vec<_>, Vec<_>) =
             self.wanted().into_iter().partition(|(_, record)| wanted.contains(&record.replica));
         self.stop_some(surplus, usize::MAX, StopReason::Scaled);
-        let at_once = self.census.setup[self.service].spec.update.bounds(desired).1.max(1);
-        let ready = there.iter().filter(|(_, record)| record.is_ready()).count();
-        let old = there.into_iter().filter(|(_, record)| record.version != version);
-        let (old, broken): (Vec<_>, Vec<_>) = old.partition(|(_, record)| record.is_ready());
-        self.stop_some(broken, usize::MAX, StopReason::Updated);
-        let may_go = (usize::from(at_once) + ready).saturating_sub(usize::from(desired));
-        self.stop_some(old, may_go, StopReason::Updated);
+        let max_unavailable = self.census.setup[self.service].spec.update.bounds(desired).1.max(1);
+        let ready = retained.iter().filter(|(_, record)| record.is_ready()).count();
+        let old = retained.into_iter().filter(|(_, record)| record.version != version);
+        let (old, unready_old): (Vec<_>, Vec<_>) = old.partition(|(_, record)| record.is_ready());
+        self.stop_some(unready_old, usize::MAX, StopReason::Updated);
+        let stoppable = (usize::from(max_unavailable) + ready).saturating_sub(usize::from(desired));
+        self.stop_some(old, stoppable, StopReason::Updated);
     }
 
-    /// How often containers of a job failed, as last told.
+    /// Returns the number of container failures of a job, according to the latest reports.
     fn failures(&self) -> u32 {
         let failed = |record: &ContainerRecord| {
             record.restarts + u32::from(matches!(record.status, ContainerStatus::BackingOff | ContainerStatus::Failed))
@@ -185,19 +183,19 @@ impl<'a> Draft<'_, 'a> {
         let limit = self.census.setup[self.service].spec.backoff_limit;
         if self.census.containers.services()[self.service].failed {
             let runs = |(_, record): &Listed| record.is_wanted() && !record.status.is_over();
-            let rest = self.all().iter().copied().filter(runs).collect();
-            return self.stop_some(rest, usize::MAX, StopReason::JobFailed);
+            let running = self.all().iter().copied().filter(runs).collect();
+            return self.stop_some(running, usize::MAX, StopReason::JobFailed);
         }
         let failures = self.failures();
         if limit.is_some_and(|limit| failures >= limit.max(1)) {
             return self.changes.push(ContainerCommand::Fail { service: ServiceId(self.service as u16), failures });
         }
         let desired = self.census.desired(self.service);
-        let at_once = self.census.setup[self.service].spec.parallelism.unwrap_or(u16::MAX);
-        let open = self.census.count(self.service, |record| !record.status.is_over());
+        let parallelism = self.census.setup[self.service].spec.parallelism.unwrap_or(u16::MAX);
+        let active = self.census.count(self.service, |record| !record.status.is_over());
         let all = self.all();
         let missing = (1..=desired).filter(|replica| all.iter().all(|(_, record)| record.replica != *replica));
-        let missing: Vec<_> = missing.take(usize::from(at_once.saturating_sub(open))).collect();
+        let missing: Vec<_> = missing.take(usize::from(parallelism.saturating_sub(active))).collect();
         let surplus = all.iter().filter(|(_, record)| record.replica > desired && record.is_wanted());
         let surplus: Vec<_> = surplus.map(|(container, _)| *container).collect();
         missing.into_iter().for_each(|replica| self.create(replica));
