@@ -1,7 +1,6 @@
 //! Determinism across hosts: each test here runs natively and in the browser.
 //!
-//! Equal fingerprints show that the core's other tests would repeat in wasm; `cargo xtask test --all` runs them there. What a
-//! fingerprint does not show is reading, where `usize` has 32 bits, the stack is small, and memory ends at 4 GB.
+//! Equal trace fingerprints show that the core's other tests would give the same results in wasm; `cargo xtask test --all` runs them there. Fingerprints do not cover parsing, which is tested separately because in wasm `usize` has 32 bits, the stack is small, and memory ends at 4 GB.
 
 mod limits;
 mod parsing;
@@ -22,7 +21,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
 #[wasm_bindgen_test(unsupported = test)]
-fn a_stream_of_chance_has_the_same_bits() {
+fn random_stream_has_the_same_bits_on_every_host() {
     let mut rng = Rng::stream(1, "arrivals");
     assert_eq!([rng.bits(), rng.bits()], [0x6906_a3ab_d9ba_c918, 0x3333_aa27_57be_1db7]);
 }
@@ -30,21 +29,21 @@ fn a_stream_of_chance_has_the_same_bits() {
 /// Both hosts compare with one file, written natively with `BLESS=1 cargo test -p switchyard-tests --test hosts`.
 #[wasm_bindgen_test(unsupported = test)]
 fn every_built_in_scenario_leaves_the_same_trace() {
-    let mut found = String::new();
-    let mistakes = Consensus::TABLE.iter().filter_map(|entry| profile(entry.key)).flat_map(|profile| profile.mistakes);
-    for (key, text) in SCENARIOS.iter().copied().chain(mistakes.map(|rule| (rule.key, rule.example))) {
+    let mut actual = String::new();
+    let protocol_bugs = Consensus::TABLE.iter().filter_map(|entry| profile(entry.key)).flat_map(|profile| profile.mistakes);
+    for (key, text) in SCENARIOS.iter().copied().chain(protocol_bugs.map(|rule| (rule.key, rule.example))) {
         let scenario = Scenario::parse(text).expect("built-in scenarios read");
         let mut world = World::new(&scenario).expect("built-in scenarios are sound");
         let mut fingerprint = Fingerprint::default();
         world.run(Time::NEVER, &mut fingerprint);
         let events = world.next_seq().0;
-        writeln!(found, "{key} {fingerprint} of {events} events").expect("a string takes anything");
+        writeln!(actual, "{key} {fingerprint} of {events} events").expect("a string takes anything");
     }
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("BLESS").is_some() {
         let golden = concat!(env!("CARGO_MANIFEST_DIR"), "/golden/fingerprints.txt");
-        std::fs::write(golden, &found).expect("the golden file can be written");
+        std::fs::write(golden, &actual).expect("the golden file can be written");
         return;
     }
-    assert_eq!(found, include_str!("../golden/fingerprints.txt"));
+    assert_eq!(actual, include_str!("../golden/fingerprints.txt"));
 }

@@ -10,7 +10,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 fn every_built_in_scenario_reads_back_from_its_text() {
     for (key, text) in SCENARIOS {
         let scenario = Scenario::parse(text).expect("built-in scenarios read");
-        assert!(Scenario::parse(&scenario.to_yaml()).is_ok_and(|again| again == scenario), "{key}");
+        assert!(Scenario::parse(&scenario.to_yaml()).is_ok_and(|reparsed| reparsed == scenario), "{key}");
     }
 }
 
@@ -19,10 +19,10 @@ fn a_link_keeps_numbers_of_more_than_32_bits() {
     let scenario = Scenario::parse("version: 1\nseed: 18446744073709551615\nnodes: [{}]").expect("it is sound");
     let at = Time(1 << 40);
     let fingerprint = Some(u64::MAX);
-    let read = link::decode(&link::encode(&scenario, &[], at, fingerprint)).expect("it was written here");
-    assert_eq!(read.scenario.seed, u64::MAX);
-    assert_eq!(read.at, at);
-    assert_eq!(read.fingerprint, fingerprint);
+    let decoded = link::decode(&link::encode(&scenario, &[], at, fingerprint)).expect("it was written here");
+    assert_eq!(decoded.scenario.seed, u64::MAX);
+    assert_eq!(decoded.at, at);
+    assert_eq!(decoded.fingerprint, fingerprint);
 }
 
 #[wasm_bindgen_test(unsupported = test)]

@@ -20,7 +20,7 @@ fn pick(task, nodes) {
     rated[0][1]
 }";
 
-/// What a queue's script does on its line 4, from the task with id 5 on.
+/// Faulty statements for line 4 of a queue policy's script, which is reached from the task with ID 5 on.
 const MISTAKES: [&str; 21] = [
     "loop {}",
     "let n = 0; while n >= 0 { n += 1; }",
@@ -50,7 +50,7 @@ fn scripted(role: Role, source: &str) -> Scenario {
     Scenario::parse(SCENARIO).expect("it is sound").scripted(role, Script::new(source))
 }
 
-/// The error of a script, and the event before which it stopped the run.
+/// Returns the error of a script. A runtime error is prefixed with the number of the event before which it stopped the run.
 fn error(role: Role, source: &str) -> String {
     let mut session = Session::new(scripted(role, source)).expect("it is sound");
     if let Err(fault) = sliders(role, &Script::new(source)) {
@@ -62,7 +62,7 @@ fn error(role: Role, source: &str) -> String {
 }
 
 #[wasm_bindgen_test(unsupported = test)]
-fn state_and_chance_leave_the_same_trace_also_after_rewinding() {
+fn stateful_random_scripts_give_the_same_trace_after_rewinding() {
     let shuffle = Role::Queue.examples().find(|example| example.key == "shuffle").expect("it is an example").source;
     let mut session = Session::new(scripted(Role::Balance, STATEFUL).scripted(Role::Queue, Script::new(shuffle)))
         .expect("it is sound");
@@ -82,16 +82,16 @@ fn state_and_chance_leave_the_same_trace_also_after_rewinding() {
 fn a_mistake_stops_the_run_at_the_same_event_and_names_its_line() {
     let queue = MISTAKES.map(|line| (Role::Queue, "key(task, now)", "0", line));
     let balance = [r#""w9""#, "nodes[7]"].map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));
-    let mut found = String::new();
-    for (role, function, sound, line) in queue.into_iter().chain(balance) {
-        let said =
-            error(role, &format!("let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {sound}; }}\n{line}\n}}"));
-        assert!(said.contains("line 4 of"), "{line}: {said}");
-        writeln!(found, "{line}\n    {said}").expect("a string takes it");
+    let mut actual = String::new();
+    for (role, function, valid_result, line) in queue.into_iter().chain(balance) {
+        let message =
+            error(role, &format!("let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {valid_result}; }}\n{line}\n}}"));
+        assert!(message.contains("line 4 of"), "{line}: {message}");
+        writeln!(actual, "{line}\n    {message}").expect("a string takes it");
     }
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("BLESS").is_some() {
-        return std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/golden/script-errors.txt"), found).unwrap();
+        return std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/golden/script-errors.txt"), actual).unwrap();
     }
-    assert_eq!(found, include_str!("../golden/script-errors.txt"));
+    assert_eq!(actual, include_str!("../golden/script-errors.txt"));
 }

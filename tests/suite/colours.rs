@@ -1,4 +1,4 @@
-//! The page's colours, read from its style sheet: terms and classes differ under colour blindness too, and text is legible.
+//! Tests of the web page's colours, read from its style sheet: the colours of consensus terms and of task classes stay distinct under colour blindness, and text is legible.
 
 use std::collections::BTreeMap;
 
@@ -9,11 +9,10 @@ use palette::{
 
 const TOKENS: &str = include_str!("../../static/styles/tokens.css");
 
-/// Least difference of two colours that mean different things, by CIEDE2000: about 2 can just be seen side by side.
-const APART: f32 = 9.0;
+/// The minimum CIEDE2000 difference between two colours with different meanings. A difference of about 2 is just visible side by side.
+/*>>MIN_DIFFERENCE*/ const APART: f32 = 9.0;
 
-/// How linear red, green and blue are seen: G. M. Machado, M. M. Oliveira, L. A. F. Fernandes, "A Physiologically-based Model
-/// for Simulation of Color Vision Deficiency", IEEE TVCG 15(6), 2009, table 1, severity 1.0.
+/// Matrices that simulate each kind of colour vision in linear RGB: G. M. Machado, M. M. Oliveira, L. A. F. Fernandes, "A Physiologically-based Model for Simulation of Color Vision Deficiency", IEEE TVCG 15(6), 2009, table 1, severity 1.0.
 const VISIONS: [(&str, [[f32; 3]; 3]); 4] = [
     ("full colour vision", [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]]),
     ("protanopia", [[0.152286, 1.052583, -0.204868], [0.114503, 0.786281, 0.099216], [-0.003882, -0.048116, 1.051998]]),
@@ -26,7 +25,7 @@ const VISIONS: [(&str, [[f32; 3]; 3]); 4] = [
 
 type Theme = BTreeMap<&'static str, &'static str>;
 
-/// The tokens of the block that this selector opens.
+/// Returns the design tokens (CSS custom properties) in the block of `selector`.
 fn block(selector: &str) -> Theme {
     let (_, after) = TOKENS.split_once(&format!("{selector} {{")).unwrap_or_else(|| panic!("no {selector}"));
     let body = after.split_once('}').expect("a block ends").0;
@@ -34,40 +33,40 @@ fn block(selector: &str) -> Theme {
     tokens.collect()
 }
 
-/// Each theme with all of its tokens: what it does not say is as in the light one.
+/// Returns each theme with all its tokens. A token that a theme does not set has its value from the light theme.
 fn themes() -> Vec<(&'static str, Theme)> {
     let light = block(":root");
-    let over = |selector| light.clone().into_iter().chain(block(selector)).collect();
-    let [dark, projector] = [r#":root[data-theme="dark"]"#, r#":root[data-theme="projector"]"#].map(over);
+    let with_overrides = |selector| light.clone().into_iter().chain(block(selector)).collect();
+    let [dark, projector] = [r#":root[data-theme="dark"]"#, r#":root[data-theme="projector"]"#].map(with_overrides);
     vec![("light", light), ("dark", dark), ("projector", projector)]
 }
 
 fn colour(theme: &Theme, name: &str) -> Srgb<f32> {
-    let said = theme.get(name).unwrap_or_else(|| panic!("no --{name}"));
-    let parsed: Srgb<u8> = said.parse().unwrap_or_else(|_| panic!("--{name} is {said}"));
+    let value = theme.get(name).unwrap_or_else(|| panic!("no --{name}"));
+    let parsed: Srgb<u8> = value.parse().unwrap_or_else(|_| panic!("--{name} is {value}"));
     parsed.into_format()
 }
 
-fn seen(colour: Srgb<f32>, how: &[[f32; 3]; 3]) -> Lab {
+/*>>perceived*/ fn seen(colour: Srgb<f32>, matrix: &[[f32; 3]; 3]) -> Lab {
     let LinSrgb { red, green, blue, .. } = colour.into_linear();
-    let [red, green, blue] = how.map(|row| (row[0] * red + row[1] * green + row[2] * blue).clamp(0.0, 1.0));
+    let [red, green, blue] = matrix.map(|row| (row[0] * red + row[1] * green + row[2] * blue).clamp(0.0, 1.0));
     LinSrgb::new(red, green, blue).into_color()
 }
 
-fn family(name: &str, count: usize) -> Vec<String> {
-    (0..count).map(|place| format!("{name}-{place}")).collect()
+/*>>numbered_tokens*/ fn family(name: &str, count: usize) -> Vec<String> {
+    (0..count).map(|index| format!("{name}-{index}")).collect()
 }
 
 #[test]
-fn terms_and_classes_can_be_told_apart_with_any_kind_of_colour_vision() {
+fn term_and_class_colours_are_distinct_with_any_kind_of_colour_vision() {
     for (name, theme) in themes() {
         for members in [family("term", 6), family("class", 8)] {
             for (vision, matrix) in &VISIONS {
-                for (place, one) in members.iter().enumerate() {
-                    for other in &members[..place] {
-                        let [a, b] = [one, other].map(|token| seen(colour(&theme, token), matrix));
-                        let apart = a.difference(b);
-                        assert!(apart >= APART, "{name}, {vision}: {one} and {other} are {apart} apart");
+                for (index, first) in members.iter().enumerate() {
+                    for second in &members[..index] {
+                        let [a, b] = [first, second].map(|token| seen(colour(&theme, token), matrix));
+                        let difference = a.difference(b);
+                        assert!(difference >= APART, "{name}, {vision}: {first} and {second} are {difference} apart");
                     }
                 }
             }
@@ -77,28 +76,28 @@ fn terms_and_classes_can_be_told_apart_with_any_kind_of_colour_vision() {
 
 #[test]
 fn text_has_a_contrast_of_4_5_and_marks_have_3_in_every_theme() {
-    const GROUNDS: [&str; 3] = ["panel", "ground", "stage"];
+    /*>>BACKGROUNDS*/ const GROUNDS: [&str; 3] = ["panel", "ground", "stage"];
     for (name, theme) in themes() {
-        let contrast = |one: &str, other: &str| colour(&theme, one).relative_contrast(colour(&theme, other));
-        let at_least = |least: f32, one: &str, other: &str| {
-            let found = contrast(one, other);
-            assert!(found >= least, "{name}: {one} on {other} has a contrast of {found}");
+        let contrast = |foreground: &str, background: &str| colour(&theme, foreground).relative_contrast(colour(&theme, background));
+        let assert_contrast = |min: f32, foreground: &str, background: &str| {
+            let actual = contrast(foreground, background);
+            assert!(actual >= min, "{name}: {foreground} on {background} has a contrast of {actual}");
         };
-        for ground in GROUNDS {
-            ["ink", "soft", "accent", "bad", "good"].into_iter().for_each(|text| at_least(4.5, text, ground));
-            ["line-strong", "link"].into_iter().for_each(|line| at_least(3.0, line, ground));
+        for background in GROUNDS {
+            ["ink", "soft", "accent", "bad", "good"].into_iter().for_each(|text| assert_contrast(4.5, text, background));
+            ["line-strong", "link"].into_iter().for_each(|line| assert_contrast(3.0, line, background));
             let marks = [family("term", 6), family("class", 8)].concat();
-            marks.iter().for_each(|mark| at_least(3.0, mark, ground));
+            marks.iter().for_each(|mark| assert_contrast(3.0, mark, background));
         }
-        family("term", 6).iter().for_each(|term| at_least(4.5, "on-term-ink", term));
-        family("class", 8).iter().for_each(|class| at_least(4.5, "on-class", class));
-        let washed = [("accent", "accent-wash"), ("ink", "accent-wash"), ("ink", "bad-wash"), ("bad", "bad-wash")];
-        washed.into_iter().for_each(|(text, wash)| at_least(4.5, text, wash));
-        at_least(4.5, "soft", "accent-wash");
-        at_least(4.5, "accent-ink", "accent");
+        family("term", 6).iter().for_each(|term| assert_contrast(4.5, "on-term-ink", term));
+        family("class", 8).iter().for_each(|class| assert_contrast(4.5, "on-class", class));
+        let tinted_pairs = [("accent", "accent-wash"), ("ink", "accent-wash"), ("ink", "bad-wash"), ("bad", "bad-wash")];
+        tinted_pairs.into_iter().for_each(|(text, tint)| assert_contrast(4.5, text, tint));
+        assert_contrast(4.5, "soft", "accent-wash");
+        assert_contrast(4.5, "accent-ink", "accent");
         if name == "projector" {
-            GROUNDS.into_iter().for_each(|ground| at_least(7.0, "soft", ground));
-            at_least(3.0, "line", "panel");
+            GROUNDS.into_iter().for_each(|background| assert_contrast(7.0, "soft", background));
+            assert_contrast(3.0, "line", "panel");
         }
     }
 }

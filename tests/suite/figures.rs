@@ -1,8 +1,6 @@
-//! Still figures: what is drawn natively of six runs, each kind, as it was judged by eye. The browser draws the same bytes:
-//! the end-to-end tests compare what the page saves with these files.
+//! Golden tests of static SVG figures: every kind of figure is drawn natively for six runs and compared with a visually checked file. The browser draws the same bytes: the end-to-end tests compare the page's exports with these files.
 //!
-//! A change shows as a difference of files that any browser opens. `BLESS=1 cargo test -p switchyard-tests --test suite figures::`
-//! writes them anew; then they are to be looked at.
+//! A change shows as a difference between files that any browser opens. `BLESS=1 cargo test -p switchyard-tests --test suite figures::` rewrites the files, which must then be checked visually.
 
 use roxmltree::{Document, Node};
 use std::fs;
@@ -19,7 +17,7 @@ use switchyard_picture::text::Lang;
 use switchyard_support::scope::cases;
 use switchyard_tests::soak::progress;
 
-/// Runs with their moments in milliseconds, dresses and languages.
+/// The runs to draw: scenario key, time in milliseconds, colour scheme and language.
 const RUNS: [(&str, u64, ColourScheme, Lang); 6] = [
     ("playground", 22_500, ColourScheme::Light, Lang::En),
     ("leader-crash", 10_150, ColourScheme::Light, Lang::Zh),
@@ -49,22 +47,22 @@ fn file(name: &str) -> PathBuf {
 }
 
 #[test]
-fn figures_are_as_they_were_judged() {
+fn figures_match_the_golden_files() {
     let bless = std::env::var_os("BLESS").is_some();
-    let mut other = Vec::new();
-    for (name, drawn) in every_figure() {
+    let mut mismatches = Vec::new();
+    for (name, svg) in every_figure() {
         let path = file(&name);
         if bless {
             fs::create_dir_all(path.parent().expect("it is in a folder")).expect("it can be made");
-            fs::write(&path, &drawn).expect("it can be written");
-        } else if fs::read_to_string(&path).ok().as_ref() != Some(&drawn) {
-            let mine = std::env::temp_dir().join(&name);
-            // The message says where to look; without the file it still says what differs.
-            let _ = fs::write(&mine, &drawn);
-            other.push(format!("{} is not {}", mine.display(), path.display()));
+            fs::write(&path, &svg).expect("it can be written");
+        } else if fs::read_to_string(&path).ok().as_ref() != Some(&svg) {
+            let actual_path = std::env::temp_dir().join(&name);
+            // Ignore a failed write: the message still names the figure that differs.
+            let _ = fs::write(&actual_path, &svg);
+            mismatches.push(format!("{} is not {}", actual_path.display(), path.display()));
         }
     }
-    assert!(other.is_empty(), "look at both, then BLESS=1:\n{}", other.join("\n"));
+    assert!(mismatches.is_empty(), "look at both, then BLESS=1:\n{}", mismatches.join("\n"));
 }
 
 #[test]
@@ -75,20 +73,20 @@ fn the_figure_of_a_comparison_has_every_lane_and_names_a_broken_rule() {
     assert!(figure("protocols-slow-clock", 100, &request).contains(">Primary-backup B · A rule is broken on purpose."));
 }
 
-/// What a figure may consist of.
+/// The SVG elements that a figure may contain.
 const ELEMENTS: [&str; 11] = ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
 
 #[test]
 fn figures_are_valid_and_load_nothing() {
-    for (name, drawn) in every_figure() {
-        let document = Document::parse(&drawn).unwrap_or_else(|error| panic!("{name}: {error}"));
+    for (name, svg) in every_figure() {
+        let document = Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         let root = document.root_element();
         assert_eq!(root.tag_name().namespace(), Some("http://www.w3.org/2000/svg"), "{name}");
         let child =
             |wanted: &str| root.children().find(|node| node.has_tag_name(("http://www.w3.org/2000/svg", wanted)));
-        let words = |node: Option<Node>| node.and_then(|node| node.text().map(str::to_owned)).unwrap_or_default();
-        assert!(words(child("title")).len() > 10, "{name}");
-        assert!(words(child("desc")).len() > 20, "{name}");
+        let text_of = |node: Option<Node>| node.and_then(|node| node.text().map(str::to_owned)).unwrap_or_default();
+        assert!(text_of(child("title")).len() > 10, "{name}");
+        assert!(text_of(child("desc")).len() > 20, "{name}");
         for node in document.descendants().filter(Node::is_element) {
             let tag = node.tag_name().name();
             assert!(ELEMENTS.contains(&tag), "{name}: {tag}");
@@ -99,22 +97,22 @@ fn figures_are_valid_and_load_nothing() {
                 assert!(!attribute.value().contains('–'), "{name}: {attribute:?}");
             }
         }
-        assert!(!words(child("style")).contains("@import"), "{name}");
-        assert!(!words(child("style")).contains("url("), "{name}");
+        assert!(!text_of(child("style")).contains("@import"), "{name}");
+        assert!(!text_of(child("style")).contains("url("), "{name}");
     }
 }
 
-/// Where the numbers of marks that have a place go beyond the figure, and so are invisible.
+/// Text whose coordinates lie outside the figure would be invisible.
 #[test]
-fn words_stand_within_the_figure() {
-    for (name, drawn) in every_figure().filter(|(name, _)| !name.contains("storyboard") && !name.contains("charts")) {
-        let document = Document::parse(&drawn).unwrap_or_else(|error| panic!("{name}: {error}"));
+fn text_lies_within_the_figure() {
+    for (name, svg) in every_figure().filter(|(name, _)| !name.contains("storyboard") && !name.contains("charts")) {
+        let document = Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         let number =
             |node: Node, name: &str| node.attribute(name).and_then(|text| text.parse::<f64>().ok()).unwrap_or(0.0);
         let width = number(document.root_element(), "width");
         let height = number(document.root_element(), "height");
-        let moved = |node: &Node| node.ancestors().any(|above| above.has_attribute("transform"));
-        for text in document.descendants().filter(|node| node.tag_name().name() == "text" && !moved(node)) {
+        let is_transformed = |node: &Node| node.ancestors().any(|ancestor| ancestor.has_attribute("transform"));
+        for text in document.descendants().filter(|node| node.tag_name().name() == "text" && !is_transformed(node)) {
             let (x, y) = (number(text, "x"), number(text, "y"));
             assert!((0.0..=width).contains(&x), "{name}: {:?} at {x} {y}", text.text());
             assert!((0.0..=height).contains(&y), "{name}: {:?} at {x} {y}", text.text());
@@ -122,7 +120,7 @@ fn words_stand_within_the_figure() {
     }
 }
 
-/// Draws a scenario's picture with its words, before and after what a reader may do, and under each value of its knob.
+/// Draws a scenario's picture with its caption and description, before and after user inputs, and for a sample of the values of its adjustable parameter (`knob`).
 fn try_picture(scenario: Scenario) {
     const INPUTS: [&str; 8] = [
         "add_node: {cpu: 3}",
@@ -135,39 +133,39 @@ fn try_picture(scenario: Scenario) {
         "crash: leader",
     ];
     let Some(picture) = Picture::of(&scenario) else { return };
-    let look = |player: &mut Player| {
+    let check_render = |player: &mut Player| {
         let frame = player.frame();
         for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {
-            let mut pen = SvgBuilder::new(ColourScheme::Light);
-            (picture.draw)(&mut pen, &Canvas::new(&frame, lang, size));
-            let said = (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
-            assert!(!pen.finish(size, Colour::Stage, "en", "", &said).contains("NaN"), "{said}");
+            let mut builder = SvgBuilder::new(ColourScheme::Light);
+            (picture.draw)(&mut builder, &Canvas::new(&frame, lang, size));
+            let description = (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
+            assert!(!builder.finish(size, Colour::Stage, "en", "", &description).contains("NaN"), "{description}");
         }
     };
     let choices = (picture.knob)(&scenario, Lang::En).map(|knob| knob.choices).unwrap_or_default();
-    for turned in
+    for variant in
         choices.iter().step_by(choices.len() / 10 * 2 + 1).filter_map(|choice| choice.apply_to(&scenario).ok())
     {
-        let mut player = Player::new(turned).expect("it was checked");
+        let mut player = Player::new(variant).expect("it was checked");
         player.seek(Time(700_000));
-        look(&mut player);
+        check_render(&mut player);
     }
     let mut player = Player::new(scenario).expect("it runs");
     for (second, input) in (1..).zip(INPUTS) {
         let node = player.view().workers.first().map_or_else(String::new, |worker| worker.name.clone());
-        // Not every run takes every input.
+        // Not every run accepts every input.
         let _ = player.act(from_text(&input.replace("NODE", &format!("{node:?}"))).expect("it is an input"));
-        look(&mut player);
+        check_render(&mut player);
         player.seek(Time(second * 1_300_000));
-        look(&mut player);
+        check_render(&mut player);
     }
 }
 
 #[test]
-fn pictures_bear_features_drawn_together_and_what_readers_do() {
-    let drawn = (0..cases(40, 1_000)).map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
+fn pictures_survive_random_scenarios_and_user_inputs() {
+    let generated = (0..cases(40, 1_000)).map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(cases(4, 1));
     let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::scenario(key)?)));
     let fails = |(name, scenario)| catch_unwind(AssertUnwindSafe(|| try_picture(scenario))).is_err().then_some(name);
-    assert_eq!(built_in.chain(drawn).filter_map(fails).collect::<Vec<String>>(), [""; 0]);
+    assert_eq!(built_in.chain(generated).filter_map(fails).collect::<Vec<String>>(), [""; 0]);
 }

@@ -1,7 +1,6 @@
-//! Untrusted input: links, attributes, messages and scenarios, random ones and good ones in which something was
-//! changed. Each gives a sentence that says what is wrong, or a state that holds together; never a panic, never markup.
+//! Fuzz tests of untrusted input: links, attributes, messages and scenarios, either random or mutated from valid ones. Each must give a readable error message or a consistent state, and must never cause a panic or inject markup.
 //!
-//! A run is followed for a moment only: that long runs are bounded is tested where the bound is.
+//! Each run is simulated only briefly. The limits on long runs are tested where they are implemented.
 
 mod changed;
 mod markup;
@@ -23,33 +22,33 @@ use switchyard_picture::embed::host_messages::{self, HostCommand};
 use switchyard_picture::player::Player;
 
 const CASES: u32 = 10_000;
-/// How far a run is followed. Its start is where its scenario counts most.
-const FOLLOWED: Time = Time(50_000);
-/// The longest text that is for a person.
-const SENTENCE: usize = 1_000;
+/// The time up to which a run is simulated. The scenario matters most at the start.
+/*>>RUN_LIMIT*/ const FOLLOWED: Time = Time(50_000);
+/// The limit on the length of an error message, in characters.
+/*>>MAX_ERROR_CHARS*/ const SENTENCE: usize = 1_000;
 
-/// What came of one case.
+/// The result of one test case.
 enum Outcome {
     Valid,
     Refused,
 }
 
-/// Tries so many cases under `--all`, else half. Both outcomes have to be common, or nothing was tried.
-fn all<S: Strategy>(cases: u32, sent: &S, outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>) {
+/// Runs `cases` generated cases under `--all`, and otherwise half as many. Both outcomes must be common, or the test would prove nothing.
+/*>>run_cases*/ fn all<S: Strategy>(cases: u32, strategy: &S, outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>) {
     let cases = switchyard_support::scope::cases(cases / 2, cases);
     let valid = Cell::new(0);
     let refused = Cell::new(0);
     let rng_seed = RngSeed::Fixed(1);
     let config = Config { cases, failure_persistence: None, max_shrink_iters: 200, rng_seed, ..Config::default() };
-    let tried = TestRunner::new(config).run(sent, |sent| {
-        let counted = match outcome(sent)? {
+    let result = TestRunner::new(config).run(strategy, |input| {
+        let counter = match outcome(input)? {
             Outcome::Valid => &valid,
             Outcome::Refused => &refused,
         };
-        counted.set(counted.get() + 1);
+        counter.set(counter.get() + 1);
         Ok(())
     });
-    if let Err(error) = tried {
+    if let Err(error) = result {
         panic!("{error}");
     }
     let valid = valid.get();
@@ -58,12 +57,12 @@ fn all<S: Strategy>(cases: u32, sent: &S, outcome: impl Fn(S::Value) -> Result<O
     assert!(refused > cases / 20, "{valid} were valid and {refused} were refused");
 }
 
-/// What a person is told has to be words.
+/// Checks that `error` is a readable message, and returns `Outcome::Refused`.
 fn refused(error: &str) -> Result<Outcome, TestCaseError> {
-    let plain = error.chars().all(|letter| letter == '\n' || !letter.is_control());
+    let is_printable = error.chars().all(|ch| ch == '\n' || !ch.is_control());
     prop_assert!(!error.trim().is_empty(), "{:?}", error);
     prop_assert!(error.chars().count() < SENTENCE, "{:?}", error);
-    prop_assert!(plain, "{:?}", error);
+    prop_assert!(is_printable, "{:?}", error);
     Ok(Outcome::Refused)
 }
 
@@ -74,10 +73,10 @@ fn session() -> Session {
     session
 }
 
-/// Good links of all sorts.
+/// Valid links of every kind.
 static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let own = "version: 1\ntitle: Mine\nnodes: [{count: 2}]\nworkload: [{arrivals: {poisson: {rate: 4}}, service: {fixed: 100ms}, limit: 20}]\n";
-    let own = Scenario::parse(own).expect("it is a good one");
+    let yaml = "version: 1\ntitle: Mine\nnodes: [{count: 2}]\nworkload: [{arrivals: {poisson: {rate: 4}}, service: {fixed: 100ms}, limit: 20}]\n";
+    let custom = Scenario::parse(yaml).expect("it is a good one");
     let crash = |at| Step { at: Time(at), input: Input::Crash("w1".to_owned()) };
     let mut branched = session();
     branched.act(Input::Crash("n1".to_owned())).expect("it runs at first");
@@ -85,18 +84,18 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     branched.seek(Time(100_000));
     branched.act(Input::Crash("w2".to_owned())).expect("it runs at first");
     branched.compare(Some(branched.branches()[0].id));
-    let race = Link { lanes: vec![own.policies.clone(), Policies::default()], ..Link::to(own.clone()) };
+    let race = Link { lanes: vec![custom.policies.clone(), Policies::default()], ..Link::to(custom.clone()) };
     let leader = builtin::scenario("leader-crash").expect("it comes with the program");
     vec![
         link::encode(&leader, &[], Time(7), Some(9)),
-        link::encode(&own, &[crash(5_000)], Time(20_000), None),
+        link::encode(&custom, &[crash(5_000)], Time(20_000), None),
         link::encode(&Scenario { seed: 99, ..leader }, &[crash(1)], Time(20_000), None),
         link::RunLink::of(&branched).encode(),
         race.encode(),
     ]
 });
 
-/// Anything, something in the form of a link, a good link with other characters, and a well-packed link with other content.
+/// Generates URL fragments: arbitrary strings, strings shaped like links, valid links with mutated characters, and correctly encoded links with mutated content.
 fn fragment() -> impl Strategy<Value = String> {
     let contents: Vec<_> = LINKS.iter().map(|link| unpack(link)).collect();
     prop_oneof![
@@ -117,8 +116,8 @@ fn a_fragment_gives_a_clear_error_or_a_valid_state() {
             Err(error) => return refused(&error.to_string()),
         };
         prop_assert_eq!(link.scenario.check(), Ok(()));
-        let again = link::decode(&link.encode());
-        prop_assert_eq!(again.as_ref(), Ok(&link));
+        let round_trip = link::decode(&link.encode());
+        prop_assert_eq!(round_trip.as_ref(), Ok(&link));
         match (Link { at: link.at.min(FOLLOWED), ..link }).open() {
             Ok((session, _)) => {
                 prop_assert!(session.now() <= FOLLOWED);
@@ -130,51 +129,51 @@ fn a_fragment_gives_a_clear_error_or_a_valid_state() {
     });
 }
 
-/// A figure's attributes with good values.
+/// Returns the HTML attributes of an embedded figure, each with valid values.
 fn attributes() -> Vec<(&'static str, Vec<String>)> {
-    let own = |values: &[&str]| values.iter().map(|value| (*value).to_owned()).collect();
+    let to_strings = |values: &[&str]| values.iter().map(|value| (*value).to_owned()).collect();
     let scenarios =
         ["leader-crash", "convoy-fcfs", "version: 1\nnodes: [{count: 2}]\nscript: [{at: 1ms, crash: w1}]\n"];
     vec![
-        ("scenario", [own(&scenarios), LINKS.clone()].concat()),
-        ("views", own(&["stage", "stage,lanes", "gantt", "events stage"])),
-        ("at", own(&["0s", "20ms", "49ms"])),
-        ("autoplay", own(&["", "true", "no"])),
-        ("controls", own(&["false", "1"])),
-        ("theme", own(&["light", "dark"])),
-        ("language", own(&["en", "zh", "zh-CN"])),
-        ("exercise", own(&["queues", "election"])),
+        ("scenario", [to_strings(&scenarios), LINKS.clone()].concat()),
+        ("views", to_strings(&["stage", "stage,lanes", "gantt", "events stage"])),
+        ("at", to_strings(&["0s", "20ms", "49ms"])),
+        ("autoplay", to_strings(&["", "true", "no"])),
+        ("controls", to_strings(&["false", "1"])),
+        ("theme", to_strings(&["light", "dark"])),
+        ("language", to_strings(&["en", "zh", "zh-CN"])),
+        ("exercise", to_strings(&["queues", "election"])),
     ]
 }
 
-/// Some of the attributes, most of them good.
-fn attributes_sent() -> impl Strategy<Value = Vec<(&'static str, String)>> {
-    let one = |(key, good): (&'static str, Vec<String>)| {
+/// Generates a subset of the attributes, with a mix of valid, mutated and arbitrary values.
+/*>>random_attributes*/ fn attributes_sent() -> impl Strategy<Value = Vec<(&'static str, String)>> {
+    let attribute = |(key, valid): (&'static str, Vec<String>)| {
         prop_oneof![
             5 => Just(None),
-            2 => select(good.clone()).prop_map(Some),
-            1 => changed(good).prop_map(Some),
+            2 => select(valid.clone()).prop_map(Some),
+            1 => changed(valid).prop_map(Some),
             1 => any::<String>().prop_map(Some),
         ]
         .prop_map(move |value| value.map(|value| (key, value)))
     };
-    attributes().into_iter().map(one).collect::<Vec<_>>().prop_map(|all| all.into_iter().flatten().collect())
+    attributes().into_iter().map(attribute).collect::<Vec<_>>().prop_map(|all| all.into_iter().flatten().collect())
 }
 
 #[test]
 fn attributes_give_a_clear_error_or_a_valid_state() {
-    all(CASES, &attributes_sent(), |sent| {
-        let value = |key: &str| sent.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
-        let wanted = match EmbedOptions::read(value) {
-            Ok(wanted) => wanted,
+    all(CASES, &attributes_sent(), |pairs| {
+        let value = |key: &str| pairs.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
+        let options = match EmbedOptions::read(value) {
+            Ok(options) => options,
             Err(error) => return refused(&error),
         };
-        prop_assert!(wanted.embed.stage || wanted.embed.panel.is_some());
-        prop_assert!((44..2_000).contains(&wanted.embed.height(600.0, None)));
-        match (EmbedOptions { at: wanted.at.map(|at| at.min(FOLLOWED)), ..wanted.clone() }).open() {
+        prop_assert!(options.embed.stage || options.embed.panel.is_some());
+        prop_assert!((44..2_000).contains(&options.embed.height(600.0, None)));
+        match (EmbedOptions { at: options.at.map(|at| at.min(FOLLOWED)), ..options.clone() }).open() {
             Ok((player, ui)) => {
-                prop_assert!(wanted.autoplay || !player.playing());
-                prop_assert_eq!(ui.embed, Some(wanted.embed));
+                prop_assert!(options.autoplay || !player.playing());
+                prop_assert_eq!(ui.embed, Some(options.embed));
                 prop_assert_eq!(player.session().borrow().scenario().check(), Ok(()));
                 Ok(Outcome::Valid)
             }
@@ -183,8 +182,8 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
     });
 }
 
-/// Orders of every kind.
-fn orders() -> Vec<String> {
+/// Returns valid simulation inputs of every kind, as YAML.
+/*>>valid_inputs*/ fn orders() -> Vec<String> {
     [
         "crash: n1",
         "restart: w1",
@@ -224,20 +223,20 @@ fn orders() -> Vec<String> {
 }
 
 fn message() -> impl Strategy<Value = (String, String)> {
-    let own = |text: &'static str| Just(text.to_owned());
+    let verb = |text: &'static str| Just(text.to_owned());
     prop_oneof![
         1 => (any::<String>(), any::<String>()),
-        2 => (own("act"), select(orders())),
-        6 => (own("act"), changed(orders())),
-        1 => (own("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
-        2 => (own("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", changed(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
-        1 => (own("vary"), changed(vec![link::RunLink::to(builtin::scenario("convoy-fcfs").expect("it is built in").into()).encode()])),
+        2 => (verb("act"), select(orders())),
+        6 => (verb("act"), changed(orders())),
+        1 => (verb("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
+        2 => (verb("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", changed(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
+        1 => (verb("vary"), changed(vec![link::RunLink::to(builtin::scenario("convoy-fcfs").expect("it is built in").into()).encode()])),
         1 => (changed(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
     ]
 }
 
 #[test]
-fn orders_are_good_before_they_are_changed() {
+fn inputs_are_valid_before_mutation() {
     for text in orders() {
         assert!(
             matches!(host_messages::parse_command("act", &text), Ok(HostCommand::Act(_))),
@@ -247,13 +246,13 @@ fn orders_are_good_before_they_are_changed() {
     }
 }
 
-/// Obeys one after the other, as the page does; the last one counts.
-fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
+/// Executes `messages` in order, as the page does, and returns the outcome of the last one.
+/*>>execute_messages*/ fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
     let mut player = Player::from_session(session());
     let mut outcome = Outcome::Valid;
-    for (verb, with) in messages {
+    for (verb, argument) in messages {
         let now = player.session().borrow().now();
-        outcome = match host_messages::parse_command(&verb, &with) {
+        outcome = match host_messages::parse_command(&verb, &argument) {
             Ok(HostCommand::Act(input)) => match player.act(*input) {
                 Ok(_) => {
                     player.seek(Time(now.0 + 5_000));
@@ -282,8 +281,8 @@ fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
         };
     }
     let state = host_messages::state_json(&player.session().borrow(), false);
-    let read: Result<serde_json::Value, _> = serde_json::from_str(&state);
-    prop_assert!(read.is_ok_and(|state| state["view"]["workers"].is_array()), "{}", state);
+    let parsed: Result<serde_json::Value, _> = serde_json::from_str(&state);
+    prop_assert!(parsed.is_ok_and(|state| state["view"]["workers"].is_array()), "{}", state);
     Ok(outcome)
 }
 
@@ -293,9 +292,9 @@ fn messages_give_a_clear_error_or_a_valid_state() {
 }
 
 #[test]
-fn a_figure_of_a_strangers_run_is_well_formed_and_has_no_script() {
-    let places = select(vec!["title", "summary", "note", "class", "node", "region"]);
-    all(48, &btree_map(places, changed::hostile(), 1..5), |words| match markup::figures(&words) {
+fn figure_of_an_untrusted_scenario_is_well_formed_and_has_no_script() {
+    let fields = select(vec!["title", "summary", "note", "class", "node", "region"]);
+    all(48, &btree_map(fields, changed::hostile(), 1..5), |texts| match markup::figures(&texts) {
         Ok(figures) => figures.iter().try_for_each(|figure| markup::is_plain(figure)).map(|()| Outcome::Valid),
         Err(error) => refused(&error),
     });

@@ -1,8 +1,6 @@
-//! The modules of the page and of `switchyard-picture` form no cycle, as their sources show.
+//! Tests, by scanning the sources, that the modules of the web page and of `switchyard-picture` have no dependency cycles.
 //!
-//! At a crate's root a module may use only those that `lib.rs` declares before it. In every folder below, siblings must not
-//! use each other in a circle. The file of a layer counts among the modules of its folder; any other module may lend its own
-//! items to its parts, as a component does to the files that continue its `impl`. Comments and unit tests do not count.
+//! At a crate's root, a module may use only those that `lib.rs` declares before it. In every folder below, siblings must not form a cycle. The file of a module listed as a layer counts as a sibling of its submodules. Any other module may share its items with its submodules, as a component does with the files that continue its `impl`. Comments and unit tests do not count.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -14,19 +12,19 @@ type Module = Vec<String>;
 type Sources = BTreeMap<Module, String>;
 
 #[test]
-fn the_page_stands_in_layers() {
+fn page_modules_are_layered() {
     let layers = ["state", "widgets", "boards", "stage", "panels", "inspector", "dialogs", "shell", "modes"];
     assert_eq!(faults(&read("../web/src"), &layers), [""; 0]);
 }
 
 #[test]
-fn pictures_stand_in_layers() {
+fn picture_modules_are_layered() {
     assert_eq!(faults(&read("../web/picture/src"), &["layout"]), [""; 0]);
 }
 
 #[test]
-fn every_way_to_close_a_cycle_is_seen() {
-    let with = |name: &str, code: &str| {
+fn every_kind_of_cycle_is_detected() {
+    let violations_with = |name: &str, code: &str| {
         let files = [
             ("", "mod low; mod high;"),
             ("low", "mod a; mod b; pub use a::A;"),
@@ -38,11 +36,11 @@ fn every_way_to_close_a_cycle_is_seen() {
         let module = |name: &str| name.split_terminator('/').map(str::to_owned).collect();
         faults(&files.map(|(name, code)| (module(name), code.to_owned())).into(), &["low"])
     };
-    assert_eq!(with("low/b", "// crate::high\n#[cfg(test)]\nmod tests { use crate::high; }"), [""; 0]);
-    assert_eq!(with("low/b", "use crate::{low::{self as own}, high::H};")[0], "low::b uses high, which is above it");
-    assert_eq!(with("low/b", "fn f() { html! { <super::a::A /> } }"), ["a cycle in low: a, b"]);
-    assert_eq!(with("low/b", "use crate::low::A;"), ["a cycle in low: a, b"]);
-    assert_eq!(with("low/b", "use super::helper;"), ["a cycle in low: a, b, self"]);
+    assert_eq!(violations_with("low/b", "// crate::high\n#[cfg(test)]\nmod tests { use crate::high; }"), [""; 0]);
+    assert_eq!(violations_with("low/b", "use crate::{low::{self as own}, high::H};")[0], "low::b uses high, which is above it");
+    assert_eq!(violations_with("low/b", "fn f() { html! { <super::a::A /> } }"), ["a cycle in low: a, b"]);
+    assert_eq!(violations_with("low/b", "use crate::low::A;"), ["a cycle in low: a, b"]);
+    assert_eq!(violations_with("low/b", "use super::helper;"), ["a cycle in low: a, b, self"]);
 }
 
 fn read(folder: &str) -> Sources {
@@ -53,7 +51,7 @@ fn read(folder: &str) -> Sources {
             let module = if parent.is_empty() && name == "lib" { Vec::new() } else { [parent, &[name]].concat() };
             if path.is_dir() {
                 walk(&path, &module, sources);
-            } else if path.extension().is_some_and(|ending| ending == "rs") {
+            } else if path.extension().is_some_and(|extension| extension == "rs") {
                 sources.insert(module, fs::read_to_string(&path).expect("a source in UTF-8"));
             }
         }
@@ -64,50 +62,50 @@ fn read(folder: &str) -> Sources {
     sources
 }
 
-/// Imports that point upwards, then cycles.
-fn faults(sources: &Sources, layers: &[&str]) -> Vec<String> {
+/// Returns the layering violations: first the imports from a higher layer, then the cycles.
+/*>>layering_violations*/ fn faults(sources: &Sources, layers: &[&str]) -> Vec<String> {
     let root = tokens(&sources[&Vec::new()]);
     let rank = |name: &str| root.windows(2).position(|pair| pair == ["mod", name]);
-    let mut faults = Vec::new();
+    let mut violations = Vec::new();
     let mut folders = BTreeMap::<&[String], BTreeSet<(&str, &str)>>::new();
     for (from, code) in sources.iter().filter(|(module, _)| !module.is_empty()) {
         let used: BTreeSet<_> = paths(code).iter().filter_map(|path| resolve(sources, from, path)).collect();
         for to in used.into_iter().filter(|to| *to != from) {
-            let depth = from.iter().zip(to).take_while(|(one, other)| one == other).count();
+            let depth = from.iter().zip(to).take_while(|(left, right)| left == right).count();
             let is_layer = depth == 1 && layers.contains(&from[0].as_str());
             let [user, used] = [from, to].map(|module| module.get(depth).map_or("self", String::as_str));
             if depth == 0 && rank(used) > rank(user) {
-                faults.push(format!("{} uses {}, which is above it", from.join("::"), to.join("::")));
+                violations.push(format!("{} uses {}, which is above it", from.join("::"), to.join("::")));
             } else if depth > 0 && (is_layer || user != "self" && used != "self") {
                 folders.entry(&from[..depth]).or_default().insert((user, used));
             }
         }
     }
     for (folder, mut edges) in folders {
-        // An edge that none leads to, or none leads on from, is on no cycle.
-        while let Some(&end) =
-            edges.iter().find(|(from, to)| edges.iter().all(|it| it.1 != *from) || edges.iter().all(|it| it.0 != *to))
+        // An edge without a predecessor or without a successor is not part of a cycle.
+        while let Some(&dead_end) =
+            edges.iter().find(|(from, to)| edges.iter().all(|edge| edge.1 != *from) || edges.iter().all(|edge| edge.0 != *to))
         {
-            edges.remove(&end);
+            edges.remove(&dead_end);
         }
         let members = Vec::from_iter(edges.iter().map(|edge| edge.0).collect::<BTreeSet<_>>());
-        faults
+        violations
             .extend((!members.is_empty()).then(|| format!("a cycle in {}: {}", folder.join("::"), members.join(", "))));
     }
-    faults
+    violations
 }
 
-/// The module that defines what `path` names in `from`, behind any re-export; `None` in other crates.
+/// Returns the module that defines the item that `path` names in the module `from`, following re-exports. Returns `None` for items of other crates.
 fn resolve<'a>(sources: &'a Sources, from: &[String], path: &[&str]) -> Option<&'a Module> {
     let mut module = from.to_vec();
-    for (place, &name) in path.iter().enumerate() {
+    for (index, &name) in path.iter().enumerate() {
         let child = [&module[..], &[name.to_owned()]].concat();
         match name {
             "crate" => module.clear(),
             "super" => drop(module.pop()),
             "self" => {}
             _ if sources.contains_key(&child) => module = child,
-            _ if place == 0 => return None,
+            _ if index == 0 => return None,
             _ => {
                 let imports = paths(&sources[&module]);
                 let import = imports.iter().find(|import| import.last() == Some(&name) && import[..] != *path);
@@ -121,7 +119,7 @@ fn resolve<'a>(sources: &'a Sources, from: &[String], path: &[&str]) -> Option<&
     sources.get_key_value(&module).map(|(module, _)| module)
 }
 
-/// Every path of several segments, with the braces of imports multiplied out.
+/// Returns every path in `code` that has several segments, with the braces of imports expanded.
 fn paths(code: &str) -> Vec<Vec<&str>> {
     let tokens = tokens(code);
     let mut found = Vec::new();
@@ -147,7 +145,7 @@ fn paths(code: &str) -> Vec<Vec<&str>> {
     found
 }
 
-/// Words, `::` and single signs, without comments and unit tests.
+/// Splits `code` into words, `::` and single punctuation characters, skipping comments and unit tests.
 fn tokens(code: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     for line in code.split("#[cfg(test)]\nmod tests").take(1).flat_map(str::lines) {
@@ -155,8 +153,8 @@ fn tokens(code: &str) -> Vec<&str> {
         while let Some(first) =
             rest.chars().next().filter(|_| !rest.starts_with("// ") && !line.trim().starts_with("//"))
         {
-            let word = rest.find(|sign| !is_letter(sign)).unwrap_or(rest.len());
-            let (token, after) = rest.split_at(if rest.starts_with("::") { 2 } else { word.max(first.len_utf8()) });
+            let word_len = rest.find(|ch| !is_letter(ch)).unwrap_or(rest.len());
+            let (token, after) = rest.split_at(if rest.starts_with("::") { 2 } else { word_len.max(first.len_utf8()) });
             tokens.push(token);
             rest = after.trim_start();
         }
@@ -164,6 +162,6 @@ fn tokens(code: &str) -> Vec<&str> {
     tokens
 }
 
-fn is_letter(sign: char) -> bool {
-    sign.is_alphanumeric() || sign == '_'
+/*>>is_identifier_char*/ fn is_letter(ch: char) -> bool {
+    ch.is_alphanumeric() || ch == '_'
 }

@@ -1,4 +1,4 @@
-//! The Rust API of the latest release, which has that of all earlier ones. It passes by compiling.
+//! Checks that the Rust API of the latest release, which includes that of all earlier ones, still exists. The test passes if it compiles.
 
 #[path = "../released/4/api.rs"]
 mod api;

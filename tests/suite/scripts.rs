@@ -1,4 +1,4 @@
-//! The example scripts against the built-in policies of the same name, on the built-in scenarios.
+//! Compares the example scripts with the built-in policies of the same name, on the built-in scenarios.
 
 use serde_json::Value;
 use switchyard::builtin::SCENARIOS;
@@ -9,7 +9,7 @@ use switchyard::trace::{Candidate, Event, Sink};
 use switchyard::world::World;
 use switchyard_support::scope;
 
-/// Every event, with its time in place of its reasons, which name the policy.
+/// A sink that collects every event. It overwrites the `why` field, which names the policy, with the event's time.
 #[derive(Default)]
 struct Events(Vec<Value>);
 
@@ -22,36 +22,36 @@ impl Sink for Events {
 }
 
 fn events(scenario: &Scenario) -> Vec<Value> {
-    let most = scope::cases(200, 5_000);
+    let max_events = scope::cases(200, 5_000);
     let mut world = World::new(scenario).expect("it was checked");
     let mut events = Events::default();
-    while events.0.len() < most && !world.run_some(Time::NEVER, 50, &mut events) {}
+    while events.0.len() < max_events && !world.run_some(Time::NEVER, 50, &mut events) {}
     assert_eq!(world.script_fault(), None, "{}", scenario.title);
-    events.0.truncate(most);
+    events.0.truncate(max_events);
     events.0
 }
 
-/// Compares on every scenario that `fits`, and returns their number.
-fn compare(role: Role, policies: &[(&str, &str)], fits: fn(&Scenario) -> bool) -> usize {
+/// Asserts that the scripted and built-in `policies` emit the same events on every suitable scenario, and returns the number of those scenarios.
+fn compare(role: Role, policies: &[(&str, &str)], is_suitable: fn(&Scenario) -> bool) -> usize {
     switchyard_script::install();
-    let all = SCENARIOS.iter().map(|(name, text)| (name, Scenario::parse(text).expect("it is built in")));
-    let all: Vec<_> = all.filter(|(_, scenario)| scenario.suits(role) && fits(scenario)).collect();
+    let scenarios = SCENARIOS.iter().map(|(name, text)| (name, Scenario::parse(text).expect("it is built in")));
+    let scenarios: Vec<_> = scenarios.filter(|(_, scenario)| scenario.suits(role) && is_suitable(scenario)).collect();
     let mut differing = Vec::new();
     for (key, policy) in policies {
         let example = role.examples().find(|example| example.key == *key).expect(key);
-        for (name, scenario) in &all {
+        for (name, scenario) in &scenarios {
             let scripted = scenario.scripted(role, Script::new(example.source));
             let Ok(builtin) = scripted.with(&[(&format!("policies.{}", role.key()), policy)]) else { continue };
-            let ours = events(&scripted);
-            let theirs = events(&builtin);
-            if ours != theirs {
-                differing.push(format!("{key} on {name}: {:?}", ours.iter().zip(&theirs).find(|(a, b)| a != b)));
+            let script_events = events(&scripted);
+            let builtin_events = events(&builtin);
+            if script_events != builtin_events {
+                differing.push(format!("{key} on {name}: {:?}", script_events.iter().zip(&builtin_events).find(|(a, b)| a != b)));
             }
         }
     }
     assert!(differing.is_empty(), "{}", differing.join("\n"));
-    println!("{} scenarios for {role:?}", all.len());
-    all.len()
+    println!("{} scenarios for {role:?}", scenarios.len());
+    scenarios.len()
 }
 
 #[test]
@@ -59,8 +59,8 @@ fn scripted_queues_give_the_schedules_of_the_built_in_ones() {
     fn has_one_queue(scenario: &Scenario) -> bool {
         scenario.policies.binding == Binding::Late || scenario.names().workers.len() == 1
     }
-    // A rule that places several tasks at once sees those that round robin queued at one moment by arrival, not by turn.
-    let takes_the_head = |it: &Scenario| has_one_queue(it) && it.policies.place.build().window() == 1;
+    // Exclude placement rules that consider several tasks at once: they see tasks that round robin queued at the same instant in arrival order, not in round-robin order.
+    let takes_the_head = |scenario: &Scenario| has_one_queue(scenario) && scenario.policies.place.build().window() == 1;
     assert!(compare(Role::Queue, &[("round_robin", "{round_robin: {quantum: 1s}}")], takes_the_head) > 20);
     let policies = ["fcfs", "sjf", "srtf", "hrrn", "edf"].map(|key| (key, key));
     assert!(compare(Role::Queue, &policies, has_one_queue) > 20);
@@ -73,5 +73,5 @@ fn scripted_least_connections_picks_the_same_nodes() {
 
 #[test]
 fn scripted_best_fit_places_on_the_same_nodes() {
-    assert!(compare(Role::Place, &[("best_fit", "best_fit")], |it| it.policies.binding == Binding::Late) > 5);
+    assert!(compare(Role::Place, &[("best_fit", "best_fit")], |scenario| scenario.policies.binding == Binding::Late) > 5);
 }

@@ -1,4 +1,4 @@
-//! The whole system under random faults: 500 seeds a protocol here, 2,000 under `--all`, any number by `cargo xtask soak --seeds N`.
+//! Soak tests of the whole system under random faults: 500 seeds per protocol by default, 2,000 under `--all`, and any number with `cargo xtask soak --seeds N`.
 
 use switchyard::clock::Duration;
 use switchyard::scenario::{Input, Step};
@@ -10,7 +10,7 @@ use switchyard_tests::soak::{Trial, laws, liveness, progress, resilience};
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
 
 #[test]
-fn every_seed_keeps_its_promises_and_finishes_its_tasks() {
+fn every_seed_keeps_the_invariants_and_finishes_its_tasks() {
     for trial in Trial::all() {
         let report = trial.run_all(0..cases(500, 2_000), || {});
         let shown = &report.bad[..report.bad.len().min(20)];
@@ -20,7 +20,7 @@ fn every_seed_keeps_its_promises_and_finishes_its_tasks() {
 }
 
 #[test]
-fn the_liveness_checks_notice_a_fault_that_they_were_not_told_of() {
+fn liveness_checks_detect_an_unexpected_fault() {
     let name = |name: &str| name.to_owned();
     let faults = [
         (0, Input::Isolate(name("n2")), "a connected replica does not catch up"),
@@ -48,39 +48,37 @@ fn the_gateway_returns_to_a_slow_leader() {
 }
 
 #[test]
-fn with_all_of_resilience_on_every_task_ends_once_and_every_request_in_time() {
+fn resilience_features_end_every_task_once_and_every_request_in_time() {
     let report = resilience::run_all(0..cases(500, 2_000), || {});
     assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), &report.bad[..report.bad.len().min(20)]);
     assert!(report.never().is_empty(), "the runs were too easy for {:?}", report.never());
 }
 
 #[test]
-fn whatever_features_are_drawn_together_every_task_ends_after_the_last_fault() {
+fn random_feature_combinations_end_every_task_after_the_last_fault() {
     let report = progress::run_all(0..300, || {});
     assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), report.bad);
     assert!(report.never().is_empty(), "no seed had {:?}", report.never());
 }
 
 #[test]
-fn whatever_features_are_drawn_together_the_numbers_obey_the_laws() {
+fn random_feature_combinations_have_consistent_metrics() {
     let report = laws::run_all(0..300, || {});
     assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), report.bad);
     assert!(report.never().is_empty(), "no seed had {:?}", report.never());
 }
 
-/// Requests that a container's end refuses across a healed cut; a failure on its way to the client of a dead service; a lottery in
-/// a replica whose first request follows a change of balancer; a replica and a plain worker whose tasks end together.
+/// Regression seeds, in order: requests refused by a terminating container across a healed partition; a failure in flight to the client of a dead service; lottery scheduling in a replica whose first request follows a change of load balancer; a replica and a plain worker whose tasks end at the same time.
 #[test]
-fn rare_draws_obey_the_laws() {
+fn regression_seeds_have_consistent_metrics() {
     for seed in [974, 3_005, 19_469, 759] {
         assert_eq!(laws::run_all(seed..seed + 1, || {}).bad, [""; 0]);
     }
 }
 
-/// An order that a container overtakes; a detector under a lease that lapses most of the time; a placement rule that gives a
-/// preempted task its room back; SWIM members that have declared each other down.
+/// Regression seeds, in order: a container that overtakes an order to a worker; a failure detector under a lease that is lapsed most of the time; a placement rule that gives a preempted task its capacity back; SWIM members that have declared each other down.
 #[test]
-fn rare_draws_finish() {
+fn regression_seeds_finish() {
     for seed in [7_238, 692, 15_904, 15_159] {
         assert_eq!(progress::run_all(seed..seed + 1, || {}).bad, [""; 0]);
     }
@@ -95,15 +93,14 @@ fn each_of_two_attempts_on_one_worker_ends() {
 }
 
 #[test]
-fn the_storms_find_every_mistake_that_breaks_a_promise() {
-    let breaks_one = |trial: &Trial| trial.mistake.is_some_and(|(_, promises)| !promises.is_empty());
-    for trial in Trial::all().flat_map(Trial::mistakes).filter(breaks_one).step_by(cases(5, 1)) {
+fn random_faults_expose_every_protocol_bug_that_violates_an_invariant() {
+    let violates_invariant = |trial: &Trial| trial.mistake.is_some_and(|(_, invariants)| !invariants.is_empty());
+    for trial in Trial::all().flat_map(Trial::mistakes).filter(violates_invariant).step_by(cases(5, 1)) {
         assert!(trial.hunt(0..10_000).is_some(), "{trial:?}");
     }
 }
 
-/// One entry in a message, and messages that overtake each other: most are refused, some are not. A leader that took
-/// every such answer at its word sent its log anew for each.
+/// In these seeds each message carries one log entry and messages are reordered, so most are rejected but some are not. A leader that trusted every such reply used to resend its log for each one.
 #[test]
 fn messages_that_overtake_each_other_do_not_multiply() {
     for seed in [14_913, 16_315, 55_664] {
@@ -111,13 +108,13 @@ fn messages_that_overtake_each_other_do_not_multiply() {
     }
 }
 
-/// Attempt numbers keep what was given up from counting; a soak that noticed nothing without them would show nothing.
+/// Attempt numbers keep abandoned attempts from counting. A soak test that found no violation without them would prove nothing.
 #[test]
-fn without_fencing_a_promise_is_broken() {
+fn disabling_fencing_violates_an_invariant() {
     for trial in Trial::all() {
-        // With Zab, none of the first 100 seeds breaks a promise.
+        // Zab violates no invariant in the first 100 seeds.
         let seeds = if trial.protocol == RAFT.protocol { 100 } else { 200 };
-        let broken = (0..seeds).find_map(|seed| trial.run(seed, World::unfence).broken);
-        assert!(matches!(broken, Some(Invariant::Fencing | Invariant::ExactlyOnce)), "{trial:?}: {broken:?}");
+        let violation = (0..seeds).find_map(|seed| trial.run(seed, World::unfence).broken);
+        assert!(matches!(violation, Some(Invariant::Fencing | Invariant::ExactlyOnce)), "{trial:?}: {violation:?}");
     }
 }

@@ -1,24 +1,24 @@
 //! The fields of the schema, each with values of its type.
 //!
-//! A type that several fields share, such as a distribution, is opened where it first occurs. Elsewhere it is one field.
+//! A type that several fields share, such as a distribution, is expanded into its own fields where it first occurs. Elsewhere it counts as one field.
 
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// Shared types whose parts mean something else in each place.
-const REOPENED: [&str; 4] = ["Amounts", "Health", "Pace", "PacePolicy"];
+/// Shared types that are expanded at every use, because their fields mean something different each time.
+/*>>ALWAYS_EXPANDED*/ const REOPENED: [&str; 4] = ["Amounts", "Health", "Pace", "PacePolicy"];
 const SECONDS: [f64; 7] = [0.7, 0.05, 0.12, 3.0, 0.0, 0.004, 40.0];
 const REALS: [f64; 6] = [0.4, 2.0, 0.9, 0.02, 30.0, 0.0];
 const INTEGERS: [i64; 6] = [2, 1, 5, 0, 50, 1_000];
 
 #[derive(Clone, Debug, Default)]
 pub struct Field {
-    /// As for `--set`; of a list, the first item stands for all.
+    /// The dotted path, in the syntax of the `--set` option. The first item of a list represents all items.
     pub path: String,
     /// The depths of the keys that exclude their siblings, such as a policy's.
     pub choices: Vec<usize>,
     pub values: Vec<Value>,
-    /// The name of its type, if that is opened elsewhere.
+    /// The name of the field's type, if that type is expanded elsewhere.
     pub shared: Option<String>,
 }
 
@@ -27,7 +27,7 @@ impl Field {
         self.path.split('.').filter(|key| !key.is_empty())
     }
 
-    /// True when it is the field at `path`, or a part of that.
+    /// Returns whether this is the field at `path` or is nested in it.
     pub fn is_within(&self, path: &str) -> bool {
         is_within(&self.path, path)
     }
@@ -36,13 +36,13 @@ impl Field {
         self.is_within(path) || is_within(path, &self.path)
     }
 
-    /// The number of its keys, without the last if that is a choice: setting it replaces what stands there.
+    /// Returns the number of keys in the path. A final key that excludes its siblings is not counted, because setting it replaces its parent's value.
     pub fn depth(&self) -> usize {
         let depth = self.keys().count();
         if self.choices.contains(&(depth - 1)) { depth - 1 } else { depth }
     }
 
-    /// True when `scenario` has neither this field nor another choice in its place.
+    /// Returns whether `scenario` has neither this field nor an alternative to it.
     pub fn is_unset_in(&self, scenario: &Value) -> bool {
         scenario.pointer(&self.keys().take(self.depth()).flat_map(|key| ["/", key]).collect::<String>()).is_none()
     }
@@ -59,28 +59,28 @@ fn is_within(inner: &str, outer: &str) -> bool {
 
 struct Walk<'a> {
     root: &'a Value,
-    opened: BTreeSet<&'a str>,
-    /// Breadth first, so that a type is opened at its shortest path.
+    /*>>expanded*/ opened: BTreeSet<&'a str>,
+    /// The fields still to visit. The walk is breadth-first, so that a type is expanded at its shortest path.
     queue: VecDeque<(Field, &'a Value)>,
 }
 
-/// In the order of their paths.
+/// Returns all fields of the schema, sorted by path.
 pub fn all() -> Vec<Field> {
     let root = switchyard::scenario::schema();
     let mut walk = Walk { root: &root, opened: BTreeSet::new(), queue: [(Field::default(), &root)].into() };
-    let mut all = BTreeMap::new();
+    let mut by_path = BTreeMap::new();
     while let Some((mut field, schema)) = walk.queue.pop_front() {
-        let known = walk.queue.len();
+        let queued_before = walk.queue.len();
         walk.describe(&mut field, schema, false);
-        if !field.values.is_empty() || walk.queue.len() == known {
-            all.entry(field.path.clone()).or_insert(field);
+        if !field.values.is_empty() || walk.queue.len() == queued_before {
+            by_path.entry(field.path.clone()).or_insert(field);
         }
     }
-    all.into_values().collect()
+    by_path.into_values().collect()
 }
 
 impl<'a> Walk<'a> {
-    /// Gives `field` the values that `schema` allows, and queues its parts.
+    /// Adds sample values that `schema` allows to `field`, and queues its nested fields.
     fn describe(&mut self, field: &mut Field, schema: &'a Value, is_choice: bool) {
         if let Some(name) = schema["$ref"].as_str().and_then(|target| target.strip_prefix("#/$defs/")) {
             let target = &self.root["$defs"][name];
@@ -93,12 +93,12 @@ impl<'a> Walk<'a> {
             }
         }
         for (keyword, is_choice) in [("anyOf", false), ("oneOf", true)] {
-            for way in schema[keyword].as_array().into_iter().flatten() {
-                // A policy's bare key says no more than the key with its parameters. A stack is tried with 1 policy.
-                let is_bare_key = is_choice && way["enum"].is_array() && has_parts(schema);
-                let is_stack = way["items"]["$ref"].as_str().is_some_and(|name| name.ends_with("_policy"));
+            for alternative in schema[keyword].as_array().into_iter().flatten() {
+                // A policy's bare name is already covered by its form with parameters. A stack of policies is tested with a single policy.
+                let is_bare_key = is_choice && alternative["enum"].is_array() && has_parts(schema);
+                let is_stack = alternative["items"]["$ref"].as_str().is_some_and(|name| name.ends_with("_policy"));
                 if !is_bare_key && !is_stack {
-                    self.describe(field, way, is_choice);
+                    self.describe(field, alternative, is_choice);
                 }
             }
         }
@@ -107,38 +107,38 @@ impl<'a> Walk<'a> {
         }
         if schema["items"].is_object() {
             let mut item = field.child("0", false);
-            let known = self.queue.len();
+            let queued_before = self.queue.len();
             self.describe(&mut item, &schema["items"], false);
             field.values.extend(item.values.iter().map(|value| json!([value])));
-            field.shared = item.shared.filter(|_| self.queue.len() == known).map(|name| name + "[]");
+            field.shared = item.shared.filter(|_| self.queue.len() == queued_before).map(|name| name + "[]");
         }
         field.values.extend(plain_values(schema));
     }
 }
 
 fn has_parts(schema: &Value) -> bool {
-    let ways = ["anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
-    schema["properties"].is_object() || ways.flatten().any(has_parts)
+    let alternatives = ["anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
+    schema["properties"].is_object() || alternatives.flatten().any(has_parts)
 }
 
 fn plain_values(schema: &Value) -> Vec<Value> {
-    if let Some(words) = schema["enum"].as_array() {
-        return words.clone();
+    if let Some(variants) = schema["enum"].as_array() {
+        return variants.clone();
     }
-    if let Some(word) = schema.get("const") {
-        return vec![word.clone()];
+    if let Some(constant) = schema.get("const") {
+        return vec![constant.clone()];
     }
-    let is =
-        |kind: &str| schema["type"] == kind || schema["type"].as_array().is_some_and(|all| all.contains(&kind.into()));
+    let has_type =
+        |kind: &str| schema["type"] == kind || schema["type"].as_array().is_some_and(|types| types.contains(&kind.into()));
     let min = schema["minimum"].as_f64().unwrap_or(f64::MIN);
     let max = schema["maximum"].as_f64().unwrap_or(f64::MAX);
-    if is("boolean") {
+    if has_type("boolean") {
         vec![true.into(), false.into()]
-    } else if is("integer") {
+    } else if has_type("integer") {
         INTEGERS.map(|number| number.clamp(min as i64, max as i64).into()).into()
-    } else if is("number") {
+    } else if has_type("number") {
         REALS.map(|number| number.clamp(min, max).into()).into()
-    } else if is("object") && is("null") && schema["properties"].is_object() {
+    } else if has_type("object") && has_type("null") && schema["properties"].is_object() {
         // A policy with its default parameters.
         vec![json!({})]
     } else {

@@ -1,6 +1,6 @@
-//! What a run did, apart from how it was described.
+//! A hash of a run's behaviour that is independent of how the run was configured.
 //!
-//! The fingerprint would not do: events repeat settings, such as the policy that an input sets, even where nothing reads them.
+//! The trace fingerprint is unsuitable, because events repeat settings, such as the policy that an input sets, even if nothing uses them.
 
 use serde_json::{Value, json};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -10,7 +10,7 @@ use switchyard::scenario::RunConfig;
 use switchyard::trace::{Candidate, Event, EventKind, Sink};
 use switchyard::world::World;
 
-/// A value that asks for more counts as refused.
+/// The step limit of a run. A field value that needs more steps counts as refused.
 const STEPS_MAX: u64 = 200_000;
 
 #[derive(Default)]
@@ -26,7 +26,7 @@ impl Sink for Behaviour {
     }
 }
 
-/// A hash of the times and kinds of the events, the metrics, and where the containers are.
+/// Runs `config` and returns a hash of the times and kinds of its events, its metrics, and the nodes of its containers.
 pub fn outcome(config: &RunConfig) -> Result<u64, String> {
     let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
     let mut behaviour = Behaviour::default();
@@ -47,7 +47,7 @@ pub fn outcome(config: &RunConfig) -> Result<u64, String> {
     Ok(behaviour.0.finish())
 }
 
-/// Leaves out names and zeros: a section of metrics that is merely there is no effect.
+/// Hashes the numbers in `value`. Names and zeros are skipped, so that the mere presence of a metrics section does not count as an effect.
 fn hash_numbers(value: &Value, hasher: &mut DefaultHasher) {
     match value {
         Value::Array(items) => items.iter().for_each(|item| hash_numbers(item, hasher)),

@@ -6,19 +6,19 @@ use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use std::fs;
 
-/// Values by their paths, as for `--set`. Null removes a field.
+/// Values keyed by dotted path, as in the `--set` option. Null removes a field.
 type Changes = Map<String, Value>;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Book {
+/*>>Catalog*/ pub struct Book {
     base: Value,
     contexts: BTreeMap<String, Changes>,
     /// The paths that are tried in every context.
     everywhere: Vec<String>,
     /// The paths that are not meant to change a run.
     exempt: Vec<String>,
-    /// By a field's path, or the name of its type.
+    /// The values to try, keyed by a field's path or by the name of its type.
     values: BTreeMap<String, Vec<Value>>,
     /// Changes that several situations share.
     parts: BTreeMap<String, Changes>,
@@ -28,10 +28,10 @@ pub struct Book {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Situation {
-    /// The paths of the fields that it lets matter.
+    /// The paths of the fields that should have an effect in this situation.
     #[serde(rename = "for")]
     paths: Vec<String>,
-    /// The contexts to which it is limited.
+    /// The contexts to which the situation is limited. Empty means all.
     #[serde(default, rename = "in")]
     contexts: Vec<String>,
     #[serde(default, rename = "with")]
@@ -47,11 +47,11 @@ impl Book {
             .unwrap_or_else(|error| panic!("{error}"))
     }
 
-    /// Panics for an entry that is about no field.
+    /// Panics if the file mentions a path that matches none of `fields`.
     pub fn check_paths(&self, fields: &[Field]) {
         let paths = self.situations.iter().flat_map(|situation| &situation.paths);
         let paths = paths.chain(&self.everywhere).chain(&self.exempt).chain(self.values.keys());
-        let is_known = |path: &String| fields.iter().any(|it| it.is_within(path) || it.shared.as_ref() == Some(path));
+        let is_known = |path: &String| fields.iter().any(|field| field.is_within(path) || field.shared.as_ref() == Some(path));
         assert_eq!(paths.filter(|path| !is_known(path)).collect::<Vec<_>>(), [""; 0]);
     }
 
@@ -65,31 +65,31 @@ impl Book {
         listed.unwrap_or(&field.values).clone()
     }
 
-    /// The situations for a field, the closest first.
+    /// Returns the situations for `field`, with the most specific path first.
     fn situations(&self, field: &Field) -> Vec<&Situation> {
-        let closeness = |it: &Situation| it.paths.iter().filter(|path| field.is_within(path)).map(String::len).max();
-        let mut all: Vec<_> = self.situations.iter().filter(|it| closeness(it).is_some()).collect();
-        all.sort_by_key(|it| std::cmp::Reverse(closeness(it)));
-        all
+        let specificity = |situation: &Situation| situation.paths.iter().filter(|path| field.is_within(path)).map(String::len).max();
+        let mut matching: Vec<_> = self.situations.iter().filter(|situation| specificity(situation).is_some()).collect();
+        matching.sort_by_key(|situation| std::cmp::Reverse(specificity(situation)));
+        matching
     }
 
-    /// All contexts, or else that of the closest situation: a section such as `batch` is a context itself.
+    /// Returns the contexts in which to try `field`: all of them if it is listed in `everywhere`, and otherwise that of its most specific situation. A section such as `batch` is a context itself.
     pub fn contexts(&self, field: &Field) -> Vec<&str> {
         if self.everywhere.iter().any(|path| field.is_within(path)) {
             return self.contexts.keys().map(String::as_str).collect();
         }
-        vec![self.situations(field).first().and_then(|it| it.contexts.first()).map_or("early", String::as_str)]
+        vec![self.situations(field).first().and_then(|situation| situation.contexts.first()).map_or("early", String::as_str)]
     }
 
-    /// The context in each situation for the field, and as it is.
+    /// Returns the scenario of `context` with each situation for `field` applied, and finally with none.
     pub fn scenarios(&self, context: &str, field: &Field) -> impl Iterator<Item = Value> {
         let mut situations = self.situations(field);
-        situations.retain(|it| it.contexts.is_empty() || it.contexts.iter().any(|name| name == context));
+        situations.retain(|situation| situation.contexts.is_empty() || situation.contexts.iter().any(|name| name == context));
         situations.into_iter().map(Some).chain([None]).map(move |situation| {
-            let own =
-                situation.into_iter().flat_map(|it| it.parts.iter().map(|name| &self.parts[name]).chain([&it.set]));
+            let situation_changes =
+                situation.into_iter().flat_map(|situation| situation.parts.iter().map(|name| &self.parts[name]).chain([&situation.set]));
             let mut scenario = self.base.clone();
-            for (path, value) in [&self.contexts[context]].into_iter().chain(own).flatten() {
+            for (path, value) in [&self.contexts[context]].into_iter().chain(situation_changes).flatten() {
                 set(&mut scenario, &Field { path: path.clone(), ..Field::default() }, Some(value));
             }
             scenario
@@ -97,20 +97,20 @@ impl Book {
     }
 }
 
-/// Sets a field, or without a value only makes the maps that lead to it. False if a list on its path has no such item.
+/// Sets `field` to `value`, or only creates the maps that lead to it if `value` is `None`. Returns `false` if a list on the path lacks the indexed item.
 pub fn set(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
     let keys = field.keys().collect::<Vec<_>>();
-    let mut at = scenario;
+    let mut current = scenario;
     for (depth, key) in keys.iter().enumerate().take(if value.is_some() { keys.len() } else { field.depth() - 1 }) {
         if let Ok(index) = key.parse::<usize>() {
-            let Some(item) = at.get_mut(index) else { return false };
-            at = item;
+            let Some(item) = current.get_mut(index) else { return false };
+            current = item;
             continue;
         }
-        if !at.is_object() {
-            *at = json!({});
+        if !current.is_object() {
+            *current = json!({});
         }
-        let map = at.as_object_mut().expect("it was made one");
+        let map = current.as_object_mut().expect("it was made one");
         if field.choices.contains(&depth) {
             map.retain(|other, _| other == key || other == "at");
         }
@@ -118,10 +118,10 @@ pub fn set(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
             map.remove(*key);
             return true;
         }
-        at = map.entry(*key).or_insert(json!({}));
+        current = map.entry(*key).or_insert(json!({}));
     }
     if let Some(value) = value {
-        *at = value.clone();
+        *current = value.clone();
     }
     true
 }

@@ -9,7 +9,7 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use serde_json::{Value, json};
 
-/// What is dangerous where a text is taken for markup, for a script, or for a file's format.
+/// Strings that are dangerous if interpreted as markup, as a script, or as part of a file format.
 const HOSTILE: [&str; 16] = [
     "<script>alert(1)</script>",
     "\"><img src=x onerror=alert(1)>",
@@ -29,40 +29,40 @@ const HOSTILE: [&str; 16] = [
     "",
 ];
 
-/// One of the dangerous texts, or any, or both.
+/// Generates one of the dangerous strings, an arbitrary string, or the two concatenated.
 pub fn hostile() -> impl Strategy<Value = String> {
-    let known = || select(HOSTILE.map(str::to_owned).to_vec());
-    prop_oneof![3 => known(), 1 => any::<String>(), 1 => (known(), any::<String>()).prop_map(|(known, any)| known + &any)]
+    let dangerous = || select(HOSTILE.map(str::to_owned).to_vec());
+    prop_oneof![3 => dangerous(), 1 => any::<String>(), 1 => (dangerous(), any::<String>()).prop_map(|(prefix, suffix)| prefix + &suffix)]
 }
 
-/// One of the texts with up to four changes.
-pub fn changed(good: Vec<String>) -> impl Strategy<Value = String> {
+/// Generates one of the `valid` strings with one to four mutations.
+/*>>mutated_text*/ pub fn changed(valid: Vec<String>) -> impl Strategy<Value = String> {
     let change = (0..6_u8, any::<Index>(), any::<Index>(), hostile());
-    (select(good), vec(change, 1..5)).prop_map(|(good, changes)| {
-        let mut letters: Vec<char> = good.chars().collect();
+    (select(valid), vec(change, 1..5)).prop_map(|(valid, changes)| {
+        let mut chars: Vec<char> = valid.chars().collect();
         for (kind, from, to, piece) in changes {
-            let a = from.index(letters.len() + 1);
-            let b = to.index(letters.len() + 1);
+            let a = from.index(chars.len() + 1);
+            let b = to.index(chars.len() + 1);
             let (a, b) = (a.min(b), a.max(b));
             match kind {
-                0 => letters.truncate(b),
-                1 => drop(letters.drain(a..b.min(a + 3))),
-                2 => drop(letters.splice(a..a, piece.chars())),
-                3 => drop(letters.splice(a..b.min(a + 1), piece.chars().take(1))),
-                4 => drop(letters.splice(a..b.min(a + 8), piece.chars())),
+                0 => chars.truncate(b),
+                1 => drop(chars.drain(a..b.min(a + 3))),
+                2 => drop(chars.splice(a..a, piece.chars())),
+                3 => drop(chars.splice(a..b.min(a + 1), piece.chars().take(1))),
+                4 => drop(chars.splice(a..b.min(a + 8), piece.chars())),
                 _ => {
-                    let part: Vec<_> = letters[a..b.min(a + 20)].to_vec();
-                    letters.splice(b..b, part);
+                    let part: Vec<_> = chars[a..b.min(a + 20)].to_vec();
+                    chars.splice(b..b, part);
                 }
             }
         }
-        letters.into_iter().collect()
+        chars.into_iter().collect()
     })
 }
 
-/// A value of JSON that is seldom expected.
-fn odd() -> impl Strategy<Value = Value> {
-    let known = [
+/// Generates a JSON value that a parser is unlikely to expect.
+/*>>unexpected_value*/ fn odd() -> impl Strategy<Value = Value> {
+    let edge_cases = [
         json!(null),
         json!(true),
         json!(-1),
@@ -80,15 +80,15 @@ fn odd() -> impl Strategy<Value = Value> {
         json!("1e9s"),
         json!("long ".repeat(1_000)),
     ];
-    prop_oneof![2 => select(known.to_vec()), 1 => hostile().prop_map(Value::String)]
+    prop_oneof![2 => select(edge_cases.to_vec()), 1 => hostile().prop_map(Value::String)]
 }
 
-/// One of the contents with one to three values that are another, gone or there twice.
-pub fn within(good: Vec<Value>) -> impl Strategy<Value = Value> {
-    (select(good), vec((0..4_u8, any::<Index>(), odd()), 1..4)).prop_map(|(mut content, changes)| {
-        for (kind, place, odd) in changes {
-            let mut place = place.index(count(&content));
-            change(&mut content, &mut place, kind, &odd);
+/// Generates one of the `valid` JSON documents with one to three values replaced, removed or duplicated.
+/*>>mutated_json*/ pub fn within(valid: Vec<Value>) -> impl Strategy<Value = Value> {
+    (select(valid), vec((0..4_u8, any::<Index>(), odd()), 1..4)).prop_map(|(mut content, changes)| {
+        for (kind, position, replacement) in changes {
+            let mut position = position.index(count(&content));
+            change(&mut content, &mut position, kind, &replacement);
         }
         content
     })
@@ -102,27 +102,27 @@ fn count(value: &Value) -> usize {
     }
 }
 
-/// Changes the value at `place`, counted from the top; true when it is to go, which is its owner's to do.
-fn change(value: &mut Value, place: &mut usize, kind: u8, odd: &Value) -> bool {
-    if *place == 0 {
-        *place = usize::MAX;
+/// Mutates the nested value at pre-order index `position`, which counts down and becomes `usize::MAX` once it is reached. Returns whether the caller must remove `value` from its parent.
+fn change(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value) -> bool {
+    if *position == 0 {
+        *position = usize::MAX;
         match (kind, &mut *value) {
             (0, _) => return true,
             (1, Value::Array(items)) if !items.is_empty() => items.push(items[0].clone()),
-            (1, Value::Object(fields)) => drop(fields.insert(odd.as_str().unwrap_or("added").to_owned(), odd.clone())),
-            _ => *value = odd.clone(),
+            (1, Value::Object(fields)) => drop(fields.insert(replacement.as_str().unwrap_or("added").to_owned(), replacement.clone())),
+            _ => *value = replacement.clone(),
         }
         return false;
     }
-    *place -= 1;
+    *position -= 1;
     match value {
         Value::Array(items) => {
-            for at in 0..items.len() {
-                if *place == usize::MAX {
+            for index in 0..items.len() {
+                if *position == usize::MAX {
                     break;
                 }
-                if change(&mut items[at], place, kind, odd) {
-                    items.remove(at);
+                if change(&mut items[index], position, kind, replacement) {
+                    items.remove(index);
                     break;
                 }
             }
@@ -130,10 +130,10 @@ fn change(value: &mut Value, place: &mut usize, kind: u8, odd: &Value) -> bool {
         Value::Object(fields) => {
             let keys: Vec<_> = fields.keys().cloned().collect();
             for key in keys {
-                if *place == usize::MAX {
+                if *position == usize::MAX {
                     break;
                 }
-                if change(&mut fields[&key], place, kind, odd) {
+                if change(&mut fields[&key], position, kind, replacement) {
                     fields.remove(&key);
                     break;
                 }
@@ -144,13 +144,13 @@ fn change(value: &mut Value, place: &mut usize, kind: u8, odd: &Value) -> bool {
     false
 }
 
-/// A link with this content, whole to all checks of its form.
+/// Encodes `content` as a link that passes all checks of the link format.
 pub fn pack(format: &str, content: &str) -> String {
     let text = URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(content.as_bytes(), 1));
     format!("{format}.{}.{text}", text.len())
 }
 
-/// The content of a good link.
+/// Decodes the JSON content of a valid link.
 pub fn unpack(link: &str) -> Value {
     let text = link.rsplit('.').next().expect("a link has parts");
     let packed = URL_SAFE_NO_PAD.decode(text).expect("it is a good link");

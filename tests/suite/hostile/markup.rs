@@ -1,5 +1,4 @@
-//! Untrusted text never becomes markup: figures are read as XML, and no source of the page knows a way to
-//! write HTML from a text.
+//! Tests that untrusted text never becomes markup: figures are parsed as XML, and no source file of the page uses an API that turns a string into HTML.
 
 use proptest::prelude::*;
 use roxmltree::Document;
@@ -12,34 +11,34 @@ use switchyard_picture::player::Player;
 use switchyard_picture::still::{Kind, Request, draw};
 use switchyard_picture::text::Lang;
 
-/// What a figure may consist of.
+/// The SVG elements that a figure may contain.
 const ELEMENTS: [&str; 11] = ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
 
-/// Figures of each kind of a run with the words in place of its own; or why there is no such run.
-pub fn figures(words: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
+/// Draws every kind of figure for a scenario whose texts are replaced by `texts`. Returns an error if that scenario is invalid.
+pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
     let mut scenario = Scenario::parse(
         "version: 1\nuntil: 2s\ncontrol: raft\nnodes: [{count: 2}, {name: w}]\nworkload: [{arrivals: {poisson: {rate: 40}}, service: {fixed: 50ms}, limit: 40}]\n",
     )
     .expect("it is a good one");
-    let word = |key: &str, usual: &str| words.get(key).cloned().unwrap_or_else(|| usual.to_owned());
-    scenario.title = word("title", "T");
-    scenario.summary = word("summary", "S");
-    scenario.notes = vec![word("note", "N")];
-    scenario.workload[0].class = word("class", "C");
-    scenario.nodes[1].name = Some(word("node", "w9"));
-    scenario.nodes[1].region = words.get("region").cloned();
+    let text_or = |key: &str, default: &str| texts.get(key).cloned().unwrap_or_else(|| default.to_owned());
+    scenario.title = text_or("title", "T");
+    scenario.summary = text_or("summary", "S");
+    scenario.notes = vec![text_or("note", "N")];
+    scenario.workload[0].class = text_or("class", "C");
+    scenario.nodes[1].name = Some(text_or("node", "w9"));
+    scenario.nodes[1].region = texts.get("region").cloned();
     let mut player = Player::new(scenario)?;
     let kinds = Kind::ALL.into_iter().zip([Lang::En, Lang::Zh].into_iter().cycle());
-    let drawn = kinds.map(|(kind, lang)| {
-        let link = words.get("title").map(|title| format!("https://example.org/{title}"));
-        let wish = Request { kind, lang, link, frames: 2, ..Request::default() };
-        draw(&mut player, Time(400_000), &wish)
+    let svgs = kinds.map(|(kind, lang)| {
+        let link = texts.get("title").map(|title| format!("https://example.org/{title}"));
+        let request = Request { kind, lang, link, frames: 2, ..Request::default() };
+        draw(&mut player, Time(400_000), &request)
     });
-    Ok(drawn.collect())
+    Ok(svgs.collect())
 }
 
-/// Whether a drawing is well-formed and does nothing but show.
-pub fn is_plain(svg: &str) -> Result<(), TestCaseError> {
+/// Checks that `svg` is well-formed and has no scripts or external resources.
+/*>>check_inert*/ pub fn is_plain(svg: &str) -> Result<(), TestCaseError> {
     let document = Document::parse(svg).map_err(|error| TestCaseError::fail(format!("{error}\n{svg}")))?;
     for node in document.descendants().filter(|node| node.is_element()) {
         let tag = node.tag_name().name();
@@ -61,8 +60,8 @@ pub fn is_plain(svg: &str) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Every way to make HTML or a script from a text that Yew, web-sys and browsers have.
-const WAYS: [&str; 13] = [
+/// The APIs of Yew, web-sys and browsers that turn a string into HTML or a script.
+/*>>FORBIDDEN_APIS*/ const WAYS: [&str; 13] = [
     "inner_html",
     "innerHTML",
     "outer_html(",
@@ -83,7 +82,7 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
         let path = entry.expect("a listed file").path();
         if path.is_dir() {
             sources(&path, found);
-        } else if path.extension().is_some_and(|ending| ending == "rs" || ending == "js") {
+        } else if path.extension().is_some_and(|extension| extension == "rs" || extension == "js") {
             found.push(path);
         }
     }
@@ -99,7 +98,7 @@ fn the_page_has_no_way_to_make_html_from_a_text() {
     assert!(files.len() > 80, "few sources were found: {}", files.len());
     for file in files {
         let text = fs::read_to_string(&file).expect("a source in UTF-8");
-        let way = WAYS.iter().find(|way| text.contains(**way));
-        assert_eq!(way, None, "{}", file.display());
+        let api = WAYS.iter().find(|api| text.contains(**api));
+        assert_eq!(api, None, "{}", file.display());
     }
 }
