@@ -3,11 +3,11 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `link` | delays, cuts and impairments between sites |
-//! | `ways` | the index of links |
+//! | `link_table` | the lookup of a link by its sender and receiver |
 //! | `slots` | the storage of messages in transit |
-//! | `site` | names of sites and what lies between them |
-//! | `message` | what clients, control nodes and workers tell each other |
-//! | `stream` | reliable and in order, as TCP: all messages but those between control nodes |
+//! | `site` | the lookup of sites (network endpoints) by name, and their peers |
+//! | `message` | the messages between clients, control nodes and workers |
+//! | `stream` | reliable, ordered delivery like TCP, for all messages except those between control nodes |
 //! | `datagram` | messages between control nodes: lost ones are not sent again |
 
 pub(super) mod link;

@@ -1,7 +1,6 @@
 //! The liveness check: finds what each unfinished task waits for, and whether that violates [`crate::progress`].
 //!
-//! It only reads: no event comes of it, so a run is the same whether or not it is asked. It takes time in the number of
-//! unfinished tasks and of workers.
+//! The check is read-only and emits no events, so it does not affect the run. Its cost grows with the number of unfinished tasks and of workers.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -20,11 +19,14 @@ use switchyard_base::policy::Value;
 use switchyard_consensus::Settings as _;
 use waits::{LivenessSurvey, Wait};
 
-/// The part of every bound that covers the fixed timers: those of the gateway, of reports, and of 16 losses in a row.
+/// The part of every progress bound that covers the fixed timers: those of the gateway, of worker reports, and of 16 consecutive message losses.
 const SLACK: Duration = Duration(10_000_000);
 
-/// A task is taken to be in a livelock from this attempt on, if none of its work is kept and no task ends.
-const RESTARTS: u32 = 4;
+/// The attempt number from which a task counts as livelocked, if none of its work is kept and no task ends.
+/*>>LIVELOCK_ATTEMPTS*/ const RESTARTS: u32 = 4;
+
+/// Number of waiting tasks per running task above which the queue counts as a backlog.
+const BACKLOG_RATIO: u64 = 10;
 
 /// The tasks that wait for the same reason.
 #[derive(Clone, Copy)]
@@ -35,8 +37,8 @@ struct Group {
     first: TaskId,
 }
 
-/// Keeps the group of the first cause.
-fn gather(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
+/// Adds `task` to `group` if their causes match. Otherwise keeps only the cause that sorts first.
+/*>>add_to_group*/ fn gather(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
     match group {
         Some(group) if group.cause == cause => {
             group.tasks += 1;
@@ -48,7 +50,7 @@ fn gather(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
 }
 
 impl World {
-    /// What is left undone at this moment, and why.
+    /// Returns the work that is currently unfinished and the reason, with the control plane's availability metrics.
     #[inline(never)]
     pub fn progress(&self) -> Progress {
         let plane = self.replicated_plane.as_ref();
@@ -65,12 +67,12 @@ impl World {
         }
     }
 
-    /// [`Progress::cancelled`] alone, in constant time.
+    /// Returns only [`Progress::cancelled`], in constant time.
     pub fn cancelled(&self) -> u64 {
         self.counts.cancelled
     }
 
-    /// [`Progress::unavailable_us`] alone, in constant time.
+    /// Returns only [`Progress::unavailable_us`], in constant time.
     pub fn unavailable(&self) -> Duration {
         Duration(
             self.replicated_plane.as_ref().map_or(0, |_| self.now.0 - self.counts.can_commit.total_until(self.now).0),
@@ -79,25 +81,25 @@ impl World {
 
     fn unfinished(&self) -> Option<Unfinished> {
         // The jobs that periodic tasks release as the run ends belong to the next hyperperiod.
-        let is_next = |task: &Task| {
+        let is_in_next_hyperperiod = |task: &Task| {
             task.arrival == self.until() && task.attributes.period.and(task.attributes.deadline).is_some()
         };
-        let open = || self.tasks.open().filter(|(_, task)| !is_next(task));
-        let (first, oldest) = open().next().or_else(|| self.tasks.open().next())?;
+        let open_tasks = || self.tasks.open().filter(|(_, task)| !is_in_next_hyperperiod(task));
+        let (first, oldest) = open_tasks().next().or_else(|| self.tasks.open().next())?;
         let mut survey = LivenessSurvey::new(self);
         let bound = self.progress_bound(&survey);
-        // In a world that has fallen quiet the clock stands, and every wait is for ever.
+        // Once the simulation is quiescent, the clock stops and every wait lasts forever.
         let is_over = !self.must_decide() && self.is_quiet();
         let is_overdue = |since: Time| is_over || self.now.since(since.max(self.counts.last_change_at)) > bound;
-        let [mut blocked, mut behind, mut overdue] = [None; 3];
+        let [mut blocked, mut undispatched, mut overdue] = [None; 3];
         let mut tasks = 0;
         let mut dependents = 0;
-        for (id, task) in open() {
+        for (id, task) in open_tasks() {
             tasks += 1;
             match survey.wait_of(id, task) {
                 Wait::Blocked(cause, since) => gather(&mut blocked, cause, since, id),
                 Wait::Dispatch(since) if is_overdue(since) => {
-                    gather(&mut behind, survey.dispatch_cause(since), since, id)
+                    gather(&mut undispatched, survey.dispatch_cause(since), since, id)
                 }
                 Wait::Due(cause, since) if is_overdue(since) => gather(&mut overdue, cause, since, id),
                 Wait::Dependency => dependents += 1,
@@ -106,10 +108,10 @@ impl World {
         }
         // A task that fits nowhere holds up the queue behind it.
         if let Some(blocked) = &mut blocked {
-            blocked.tasks += behind.take().map_or(0, |behind| behind.tasks);
+            blocked.tasks += undispatched.take().map_or(0, |undispatched| undispatched.tasks);
         }
         let late =
-            overdue.map(|group| Group { tasks: group.tasks + behind.map_or(0, |it| it.tasks), ..group }).or(behind);
+            overdue.map(|group| Group { tasks: group.tasks + undispatched.map_or(0, |waiting| waiting.tasks), ..group }).or(undispatched);
         let fault = late.and_then(|_| self.active_fault());
         let stuck = late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
         let Group { cause, since, first, .. } = stuck.unwrap_or_else(|| Group {
@@ -132,16 +134,16 @@ impl World {
         Some(unfinished)
     }
 
-    /// Why tasks are unfinished of which none is stuck.
+    /// Returns the reason why tasks are unfinished although none is stuck.
     fn busy_cause(&self, survey: &LivenessSurvey, bound: Duration) -> Cause {
         let tally = self.tally();
         let Some((_, oldest)) = self.tasks.open().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.now.since(since) > bound;
-        let has_backlog = tally.waiting > 10 * tally.running.max(1);
-        let begins_anew = |(id, task): (TaskId, &Task)| {
+        let has_backlog = tally.waiting > BACKLOG_RATIO * tally.running.max(1);
+        let keeps_restarting = |(id, task): (TaskId, &Task)| {
             task.attempt >= RESTARTS && self.ledger().get(id).is_some_and(|record| record.remaining == record.work)
         };
-        if is_long(self.last_completion) && self.tasks.open().any(begins_anew) {
+        if is_long(self.last_completion) && self.tasks.open().any(keeps_restarting) {
             Cause::Restarted
         } else if tally.running == 0 && tally.waiting > 0 && survey.has_false_alarm {
             Cause::FalseAlarm
@@ -158,6 +160,7 @@ impl World {
         }
     }
 
+    /// Returns the name of the worker or service that `cause` refers to, if any.
     fn subject_of(&self, cause: Cause, task: TaskId) -> Option<String> {
         match cause {
             Cause::Unnoticed | Cause::Undetected => Some(self.node_name(self.ledger().get(task)?.node?)),
@@ -166,7 +169,7 @@ impl World {
         }
     }
 
-    /// Several elections, detections and round trips: each may have to be repeated, and each may draw the tail of its time.
+    /// Returns the time within which a task must make progress. It allows for several elections, failure detections and round trips, since each may be repeated and each may draw from the tail of its distribution.
     fn progress_bound(&self, survey: &LivenessSurvey) -> Duration {
         let policies = &self.active_policies.policies;
         let election = self.replicated_plane.as_ref().map_or(0, |plane| plane.params.patience()[1].0);
@@ -183,6 +186,6 @@ impl World {
             (20, self.round_trip().0),
             (2, locality),
         ];
-        Duration(terms.iter().fold(SLACK.0, |sum, (times, length)| sum.saturating_add(length.saturating_mul(*times))))
+        Duration(terms.iter().fold(SLACK.0, |sum, (factor, length)| sum.saturating_add(length.saturating_mul(*factor))))
     }
 }

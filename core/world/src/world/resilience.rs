@@ -7,16 +7,16 @@
 //! | `callers` | the clients of each source with their guards; closed loops |
 //! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
 //! | `calls` | the requests that an attempt makes to other tiers |
-//! | `tally` | what the clients saw, in figures |
+//! | `tally` | the metrics that clients observe |
 //! | `outage` | the seconds of outage |
 //! | `stalls`, `backlog` | open requests that cannot make progress, and those that pile up under overload |
 //! | `serving` | the server's side: admission, deadlines, errors |
-//! | `detection`, `peers` | the failure detector and its figures; the host of a membership protocol |
+//! | `detection`, `peers` | the failure detector and its metrics; the host of a membership protocol |
 //! | `healing` | signals to the healing rules, and their remedies |
 //! | `alarms` | rules over metrics |
-//! | `redundancy`, `availability` | units that fail, crews and spares; the figures beside the formula |
-//! | `inputs` | what changes any of it during a run |
-//! | `insight` | the inner state of guards and detectors, for pictures |
+//! | `redundancy`, `availability` | units that fail, repair crews and spares; measured and predicted availability |
+//! | `inputs` | the inputs that change these parts during a run |
+//! | `insight` | the inner state of guards and detectors, for visualisation |
 
 mod callers;
 mod requests;
@@ -51,10 +51,10 @@ use switchyard_policies::heal::Signal;
 use switchyard_scenario::{Additions, Errors, Input, Scenario};
 use switchyard_trace::trace::{AnySink, EventKind, Incident, RequeueReason, Site};
 
-/// The state of all parts.
+/// The state of all resilience features.
 #[derive(Clone, Default)]
 pub(super) struct Resilience {
-    /// By source; empty while tasks have no clients that wait.
+    /// The clients of each task source. Empty unless tasks have clients that wait for answers.
     client_groups: Vec<callers::ClientGroup>,
     requests: AscendingMap<RequestId, requests::Request>,
     attempts: AscendingMap<TaskId, requests::Attempt>,
@@ -63,21 +63,21 @@ pub(super) struct Resilience {
     /// The admission rules by layer.
     admission_rules: Vec<serving::AdmissionRules>,
     errors: Errors,
-    /// Of tasks that have not ended.
+    /// Flags of the tasks that have not ended.
     task_flags: BTreeMap<TaskId, serving::TaskFlags>,
     detection: Option<detection::Detection>,
     healing: healing::Healing,
     alarms: Vec<alarms::Alarm>,
     units: Option<redundancy::RedundantUnits>,
-    /// What [`Timer::Action`] stands for, with its cause.
+    /// Deferred actions and their causing events, keyed by the number in [`Timer::Action`].
     actions: BTreeMap<u32, (inputs::Action, Option<Seq>)>,
-    /// Autoscalers and data, which share these hooks.
+    /// The state of autoscalers and data placement, which share the resilience hooks.
     pub elastic: Option<Box<Elastic>>,
-    /// True while `elastic` is all that the run uses.
+    /// Whether `elastic` is the only field that the run uses.
     is_unused: bool,
 }
 
-/// The state, which is there wherever this folder's code runs. A macro borrows this field alone.
+/// Borrows the world's [`Resilience`], which exists whenever the submodules' code runs. Unlike a method, a macro borrows only this field.
 macro_rules! state {
     ($world:ident) => {
         $world.resilience.as_deref_mut().expect("hooks test for it")
@@ -86,7 +86,7 @@ macro_rules! state {
 use state;
 
 impl World {
-    /// `seed` is that of the tasks.
+    /// Sets up the resilience features of `scenario`. `seed` is the seed used to generate tasks.
     #[inline(never)]
     pub(super) fn init_resilience(
         &mut self,
@@ -110,6 +110,7 @@ impl World {
         Ok(())
     }
 
+    /// Stores the state of autoscalers and data placement, and marks the rest of [`Resilience`] as unused.
     pub(super) fn host_elastic(&mut self, elastic: Elastic) {
         let state = self.resilience.get_or_insert_default();
         state.elastic = Some(Box::new(elastic));
@@ -117,8 +118,8 @@ impl World {
     }
 
     #[inline(never)]
-    pub(super) fn on_resilience_timer(&mut self, due: Timer, sink: &mut AnySink<'_>) {
-        match due {
+    pub(super) fn on_resilience_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
+        match timer {
             Timer::ThinkEnd(source, number) => self.on_think_end(callers::ClientId { source, number }, sink),
             Timer::Attempt(request) => self.try_attempt(request, sink),
             Timer::GiveUp(request, reason) => self.give_up(request, reason, sink),
@@ -141,7 +142,7 @@ impl World {
         }
     }
 
-    /// A command was applied for the first time, and told as the event `cause`.
+    /// Reacts to `command` being applied for the first time. `cause` is the event emitted for it.
     #[inline(never)]
     pub(super) fn on_recorded(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.is_elastic() {
@@ -164,7 +165,7 @@ impl World {
         }
     }
 
-    /// A worker crashed, froze, left or came back.
+    /// Reacts to a worker crashing, freezing, leaving or coming back.
     pub(super) fn on_health_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.counts.last_change_at = self.now;
         if self.resilience.is_some() {
@@ -205,32 +206,32 @@ impl World {
         if sink.on { self.emit(sink, site, cause, EventKind::Resilience(Box::new(incident))) } else { None }
     }
 
-    /// Sets a timer, unless its moment is never. At one instant answers come before timeouts.
-    pub(super) fn set_timer_at(&mut self, at: Time, due: Timer) -> TimerId {
+    /// Sets a timer, unless `at` is beyond the longest possible run. At equal times, answers come before timeouts.
+    pub(super) fn set_timer_at(&mut self, at: Time, timer: Timer) -> TimerId {
         let rank =
-            if matches!(due, Timer::Answer(_) | Timer::CallNextLayer(_)) { Rank::Completion } else { Rank::Timer };
+            if matches!(timer, Timer::Answer(_) | Timer::CallNextLayer(_)) { Rank::Completion } else { Rank::Timer };
         if at.0 >= switchyard_base::clock::LONGEST {
             TimerId::NONE
         } else {
-            self.event_queue.set(at.max(self.now), rank, due)
+            self.event_queue.set(at.max(self.now), rank, timer)
         }
     }
 
-    /// The control node whose dispatcher is at work.
+    /// Returns the control node whose dispatcher is active.
     pub(super) fn serving_control(&self) -> Option<ReplicaId> {
         let control = if self.replicated_plane.is_some() { self.leader()? } else { ReplicaId(0) };
         let node = &self.control_nodes[control.index()];
         node.replica.as_ref().is_none_or(|replica| node.serving && replica.is_healthy()).then_some(control)
     }
 
-    /// An input about a worker.
+    /// Builds an action that applies `input` to worker `node`.
     fn worker_action(&self, node: NodeId, input: fn(String) -> Input) -> inputs::Action {
         inputs::Action::Input(input(self.node_name(node)).into())
     }
 }
 
 impl Resilience {
-    /// About how many bytes a copy takes.
+    /// Returns the approximate size of a clone in bytes.
     #[inline(never)]
     pub fn size_bytes(&self, workers: usize) -> usize {
         let clients: usize = self.client_groups.iter().map(|group| group.clients.len()).sum();
@@ -244,7 +245,7 @@ impl Resilience {
         self.units.iter().flat_map(redundancy::RedundantUnits::idle)
     }
 
-    /// The workers that get no tasks although they may be up.
+    /// Returns the workers that get no tasks although they may be up: ejected workers and idle spares.
     fn barred_workers(&self) -> impl Iterator<Item = NodeId> {
         self.healing.ejected.iter().copied().chain(self.spares())
     }

@@ -2,14 +2,14 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `policies` | the policies in force, and changes of them |
+//! | `policies` | the active policies, and changes to them |
 //! | `nodes` | the table of nodes, and which are eligible |
 //! | `dispatch` | early and late binding |
 //! | `route` | the candidates for a task that not every node may run |
 //! | `place` | placement of several waiting tasks at once |
-//! | `explain` | keeps what a filter-and-score decision was made from |
-//! | `detection` | which workers are taken for lost |
-//! | `preempt` | tasks that are called back from workers |
+//! | `explain` | the recorded inputs of filter-and-score decisions |
+//! | `detection` | the detection of failed workers |
+//! | `preempt` | tasks that are recalled from workers |
 //! | `boost` | queues whose order changes with time |
 
 pub(super) mod policies;

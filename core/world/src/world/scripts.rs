@@ -1,7 +1,6 @@
 //! Runs with scripted policies: each step is metered, and the first error of a script ends the run after its step.
 //!
-//! Operations count as steps of the world. So whatever bounds steps, a frame of the page or the judging of an exercise, bounds
-//! scripts too.
+//! Script operations count as simulation steps. Any limit on steps, such as that of an animation frame or of grading an exercise, therefore limits scripts too.
 
 use super::World;
 use super::scheduler::policies::PolicyChoice;
@@ -14,28 +13,30 @@ use switchyard_policies::script::{Halt, PrintedLine, Role, meter, records};
 use switchyard_scenario::Problem;
 use switchyard_trace::trace::AnySink;
 
-/// So many operations take about as long as a step without a script.
+/// Number of script operations that take about as long as one step without a script.
 const OPERATIONS_PER_STEP: u64 = 16;
-/// The most operations at one moment of simulated time, and what each task that arrives at that moment adds.
+/// Maximum number of script operations at one instant of simulated time.
 const OPERATIONS_PER_INSTANT: u64 = 3_000_000;
+/// Additional operations allowed for each task that arrives at that instant.
 const OPERATIONS_PER_ARRIVAL: u64 = 20_000;
 
-/// The most operations for the keys of one view. A script may be slow only between events, where no step would notice.
+/// Maximum number of operations for computing the queue keys of one view. A script might be slow only between events, where no step would meter it.
 const OPERATIONS_PER_VIEW: u64 = 500_000;
 
-/// What a run with scripts has besides.
+/// The additional state of a run with scripts.
 #[derive(Clone, Default)]
 pub(super) struct Scripts {
     halt: Option<Halt>,
     instant: Time,
-    /// Operations at that moment, and the tasks that had arrived before it.
+    /// Number of operations spent at `instant`.
     operation_count: u64,
+    /// Number of tasks that had arrived before `instant`.
     arrived_count: u64,
-    /// The first lines, and 1 more if there were more. Checkpoints share them.
+    /// The first [`PRINTED_MAX`] printed lines, plus 1 if there were more. Checkpoints share them.
     printed: Arc<Vec<PrintedLine>>,
 }
 
-/// Tells the script of a policy the names of the classes and tenants.
+/// Passes the names of the classes and tenants to a policy's script.
 pub(super) fn share_names<F: Family>(policy: &mut Policy<F>, classes: &[String], tenants: &[String]) {
     if let Some(script) = policy.script_slot_mut() {
         *script = script.with_names(classes, tenants);
@@ -54,52 +55,52 @@ impl PolicyChoice {
 }
 
 impl World {
-    /// The error of a script at which the run has stopped for good. Its figures are then those of an unfinished run.
+    /// Returns the script error that permanently stopped the run, if any. The metrics are then those of an unfinished run.
     pub fn script_fault(&self) -> Option<&Halt> {
         self.scripts.as_ref()?.halt.as_ref()
     }
 
-    /// Refuses a run that a script has stopped, whose figures must not pass for results.
+    /// Checks that no script has stopped the run, so that its partial metrics are not mistaken for results.
     ///
     /// # Errors
-    /// The [`World::script_fault`].
+    /// Returns an error if there is a [`World::script_fault`].
     pub fn check_scripts(&self) -> Result<(), Problem> {
         self.script_fault().map_or(Ok(()), |halt| Err(Problem { path: String::new(), message: halt.to_string() }))
     }
 
-    /// The first 1,000 lines that scripts have written with `print` and `debug`. They are no part of the trace.
+    /// Returns the first 1,000 lines that scripts have written with `print` and `debug`. They are not part of the trace.
     pub fn script_output(&self) -> &[PrintedLine] {
         self.scripts.as_ref().map_or(&[], |scripts| &scripts.printed[..scripts.printed.len().min(PRINTED_MAX)])
     }
 
-    /// True when scripts have written more than [`World::script_output`] keeps.
+    /// Returns whether scripts have written more than [`World::script_output`] keeps.
     pub fn is_script_output_cut(&self) -> bool {
         self.scripts.as_ref().is_some_and(|scripts| scripts.printed.len() > PRINTED_MAX)
     }
 
-    /// Bounds the scripts that a view calls.
-    pub(super) fn with_view_budget<T>(look: impl FnOnce() -> T) -> T {
-        meter::meter_separately(OPERATIONS_PER_VIEW, look)
+    /// Calls `build_view` with a limit on the operations of the scripts that it runs.
+    pub(super) fn with_view_budget<T>(build_view: impl FnOnce() -> T) -> T {
+        meter::meter_separately(OPERATIONS_PER_VIEW, build_view)
     }
 
     #[inline(never)]
-    pub(super) fn run_metered(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
+    pub(super) fn run_metered(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
         let Some(mut scripts) = self.scripts.take() else { return 0 };
         let start = self.steps;
-        while self.steps - start < most && scripts.halt.is_none() {
+        while self.steps - start < max_steps && scripts.halt.is_none() {
             let arrivals = self.counts.arrived - scripts.arrived_count;
             meter::start(
                 (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.operation_count),
             );
-            // With its scripts taken out, the world steps as any other.
-            let before = self.counts.arrived;
+            // `self.scripts` has been taken, so `run_steps` runs an ordinary step and does not recurse.
+            let arrived_before = self.counts.arrived;
             let stepped = self.run_steps(until, 1, sink) == 1;
             let meter::MeterReading { operations_spent, halt, printed } = meter::stop(self.now);
             self.scripts = None; // an alarm may have scheduled another script
             if self.now != scripts.instant {
                 scripts.instant = self.now;
                 scripts.operation_count = 0;
-                scripts.arrived_count = before;
+                scripts.arrived_count = arrived_before;
             }
             for line in printed.into_iter().take(PRINTED_MAX + 1 - scripts.printed.len()) {
                 Arc::make_mut(&mut scripts.printed).push(line);
@@ -112,11 +113,10 @@ impl World {
             }
         }
         self.scripts = Some(scripts);
-        (self.steps - start).min(most)
+        (self.steps - start).min(max_steps)
     }
 
-    /// The present values of the names of a role, as a script would write them: those of the task that is next or else runs, of the
-    /// first node, and of the first autoscaler's last look. A name without a value is left out.
+    /// Returns the current values of the variables available to a script of `role`, in script syntax. They describe the next task (or else a running one), the first node that is up, and the first autoscaler's last evaluation. Variables without a value are omitted.
     pub fn script_values(&self, role: Role) -> Vec<(&'static str, String)> {
         let script = self
             .active_policies
@@ -127,14 +127,14 @@ impl World {
             .with_names(&self.setup.classes, &self.setup.tenants);
         let task = Self::with_view_budget(|| self.next_item()).map(|item| records::task(&script, &item, item.mark));
         let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node);
-        let shown: Vec<_> = task.into_iter().chain(node).chain(self.script_metrics()).collect();
+        let current_records: Vec<_> = task.into_iter().chain(node).chain(self.script_metrics()).collect();
         let value = |name: &str| match name.split_once('.') {
             None => (name == "now").then(|| records::seconds(self.now.0)),
             Some((_, "turn")) if self.active_policies.policies.queue.script().is_none() => None,
-            Some((of, field)) => shown.iter().find_map(|datum| {
+            Some((record_name, field)) => current_records.iter().find_map(|datum| {
                 let Datum::Record(record, fields) = datum else { return None };
-                let place = record.fields().iter().position(|known| *known == field && record.name() == of)?;
-                fields.get(place).cloned()
+                let index = record.fields().iter().position(|candidate| *candidate == field && record.name() == record_name)?;
+                fields.get(index).cloned()
             }),
         };
         role.names().filter_map(|name| Some((name.name, records::format_field(&value(name.name)?)))).collect()
@@ -143,7 +143,7 @@ impl World {
     fn next_item(&self) -> Option<Item> {
         let first = |queue: &dyn QueueDiscipline| queue.first(self.now, 1).pop();
         let running = || self.workers.iter().find_map(|worker| worker.current_items(self.now).next());
-        let waiting = || self.workers.iter().flat_map(|worker| worker.servers()).find_map(|it| first(&*it.queue));
+        let waiting = || self.workers.iter().flat_map(|worker| worker.servers()).find_map(|server| first(&*server.queue));
         first(&*self.dispatcher().central_queue).or_else(waiting).or_else(running)
     }
 }

@@ -18,60 +18,61 @@ use switchyard_scenario::{Additions, Arrivals, Batch, IoBurst, Policies, Scenari
 
 pub(in crate::world) struct Setup {
     pub until: Time,
-    /// What begins earlier is left out of statistics.
+    /// End of the warm-up. Anything that begins earlier is excluded from statistics.
     pub warm_up_end: Time,
     pub seed: u64,
-    /// How many steps the scenario's script has.
+    /// Number of steps in the scenario's script.
     pub script_steps: usize,
     /// The policies at the start.
     pub policies: Policies,
     pub classes: Vec<String>,
-    /// The first is that of tasks which say none.
+    /// Tenant names. The first is for tasks that name no tenant.
     pub tenants: Vec<String>,
     tenant_ids: BTreeMap<String, TenantId>,
     pub regions: Vec<String>,
-    /// The keys that the scenario names; those that come later are in the world's book alone.
+    /// The task keys that the scenario names. Keys added during the run are only in `World::keys`.
     pub keys: Arc<KeyNames>,
     /// The region of the control plane.
     pub control_region: RegionId,
-    /// Latency added between two regions: `distances[a * regions.len() + b]`.
+    /// Latency added between regions `a` and `b`, at index `a * regions.len() + b`.
     pub region_latencies: Vec<Duration>,
-    /// By region: latitude and longitude.
+    /// Latitude and longitude of each region.
     coordinates: Vec<Option<[f64; 2]>>,
     pub sources: Vec<SourceSetup>,
     /// The I/O bursts of each task that lists some.
     pub bursts: Vec<Vec<IoBurst>>,
     pub services: Vec<ServiceSetup>,
-    /// Which of the tasks written out wait for which.
+    /// The dependency graph of the tasks that the scenario lists explicitly.
     pub graph: Option<Graph>,
-    /// By vertex, its source and its place there; empty without a graph.
+    /// The source index and the index in its `listed_tasks` for each graph vertex. Empty without a graph.
     pub vertices: Vec<(u16, u32)>,
-    /// By vertex, its work.
+    /// The work of each vertex, as predicted if the predictor gives a value.
     pub vertex_work: Vec<Duration>,
-    /// By vertex, what it needs while it runs.
+    /// The resources that each vertex needs while it runs.
     pub vertex_demand: Vec<Resources>,
-    /// By vertex, how long its output takes from one node to another.
+    /// The time to transfer each vertex's output between two nodes.
     pub vertex_fetch_time: Vec<Duration>,
-    /// Thousandths of data that cross between nodes in a second.
+    /// Bandwidth between nodes, in thousandths of a data unit per second.
     pub bandwidth: Option<u64>,
-    /// The mean latency of a message within a region, and the share of messages that is lost.
+    /// The mean latency of a message within a region.
     latency: Duration,
+    /// The fraction of messages that are lost.
     pub loss: f64,
-    /// How long a job may pass up nodes without its input.
+    /// The time for which a job may skip nodes that do not hold its input (delay scheduling).
     pub locality_wait: Duration,
 }
 
 pub(in crate::world) struct SourceSetup {
     pub class: ClassId,
     pub generator: Option<TaskGenerator>,
-    /// Invariant: a source with a generator has one. So has one whose tasks come from calls or from a closed loop.
+    /// The service-time distribution. Invariant: it is present if the source has a generator, or if its tasks come from calls or a closed loop.
     pub service: Option<Sampler>,
-    /// Tasks written out, in the order of their arrival.
+    /// The explicitly listed tasks, in order of arrival.
     pub listed_tasks: Vec<ListedTask>,
     pub attributes: TaskAttributes,
 }
 
-/// How a source draws its tasks.
+/// The parameters with which a source generates random tasks.
 pub(in crate::world) struct TaskGenerator {
     pub arrivals: ArrivalSampler,
     pub keys: Option<KeySampler>,
@@ -80,20 +81,20 @@ pub(in crate::world) struct TaskGenerator {
     pub end: Time,
 }
 
-/// A task written out.
+/// A task that the scenario lists explicitly.
 pub(in crate::world) struct ListedTask {
     pub name: Option<String>,
     pub class: ClassId,
     pub arrival: Time,
     pub work: Duration,
     pub attributes: TaskAttributes,
-    /// Thousandths of data that each task after it needs.
+    /// Size of the output that each dependent task needs, in thousandths of a data unit.
     pub output: u64,
-    /// Its number among all tasks written out, in the order of the scenario.
+    /// The task's index among all listed tasks, in scenario order.
     pub vertex: u32,
 }
 
-/// What a task carries, in the world's units.
+/// The attributes of a task, in the simulation's units.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct TaskAttributes {
     pub priority: i32,
@@ -164,53 +165,53 @@ impl Setup {
         Ok(setup)
     }
 
-    /// The mean time of a message between the regions that are furthest apart.
+    /// Returns the mean latency between the regions that are furthest apart.
     pub fn longest_latency(&self) -> Duration {
         self.latency + self.region_latencies.iter().copied().max().unwrap_or_default()
     }
 
-    /// Latency added between two regions.
+    /// Returns the latency added between two regions.
     #[inline]
     pub fn region_latency(&self, a: RegionId, b: RegionId) -> Duration {
         self.region_latencies[a.index() * self.regions.len() + b.index()]
     }
 
-    /// How far apart two regions are as the crow flies, where the scenario says where they are.
+    /// Returns the great-circle distance between two regions, if the scenario gives their coordinates.
     pub fn kilometres(&self, a: RegionId, b: RegionId) -> Option<f64> {
-        let place = |region: RegionId| self.coordinates.get(region.index()).copied().flatten();
-        Some(central_angle(place(a)?, place(b)?) * EARTH_KM)
+        let coordinates = |region: RegionId| self.coordinates.get(region.index()).copied().flatten();
+        Some(central_angle(coordinates(a)?, coordinates(b)?) * EARTH_KM)
     }
 
-    /// What tasks of a class carry when nothing else is said.
+    /// Returns the default attributes of tasks of `class`.
     pub fn class_attributes(&self, class: ClassId) -> TaskAttributes {
         let source = self.sources.iter().find(|source| source.class == class);
         source.map_or(TaskAttributes::NONE, |source| source.attributes)
     }
 
-    /// The region with this name; unknown ones count as the unnamed one.
+    /// Returns the region called `name`. Unknown names map to the unnamed region.
     pub fn region(&self, name: Option<&str>) -> RegionId {
-        let place = name.and_then(|name| self.regions.iter().position(|known| known == name));
-        RegionId(place.unwrap_or(0) as u16)
+        let index = name.and_then(|name| self.regions.iter().position(|existing| existing == name));
+        RegionId(index.unwrap_or(0) as u16)
     }
 
-    /// `traits` in the world's units, over `defaults`. Tenants must be known by now.
-    pub fn task_attributes(&self, traits: TaskTraits<'_>, defaults: TaskAttributes) -> TaskAttributes {
-        let tenant = traits.tenant.and_then(|name| self.tenant_ids.get(name).copied());
+    /// Converts `overrides` to the simulation's units, taking missing values from `defaults`. Tenants must already be registered.
+    pub fn task_attributes(&self, overrides: TaskTraits<'_>, defaults: TaskAttributes) -> TaskAttributes {
+        let tenant = overrides.tenant.and_then(|name| self.tenant_ids.get(name).copied());
         TaskAttributes {
-            priority: traits.priority.unwrap_or(defaults.priority),
+            priority: overrides.priority.unwrap_or(defaults.priority),
             demand: Resources {
-                cpu: traits.cpu.map_or(defaults.demand.cpu, milli),
-                memory: traits.memory.map_or(defaults.demand.memory, milli),
-                disk: traits.disk.map_or(defaults.demand.disk, milli),
+                cpu: overrides.cpu.map_or(defaults.demand.cpu, milli),
+                memory: overrides.memory.map_or(defaults.demand.memory, milli),
+                disk: overrides.disk.map_or(defaults.demand.disk, milli),
             },
-            deadline: traits.deadline.or(defaults.deadline),
-            estimate: traits.estimate.or(defaults.estimate),
-            weight: traits.weight.unwrap_or(defaults.weight),
-            period: traits.period.or(defaults.period),
-            io: traits.io.map_or(defaults.io, IoPlan::Periodic),
+            deadline: overrides.deadline.or(defaults.deadline),
+            estimate: overrides.estimate.or(defaults.estimate),
+            weight: overrides.weight.unwrap_or(defaults.weight),
+            period: overrides.period.or(defaults.period),
+            io: overrides.io.map_or(defaults.io, IoPlan::Periodic),
             tenant: tenant.unwrap_or(defaults.tenant),
-            region: traits.region.map_or(defaults.region, |name| self.region(Some(name))),
-            key: traits.key.and_then(|name| self.keys.find(name)).unwrap_or(defaults.key),
+            region: overrides.region.map_or(defaults.region, |name| self.region(Some(name))),
+            key: overrides.key.and_then(|name| self.keys.find(name)).unwrap_or(defaults.key),
         }
     }
 
@@ -231,8 +232,8 @@ impl Setup {
         for name in scenario.pools().iter().filter_map(|pool| pool.node.region.as_ref()) {
             intern(&mut self.regions, name);
         }
-        let place = |name: &String| network.places.get(name).map(|place| [place.latitude, place.longitude]);
-        self.coordinates = self.regions.iter().map(place).collect();
+        let coordinates = |name: &String| network.places.get(name).map(|location| [location.latitude, location.longitude]);
+self.coordinates = self.regions.iter().map(coordinates).collect();
         let count = self.regions.len();
         self.control_region = self.region(network.region.as_deref());
         self.region_latencies = vec![Duration::ZERO; count * count];
@@ -245,44 +246,44 @@ impl Setup {
         }
     }
 
-    /// What placement rules may know beforehand of tasks that wait for each other.
+    /// Returns the information about the task graph that placement policies may use in advance.
     pub fn task_graph_info(&self) -> Option<Outline<'_>> {
         let graph = self.graph.as_ref()?;
         Some(Outline { graph, work: &self.vertex_work, demand: &self.vertex_demand, fetch: &self.vertex_fetch_time })
     }
 
-    /// How long so much data takes from one node to another.
+    /// Returns the time to transfer `amount` thousandths of a data unit between two nodes.
     pub fn transfer_time(&self, amount: u64) -> Duration {
         let Some(bandwidth) = self.bandwidth else { return Duration::ZERO };
         Duration((u128::from(amount) * 1_000_000).div_ceil(bandwidth.into()) as u64)
     }
 
-    /// The vertex of a task that is written out, by its source and its place there.
-    pub fn vertex(&self, (source, place): (u16, u32)) -> usize {
-        self.sources[usize::from(source)].listed_tasks[place as usize].vertex as usize
+    /// Returns the graph vertex of the listed task at `index` in `source`.
+    pub fn vertex(&self, (source, index): (u16, u32)) -> usize {
+        self.sources[usize::from(source)].listed_tasks[index as usize].vertex as usize
     }
 
     fn vertex_sources(&self) -> Vec<(u16, u32)> {
         let mut vertices = vec![(0, 0); self.sources.iter().map(|source| source.listed_tasks.len()).sum()];
         for (number, source) in self.sources.iter().enumerate() {
-            for (place, task) in source.listed_tasks.iter().enumerate() {
-                vertices[task.vertex as usize] = (number as u16, place as u32);
+            for (index, task) in source.listed_tasks.iter().enumerate() {
+                vertices[task.vertex as usize] = (number as u16, index as u32);
             }
         }
         vertices
     }
 
-    /// The task written out that is a vertex of the graph, and its class.
+    /// Returns the class and the listed task of a graph vertex.
     pub fn listed_task(&self, vertex: usize) -> (ClassId, &ListedTask) {
-        let (source, place) = self.vertices[vertex];
-        let listed = &self.sources[usize::from(source)].listed_tasks[place as usize];
+        let (source, index) = self.vertices[vertex];
+        let listed = &self.sources[usize::from(source)].listed_tasks[index as usize];
         (listed.class, listed)
     }
 
     fn add_source(&mut self, source: &Source, additions: &Additions) -> Result<SourceSetup, String> {
         let class = ClassId(intern(&mut self.classes, &source.class));
-        for own in source.tasks.iter().filter_map(|task| task.class.as_ref()) {
-            intern(&mut self.classes, own);
+        for class_name in source.tasks.iter().filter_map(|task| task.class.as_ref()) {
+            intern(&mut self.classes, class_name);
         }
         for tenant in std::iter::once(&source.tenant).chain(source.tasks.iter().map(|task| &task.tenant)).flatten() {
             if !self.tenant_ids.contains_key(tenant) {
@@ -298,7 +299,7 @@ impl Setup {
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             attributes.period = attributes.period.or(Some(every));
         }
-        let service = match additions.workload.get(self.sources.len()).and_then(|own| own.service.as_ref()) {
+        let service = match additions.workload.get(self.sources.len()).and_then(|extra| extra.service.as_ref()) {
             Some(time) => Some(time.sampler().map_err(|(_, message)| message)?),
             None => source.service.as_ref().map(Sampler::new).transpose()?,
         };
@@ -314,26 +315,26 @@ impl Setup {
             (None, _) => None,
         };
         let mut plans = BTreeMap::new();
-        for (index, own) in additions.workload.get(self.sources.len()).iter().flat_map(|own| &own.tasks).enumerate() {
-            if !own.io_bursts.is_empty() {
+        for (index, extra) in additions.workload.get(self.sources.len()).iter().flat_map(|extra| &extra.tasks).enumerate() {
+            if !extra.io_bursts.is_empty() {
                 plans.insert(index, IoPlan::Bursts(self.bursts.len()));
-                self.bursts.push(own.io_bursts.clone());
+                self.bursts.push(extra.io_bursts.clone());
             }
         }
         let class_of = |task: &TaskSpec| {
-            let own = task.class.as_ref().and_then(|own| self.classes.iter().position(|known| known == own));
-            own.map_or(class, |place| ClassId(place as u16))
+            let index = task.class.as_ref().and_then(|name| self.classes.iter().position(|existing| existing == name));
+index.map_or(class, |index| ClassId(index as u16))
         };
-        let written = self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
-        let listed_tasks = source.tasks.iter().enumerate().map(|(place, task)| ListedTask {
-            vertex: (written + place) as u32,
+        let first_vertex = self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
+        let listed_tasks = source.tasks.iter().enumerate().map(|(index, task)| ListedTask {
+            vertex: (first_vertex + index) as u32,
             name: task.name.clone(),
             class: class_of(task),
             arrival: task.arrival,
             work: task.work,
             attributes: self.task_attributes(
                 task.traits(),
-                TaskAttributes { io: plans.get(&place).copied().unwrap_or(attributes.io), ..attributes },
+                TaskAttributes { io: plans.get(&index).copied().unwrap_or(attributes.io), ..attributes },
             ),
             output: (task.output * 1_000.0 + 0.5) as u64,
         });
@@ -344,7 +345,7 @@ impl Setup {
 }
 
 impl TaskAttributes {
-    /// What a predictor sees of a task.
+    /// Returns the task's features that a work predictor may use.
     pub fn features(&self, class: ClassId) -> Features {
         let Self { tenant, estimate, priority, demand, .. } = *self;
         Features { class, tenant, estimate, priority, demand }
@@ -364,15 +365,15 @@ impl TaskAttributes {
     };
 }
 
-/// An amount in thousandths.
+/// Converts `amount` to thousandths, rounding to the nearest.
 pub(in crate::world) fn milli(amount: f64) -> u32 {
     (amount * 1_000.0 + 0.5) as u32
 }
 
 fn intern(names: &mut Vec<String>, name: &str) -> u16 {
-    let place = names.iter().position(|known| known == name).unwrap_or_else(|| {
+    let index = names.iter().position(|existing| existing == name).unwrap_or_else(|| {
         names.push(name.to_owned());
         names.len() - 1
     });
-    place as u16
+    index as u16
 }

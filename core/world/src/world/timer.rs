@@ -6,7 +6,7 @@ use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, RequestId, TaskId};
 use switchyard_trace::trace::AnySink;
 
-/// Something that is due at a moment.
+/// An entry of the event queue. Each variant describes what happens when it fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Timer {
     /// A source's next task arrives.
@@ -18,17 +18,17 @@ pub(super) enum Timer {
     },
     /// A message between control nodes arrives, or is lost.
     Packet(u32),
-    /// A slow control node is done with what it is at.
+    /// A slow control node finishes processing its current inbox entry.
     InboxDone(ReplicaId),
     /// A control node's disk has made something durable.
     Synced(ReplicaId),
     /// A control node asks its peers again for a corrupted entry.
     Repair(ReplicaId),
-    /// A leader is offered again what it refused.
+    /// The proposals that a leader refused are submitted to it again.
     RetryDrafts(ReplicaId),
-    /// The operator looks how far a change of members has come.
+    /// The operator checks the progress of a membership change.
     MembershipOperator,
-    /// The gateway has no answer yet to what it asked for.
+    /// A request of the gateway times out without an answer.
     GatewayTimeout(u8, u32),
     /// No leader acknowledged what a worker reported.
     ResendReports(NodeId),
@@ -44,7 +44,7 @@ pub(super) enum Timer {
     TaskStop {
         node: NodeId,
         task: TaskId,
-        /// Its low byte: a timer has eight bytes.
+        /// The low byte of the attempt number, so that a `Timer` fits in eight bytes.
         attempt: u8,
     },
     /// The I/O of a task is done.
@@ -57,31 +57,31 @@ pub(super) enum Timer {
         control: ReplicaId,
         task: TaskId,
     },
-    /// A server's queue changes its order by itself.
+    /// A server's queue boosts the priorities of its tasks.
     Boost(ServerId),
-    /// So does the central queue.
+    /// The central queue boosts the priorities of its tasks.
     BoostCentral(ReplicaId),
-    /// Something happens to a container on a worker.
+    /// A container's next lifecycle step or health check is due.
     Container {
         node: NodeId,
         container: ContainerId,
     },
-    /// A worker says that it is alive.
+    /// A worker sends a heartbeat.
     Heartbeat(NodeId),
-    /// The detector of a control node looks at how long a worker has been silent.
+    /// A control node's failure detector checks how long a worker has been silent.
     Suspect {
         control: ReplicaId,
         node: NodeId,
     },
-    /// Containers have been bound to a lost worker for long enough.
+    /// The eviction delay of the containers on a lost worker ends.
     Evict {
         control: ReplicaId,
         node: NodeId,
     },
-    /// The probe writes.
+    /// The probe client, which measures the control plane, sends a write.
     Probe,
-    // Those of `resilience`. An enum within this one would make every timer larger.
-    /// A client of a closed loop has thought enough.
+    // Timers of the `resilience` module. A nested enum would make every timer larger.
+    /// The think time of a closed-loop client ends.
     ThinkEnd(u16, u32),
     /// The next attempt at a request.
     Attempt(RequestId),
@@ -91,7 +91,7 @@ pub(super) enum Timer {
     Patience(TaskId),
     /// A reply has reached its client.
     Answer(TaskId),
-    /// The gateway has held a task back for long enough.
+    /// The admission delay of a task at the gateway ends.
     GatewayRelease(TaskId),
     /// A task's work is done, and it calls the next layer.
     CallNextLayer(TaskId),
@@ -99,19 +99,19 @@ pub(super) enum Timer {
     Expire(NodeId, TaskId),
     /// Half a period of the detector is over.
     Detect,
-    /// A message between members arrives.
+    /// A message of the membership protocol arrives.
     Datagram(u32),
     Heal,
     Alarm(u16),
-    /// A unit may fail.
+    /// A unit of a redundant service may fail.
     UnitFailure(NodeId),
     Repaired(NodeId),
     Takeover(NodeId),
-    /// A failure domain fails, or is mended.
+    /// A failure domain fails or is repaired.
     FailureDomain(u16),
     Action(u32),
-    // Those of `elastic`.
-    /// The horizontal autoscaler at this place looks.
+    // Timers of the `elastic` module.
+    /// The horizontal autoscaler with this index evaluates its metrics.
     ScaleService(u16),
     ScaleNodes,
     /// A node that was ordered has started.
@@ -122,10 +122,10 @@ pub(super) enum Timer {
     /// A node has received the whole of a shard.
     ShardCopied(NodeId),
     SampleTrend,
-    // Those of `batch`.
-    /// The next stage of the job at this place begins.
+    // Timers of the `batch` module.
+    /// The next stage of the job with this index begins.
     BeginStage(u16),
-    /// The batch scheduler looks again.
+    /// The batch scheduler runs again.
     Reschedule,
     Speculate,
 }
@@ -133,7 +133,7 @@ pub(super) enum Timer {
 const _: () = assert!(size_of::<Timer>() == 8);
 
 impl World {
-    #[inline(always)] // the loop and its one switch
+    #[inline(always)] // Keeps this `match` inside the main event loop.
     pub(super) fn on_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
             Timer::Arrival(source) => self.on_arrival(source, sink),

@@ -1,14 +1,14 @@
-//! Read models of the world for pages, reports and sentences about a run.
+//! Read-only views of the world for the web page, reports and predicates about a run.
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `summary` | the whole at one moment |
+//! | `summary` | a snapshot of the whole world |
 //! | `control` | control nodes |
-//! | `log` | the log of one of them, in memory and on its disk |
+//! | `log` | the log of one control node, in memory and on its disk |
 //! | `containers` | services and their containers |
-//! | `reservations` | who holds room, and reservations |
-//! | `facts` | single figures by name |
-//! | `animation` | messages on their way |
+//! | `reservations` | the resources that tenants hold, and reservations |
+//! | `facts` | single metrics by name |
+//! | `animation` | messages in flight |
 //! | `queue_state` | keys, slices and waits of single tasks |
 
 pub(super) mod summary;

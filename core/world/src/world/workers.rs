@@ -2,7 +2,7 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `worker` | a machine, and what it hears from the control plane |
+//! | `worker` | a machine, and its handling of messages from the control plane |
 //! | `server` | a queue with its processors |
 //! | `replica` | the server of a container, and its share of the processors |
 //! | `run` | starts, slices and ends of tasks |
@@ -11,9 +11,9 @@
 //! | `io` | tasks that wait for an I/O |
 //! | `processor_sharing` | all tasks at once, each slower |
 //! | `agent` | containers on a worker: pulls, starts, health checks, restarts |
-//! | `colocation` | tasks that lose their room to containers |
+//! | `colocation` | tasks that are displaced by containers |
 //! | `reports` | results that are repeated until a leader has recorded them |
-//! | `results` | those results on its disk |
+//! | `results` | the results stored on a worker's disk |
 
 pub(super) mod worker;
 pub(super) mod server;

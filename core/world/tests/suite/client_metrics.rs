@@ -8,89 +8,89 @@ use switchyard_world::world::World;
 /// The first request arrives at 100 ms.
 const TEN_A_SECOND: &str = "arrivals: {deterministic: {every: 100ms}}";
 
-fn config(keys: &str) -> RunConfig {
-    RunConfig::parse(&format!("{{version: 1, until: 20s, {}}}", keys.replace("TEN_A_SECOND", TEN_A_SECOND))).unwrap()
+fn config(yaml: &str) -> RunConfig {
+    RunConfig::parse(&format!("{{version: 1, until: 20s, {}}}", yaml.replace("TEN_A_SECOND", TEN_A_SECOND))).unwrap()
 }
 
-fn run(keys: &str) -> World {
-    let mut world = World::from_config(&config(keys)).unwrap();
+fn run(yaml: &str) -> World {
+    let mut world = World::from_config(&config(yaml)).unwrap();
     world.run(Time::NEVER, &mut ());
     world
 }
 
 #[track_caller]
-fn assert_metric(keys: &str, name: &str, expected: f64) {
-    let world = run(keys);
+fn assert_metric(yaml: &str, name: &str, expected: f64) {
+    let world = run(yaml);
     let value = measured(&world.view(), &world, name);
-    assert!(value.is_some_and(|value| (value - expected).abs() < 1e-9), "{name} is {value:?}, not {expected}: {keys}");
+    assert!(value.is_some_and(|value| (value - expected).abs() < 1e-9), "{name} is {value:?}, not {expected}: {yaml}");
 }
 
 /// The first request is 1 s old in the second from 1 to 2 s.
 #[test]
 fn a_deadlock_is_an_outage_without_successes() {
     for system in ["", "policies: {binding: late},", "network: {latency: 1ms},", "control: raft,"] {
-        let keys = format!(
+        let yaml = format!(
             "{system} nodes: [{{}}], workload: [{{class: api, service: 10ms}},
             {{class: page, TEN_A_SECOND, service: 10ms, calls: api, holds_worker: true}}]"
         );
-        assert_metric(&keys, "clients.success", 0.0);
-        assert_metric(&keys, "clients.outage", 19.0);
+        assert_metric(&yaml, "clients.success", 0.0);
+        assert_metric(&yaml, "clients.outage", 19.0);
     }
 }
 
 /// The healthy class has 199 answers, and the 190 pages that began by 19 s have stalled.
 #[test]
 fn a_deadlock_across_two_nodes_is_found_beside_a_healthy_tier() {
-    let keys = "nodes: [{count: 3}], workload: [{class: healthy, TEN_A_SECOND, service: 10ms, nodes: [w3]},
+    let yaml = "nodes: [{count: 3}], workload: [{class: healthy, TEN_A_SECOND, service: 10ms, nodes: [w3]},
         {class: page, TEN_A_SECOND, service: 10ms, nodes: [w1], calls: api, holds_worker: true},
         {class: api, service: 10ms, nodes: [w2], calls: callback, holds_worker: true},
         {class: callback, service: 10ms, nodes: [w1]}]";
-    assert_metric(keys, "clients.success", 199.0 / 389.0);
-    assert_metric(keys, "clients.outage", 19.0);
+    assert_metric(yaml, "clients.success", 199.0 / 389.0);
+    assert_metric(yaml, "clients.outage", 19.0);
 }
 
 #[test]
 fn requests_stall_behind_a_thread_that_waits_for_a_paused_database() {
-    let keys = "nodes: [{count: 2}], script: [{at: 10.05s, pause: w2}], workload: [
+    let yaml = "nodes: [{count: 2}], script: [{at: 10.05s, pause: w2}], workload: [
         {class: page, TEN_A_SECOND, service: 10ms, nodes: [w1], calls: query, holds_worker: true},
         {class: query, service: 10ms, nodes: [w2]}]";
-    assert_metric(keys, "clients.success", 100.0 / 190.0);
+    assert_metric(yaml, "clients.success", 100.0 / 190.0);
 }
 
 /// Threads wait for seconds here, but every call can end.
 #[test]
 fn a_chain_of_slow_calls_is_not_a_deadlock() {
     for seed in 0..30 {
-        let keys = format!(
+        let yaml = format!(
             "seed: {seed}, nodes: [{{count: 2, cpu: 2}}, {{}}], network: {{latency: {{exponential: {{mean: 50ms}}}}}},
             workload: [{{class: page, clients: 9, think: 1ms, service: 1ms, nodes: [w1], calls: api, holds_worker: true}},
             {{class: api, service: 1ms, nodes: [w2], calls: [query, query], holds_worker: true}},
             {{class: query, service: {{exponential: {{mean: 500ms}}}}, nodes: [w3]}}]"
         );
-        assert_metric(&keys, "clients.outage", 0.0);
-        assert_metric(&keys, "clients.success", 1.0);
+        assert_metric(&yaml, "clients.outage", 0.0);
+        assert_metric(&yaml, "clients.success", 1.0);
     }
 }
 
-/// Of the 190 requests that began by 19 s, 99 are answered, 1 runs and 90 are queued.
+/// The 190 requests that began by 19 s are 99 answered, 1 running and 90 queued.
 #[test]
 fn a_tier_at_twice_its_capacity_succeeds_half_of_the_time() {
-    for keys in [
+    for yaml in [
         "nodes: [{}], workload: [{TEN_A_SECOND, service: 200ms, timeout: 1h}]",
         "nodes: [{}], policies: {binding: late}, workload: [{TEN_A_SECOND, service: 200ms, timeout: 1h}]",
         "nodes: [{count: 2}], workload: [{TEN_A_SECOND, service: 1ms, nodes: [w1], calls: query},
             {class: query, service: 200ms, nodes: [w2]}]",
     ] {
-        assert_metric(keys, "clients.success", 99.0 / 189.0);
+        assert_metric(yaml, "clients.success", 99.0 / 189.0);
     }
 }
 
 #[test]
 fn requests_that_share_an_overloaded_processor_are_a_backlog() {
-    let keys =
+    let yaml =
         "nodes: [{}], policies: {queue: processor_sharing}, workload: [{TEN_A_SECOND, service: 200ms, timeout: 1h}]";
-    let answered = run(keys).metrics().clients().unwrap().answered;
-    assert_metric(keys, "clients.success", answered as f64 / 190.0);
+    let answered = run(yaml).metrics().clients().unwrap().answered;
+    assert_metric(yaml, "clients.success", answered as f64 / 190.0);
 }
 
 #[test]
@@ -105,33 +105,33 @@ fn requests_in_flight_in_a_stable_system_are_not_failures() {
 /// All requests of the first 5 s fail. The 100 from 10 to 19.9 s are answered.
 #[test]
 fn the_warm_up_is_left_out_of_the_rates() {
-    let keys = "warm_up: 10s, nodes: [{}], workload: [{TEN_A_SECOND, service: 10ms}],
+    let yaml = "warm_up: 10s, nodes: [{}], workload: [{TEN_A_SECOND, service: 10ms}],
         errors: {rate: 1}, script: [{at: 5.05s, set_errors: {rate: 0}}]";
-    assert_metric(keys, "clients.goodput", 10.0);
-    assert_metric(keys, "clients.success", 1.0);
-    assert_metric(keys, "clients.outage", 0.0);
-    assert_metric(keys, "clients.failed", 50.0);
+    assert_metric(yaml, "clients.goodput", 10.0);
+    assert_metric(yaml, "clients.success", 1.0);
+    assert_metric(yaml, "clients.outage", 0.0);
+    assert_metric(yaml, "clients.failed", 50.0);
 }
 
 #[test]
 fn an_outage_that_begins_in_the_warm_up_counts_after_it() {
-    let keys =
+    let yaml =
         "warm_up: 10s, nodes: [{}], workload: [{clients: 2, think: 1s, service: 10ms}], script: [{at: 3s, pause: w1}]";
-    assert_metric(keys, "clients.outage", 10.0);
-    assert_metric(keys, "clients.success", 0.0);
+    assert_metric(yaml, "clients.outage", 10.0);
+    assert_metric(yaml, "clients.success", 0.0);
 }
 
 #[test]
 fn a_missing_or_infinite_value_meets_no_goal() {
-    for keys in [
+    for yaml in [
         "nodes: [{}], workload: [{tasks: [{work: 1h}], timeout: 2h}], expect: {clients.success: {min: 99%},
             clients.outage: 0, clients.time_since_outage: {min: 5s}, 'clients.latency.p99 < 1s': 1, 'all.wait.mean < 1s': 1}",
         "nodes: [{}], workload: [{tasks: [{work: 1h}], timeout: 1s}], expect: {requests.latency.max: {min: 1s}}",
         "nodes: [], control: raft, compare: {}, script: [{at: 0s, crash: n1}, {at: 0s, crash: n2}],
             expect: {probe.messages: {max: 9}, probe.round_trips: {max: 2}}",
     ] {
-        let world = run(keys);
-        let mut met = claims(&config(keys).scenario, &world.view(), &world);
+        let world = run(yaml);
+        let mut met = claims(&config(yaml).scenario, &world.view(), &world);
         met.retain(|claim| claim.is_met());
         assert_eq!(met, []);
     }

@@ -1,4 +1,4 @@
-//! Tests of nodes and the containers on them: lost nodes, daemons, what is counted, and clusters that run already.
+//! Tests of nodes and their containers: lost nodes, daemons, limits on containers and devices, and clusters that start out running.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -15,17 +15,17 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/// On which node each container is.
-fn places(view: &View) -> BTreeMap<&str, &str> {
+/// Returns the name of each container's node, keyed by container name.
+/*>>container_nodes*/ fn places(view: &View) -> BTreeMap<&str, &str> {
     let name = |node: Option<switchyard_base::ids::NodeId>| node.map_or("", |node| &view.workers[node.index()].name);
     view.containers.iter().map(|container| (&*container.name, name(container.node))).collect()
 }
 
-fn times(trace: &Trace, is: impl Fn(&EventKind) -> bool) -> Vec<f64> {
-    trace.iter().filter(|event| is(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+/*>>event_times*/ fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
+    trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
 }
 
-const LOSS: &str = "
+/*>>NODE_LOSS_SCENARIO*/ const LOSS: &str = "
 nodes: [{count: 3, cpu: 2}]
 policies: {detect: {heartbeat: 10s, timeout: 50s}}
 services:
@@ -39,13 +39,13 @@ fn containers_of_a_lost_node_are_replaced_after_their_delay() {
         let text = |until: u32| format!("{LOSS}{control}until: {until}s\nscript: [{{at: 60s, crash: w1}}]\n");
         let (world, trace) = run(&text(300));
         let view = world.view();
-        assert_eq!(view.services.iter().map(|it| (it.containers, it.ready)).collect::<Vec<_>>(), [(3, 2), (1, 0)]);
+        assert_eq!(view.services.iter().map(|service| (service.containers, service.ready)).collect::<Vec<_>>(), [(3, 2), (1, 0)]);
         let lost = view.containers.iter().filter(|container| container.status == ContainerStatus::Lost);
         assert_eq!(lost.count(), 2);
         let down = times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
         let (world, trace) = run(&text(500));
         let view = world.view();
-        assert_eq!(view.services.iter().map(|it| (it.containers, it.ready)).collect::<Vec<_>>(), [(3, 3), (1, 0)]);
+        assert_eq!(view.services.iter().map(|service| (service.containers, service.ready)).collect::<Vec<_>>(), [(3, 3), (1, 0)]);
         let moved = times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
         assert_eq!(moved.len(), 1);
         assert!((moved[0] - down - 300.0).abs() < 0.1, "{moved:?} {down}");
@@ -54,7 +54,7 @@ fn containers_of_a_lost_node_are_replaced_after_their_delay() {
 }
 
 #[test]
-fn containers_of_a_node_that_comes_back_in_time_go_on() {
+fn containers_stay_on_a_node_that_returns_before_eviction() {
     for (script, starts) in [
         ("{at: 60s, pause: w1}, {at: 200s, resume: w1}", 4),
         // A node that was started again begins its containers anew, and they stay where they are.
@@ -64,17 +64,17 @@ fn containers_of_a_node_that_comes_back_in_time_go_on() {
         for control in ["", "control: raft\n"] {
             let (world, trace) = run(&format!("{LOSS}{control}until: 900s\nscript: [{script}]\n"));
             let view = world.view();
-            assert_eq!(view.services.iter().map(|it| it.ready).collect::<Vec<_>>(), [3, 1], "{script} {control}");
+            assert_eq!(view.services.iter().map(|service| service.ready).collect::<Vec<_>>(), [3, 1], "{script} {control}");
             assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. })), [0.0; 0]);
             assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(), starts);
-            let places = places(&view);
-            assert_eq!(["web-1", "web-2", "web-3", "bare-1"].map(|name| places[name]), ["w1", "w2", "w3", "w1"]);
+            let placements = places(&view);
+            assert_eq!(["web-1", "web-2", "web-3", "bare-1"].map(|name| placements[name]), ["w1", "w2", "w3", "w1"]);
         }
     }
 }
 
 #[test]
-fn a_new_leader_goes_on_counting() {
+fn eviction_delay_continues_across_a_leader_change() {
     let script = "script: [{at: 60s, crash: w1}, {at: 200s, crash: leader}]\n";
     let (world, trace) = run(&format!("{LOSS}control: raft\nuntil: 600s\n{script}"));
     let down = times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
@@ -99,13 +99,13 @@ fn a_daemon_has_one_container_on_each_node_that_takes_it() {
     assert_eq!(view.services[0].desired, 2);
     assert_eq!(view.services[0].ready, 2);
     assert_eq!(view.services[1].ready, 2);
-    let places = places(&view);
-    assert_eq!(places["agent-1"], "a");
-    assert_eq!(places["agent-2"], "b");
-    for (what, ready) in [("tolerations: [{operator: exists}]", 3), ("node_selector: {disk: ssd}", 1)] {
-        let (world, _) = run(&DAEMON.replace("eviction_delay: 0", what));
-        assert_eq!(world.view().services[0].desired, ready, "{what}");
-        assert_eq!(world.view().services[0].ready, ready, "{what}");
+    let placements = places(&view);
+    assert_eq!(placements["agent-1"], "a");
+    assert_eq!(placements["agent-2"], "b");
+    for (setting, ready) in [("tolerations: [{operator: exists}]", 3), ("node_selector: {disk: ssd}", 1)] {
+        let (world, _) = run(&DAEMON.replace("eviction_delay: 0", setting));
+        assert_eq!(world.view().services[0].desired, ready, "{setting}");
+        assert_eq!(world.view().services[0].ready, ready, "{setting}");
     }
 }
 
@@ -115,10 +115,10 @@ fn a_daemon_follows_the_nodes_and_is_left_alone_by_a_drain() {
     for control in ["", "control: raft\n"] {
         let (world, trace) = run(&format!("{DAEMON}{control}{script}"));
         let view = world.view();
-        let places = places(&view);
-        assert_eq!(places.iter().filter(|(name, _)| name.starts_with("agent")).count(), 2, "{places:?}");
-        assert_eq!(places["agent-1"], "a");
-        assert_eq!(places["agent-4"], "d");
+        let placements = places(&view);
+        assert_eq!(placements.iter().filter(|(name, _)| name.starts_with("agent")).count(), 2, "{placements:?}");
+        assert_eq!(placements["agent-1"], "a");
+        assert_eq!(placements["agent-4"], "d");
         assert_eq!(view.services[0].desired, 2);
         assert_eq!(view.services[0].ready, 2);
         assert_eq!(view.services[1].ready, 2);
@@ -133,20 +133,20 @@ fn a_daemon_is_updated_one_node_at_a_time() {
         update: {surge: 0, unavailable: 1}}]\nscript: [{at: 10s, update: {service: agent, image: two}}]\n";
     let scenario = Scenario::parse(&format!("version: 1\n{nodes}{agent}")).unwrap();
     let mut world = World::new(&scenario).unwrap();
-    let mut fewest = u16::MAX;
+    let mut min_ready = u16::MAX;
     while world.step(&mut ()) {
         if world.now().as_secs_f64() >= 9.0 && world.next_time() != Some(world.now()) {
-            fewest = fewest.min(world.view().services[0].ready);
+            min_ready = min_ready.min(world.view().services[0].ready);
         }
     }
     let agent = &world.view().services[0];
-    assert_eq!(fewest, 4);
+    assert_eq!(min_ready, 4);
     assert_eq!(agent.ready, 5);
     assert_eq!(agent.updated, 5);
 }
 
 #[test]
-fn one_that_does_not_preempt_waits_and_puts_no_other_out() {
+fn high_priority_service_evicts_others_only_if_it_preempts() {
     for (preempts, ready) in [("true", [0, 1]), ("false", [1, 0])] {
         let (world, _) = run(&format!(
             "nodes: [{{cpu: 1}}]\nuntil: 100s\nservices:\n- {{name: low, requests: {{cpu: 1}}}}\n\
@@ -171,12 +171,12 @@ services:
 ");
     let view = world.view();
     assert_eq!(view.services.iter().map(|service| service.ready).collect::<Vec<_>>(), [3, 2, 0]);
-    assert!(view.containers.iter().all(|it| !it.name.starts_with("train")
-        || [None, Some("b")].contains(&it.node.map(|node| &*view.workers[node.index()].name))));
+    assert!(view.containers.iter().all(|container| !container.name.starts_with("train")
+        || [None, Some("b")].contains(&container.node.map(|node| &*view.workers[node.index()].name))));
 }
 
 #[test]
-fn a_cluster_that_runs_goes_on_as_it_is() {
+fn initially_placed_containers_keep_running() {
     for control in ["", "control: raft\n"] {
         let (world, trace) = run(&format!(
             "nodes: [{{name: a, cpu: 3}}, {{name: b, cpu: 3}}]\nuntil: 100s\n{control}services:\n\
@@ -185,16 +185,16 @@ fn a_cluster_that_runs_goes_on_as_it_is() {
              - {{name: job, kind: job, work: 20s, placed_on: [a], depends_on: {{web: healthy}}}}\n"
         ));
         let view = world.view();
-        let places = places(&view);
-        assert_eq!(places["web-1"], "b");
-        assert_eq!(places["web-2"], "b");
-        assert_eq!(places["agent-2"], "b");
-        assert_eq!(places["job-1"], "a");
+        let placements = places(&view);
+        assert_eq!(placements["web-1"], "b");
+        assert_eq!(placements["web-2"], "b");
+        assert_eq!(placements["agent-2"], "b");
+        assert_eq!(placements["job-1"], "a");
         assert_eq!(
-            view.services.iter().map(|it| (it.ready, it.completed)).collect::<Vec<_>>(),
+            view.services.iter().map(|service| (service.ready, service.completed)).collect::<Vec<_>>(),
             [(4, 0), (2, 0), (0, 1)]
         );
-        // Those that were there are not started again; one more is made and one finds its node.
+        // Containers that were already running are not started again, so only the other three start.
         assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(), 3);
         let done = times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. }));
         assert_eq!(done, [20.0]);
@@ -210,12 +210,12 @@ fn versions_are_spread_apart_from_each_other() {
              script: [{{at: 10s, update: {{service: web, image: two}}}}]\n"
         )
     };
-    // Each node has one of the old ones, so none of the new ones finds a node, unless only its own version counts.
+    // Each node has an old replica, so no new replica finds a node unless the anti-affinity applies only within a version.
     assert_eq!(run(&text("")).0.view().services[0].ready, 2);
     assert_eq!(run(&text("")).0.view().services[0].updated, 2);
-    let own = run(&text(", match_label_keys: [pod-template-hash]")).0.view();
-    assert!((own.services[0].ready, own.services[0].updated, own.services[0].containers) == (2, 2, 2));
-    assert_eq!(places(&own).into_values().collect::<std::collections::BTreeSet<_>>().len(), 2);
+    let view = run(&text(", match_label_keys: [pod-template-hash]")).0.view();
+    assert!((view.services[0].ready, view.services[0].updated, view.services[0].containers) == (2, 2, 2));
+    assert_eq!(places(&view).into_values().collect::<std::collections::BTreeSet<_>>().len(), 2);
 }
 
 #[test]

@@ -1,12 +1,12 @@
-//! Features together, in scenarios that are small enough to work out on paper. Each comment has the calculation.
+//! Tests of combined features, in scenarios that are small enough to work out on paper. Each comment has the calculation.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_world::expect::{claims, figure};
 use switchyard_world::world::World;
 
-/// Lets `web` serve the class `a`, without any scaling within a test.
-const SERVED: &str = "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";
+/// A scenario fragment that lets `web` serve the class `a`, without any scaling within a test.
+/*>>WEB_SERVES_CLASS_A*/ const SERVED: &str = "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";
 
 fn run(parts: &[&str]) -> (Scenario, World) {
     let scenario = Scenario::parse(&format!("{{version: 1, {}}}", parts.concat())).unwrap();
@@ -54,7 +54,7 @@ fn context_switches_in_a_replica_on_a_slow_node() {
 
 /// Each replica runs 1 request and lets 1 wait. The plain task has a queue of its own.
 #[test]
-fn each_replica_on_a_node_has_its_own_waiting_room() {
+fn queue_limit_applies_to_each_replica_separately() {
     let text = "until: 10s, nodes: [{cpu: 3}], services: [{name: web, replicas: 2, requests: {cpu: 1}}],
         policies: {queue_limit: 1, client: {timeout: 5s}},
         workload: [{class: a, tasks: [{arrival: 1s, work: 1s}]}, {class: b, tasks: [{arrival: 1.5s, work: 1s}]}],
@@ -84,7 +84,7 @@ fn a_hung_container_is_an_outage_for_clients_that_never_give_up() {
     check(&[SERVED, text], &[("clients.failed", 0.0), ("clients.outage", 19.0), ("clients.success", 100.0 / 290.0)]);
 }
 
-/// It runs from 1 to 3 s. The container is started again at 5 s and ready at 6 s, and all 4 s of work follow.
+/// The request runs from 1 to 3 s. The container is restarted at 5 s and ready at 6 s, and all 4 s of work follow.
 #[test]
 fn a_request_begins_anew_after_a_crash_a_backoff_and_a_start_up() {
     let text = "until: 20s, nodes: [{}], workload: [{class: a, tasks: [{arrival: 1s, work: 4s}]}],
@@ -92,7 +92,7 @@ fn a_request_begins_anew_after_a_crash_a_backoff_and_a_start_up() {
     check(&[SERVED, text], &[("all.turnaround.max", 9.0), ("all.wait.max", 3.0)]);
 }
 
-/// The first runs from 0 to 1 and from 4 to 5 s. The second waits for those 2 s, and ends at 6 s.
+/// The first request runs from 0 to 1 and from 4 to 5 s. The second waits for those 2 s, and ends at 6 s.
 #[test]
 fn a_request_returns_from_io_and_preempts_another() {
     let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}}],
@@ -110,7 +110,7 @@ fn tasks_of_two_widths_take_turns_and_a_removed_node_counts_for_its_time() {
     check(&[text], &[("workers.w1.finished", 6.0), ("workers.w3.finished", 2.0), ("utilisation", 2.4 / 110.0)]);
 }
 
-/// The budget blocks the drains. The replica that goes finishes 1 request and hands 1 over, so they take 2, 2, 4 and 6 s.
+/// The disruption budget blocks the drains. The removed replica finishes 1 request and hands 1 over, so the requests take 2, 2, 4 and 6 s.
 #[test]
 fn a_replica_that_is_scaled_away_hands_its_queue_to_one_on_a_cordoned_node() {
     let text = "until: 10s, nodes: [{count: 2}], workload: [{class: a, tasks: [{arrival: 1s, work: 2s}]}],
@@ -138,7 +138,7 @@ fn weights_hold_in_a_tier_before_a_slow_database() {
     check(&[text], &[("workers.w1.finished", 6.0), ("clients.latency.max", 0.4), ("workers.db.utilisation", 0.16)]);
 }
 
-/// It loses 1 s on `w1`, then takes 4 s and 1 s of I/O on `w2`. The nodes exist for 1 and 10 s.
+/// The task loses 1 s of work on `w1`, then takes 4 s and 1 s of I/O on `w2`. The nodes exist for 1 and 10 s.
 #[test]
 fn a_task_with_io_begins_anew_when_its_node_is_removed() {
     let text = "until: 10s, nodes: [{count: 2}], script: [{at: 1s, remove_node: w1}],
@@ -191,7 +191,7 @@ fn a_context_switch_costs_a_deadline_under_late_binding() {
     check(&[text], &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_waiting", 0.35), ("utilisation", 0.3)]);
 }
 
-/// After a pause of 2 s it would end at 5 s. At 4.5 s it is open and 0.5 s overdue.
+/// After a pause of 2 s the request would end at 5 s. At 4.5 s it is open and 0.5 s overdue.
 #[test]
 fn a_paused_replica_has_an_overdue_request_at_the_end() {
     let text = "until: 4.5s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
@@ -245,7 +245,7 @@ fn a_control_plane_that_never_answers_is_out_for_the_whole_run() {
 }
 
 #[test]
-fn a_statistic_of_no_task_meets_no_bound() {
+fn statistics_without_samples_fail_their_expectations() {
     let text = "until: 1s, nodes: [{}], policies: {client: {}}, workload: [{class: a, tasks: [{work: 2s}]}],
         expect: {makespan: {max: 9}, classes.a.wait.p99: {max: 9}, clients.latency.max: {max: 9}, tasks.completed: 0}";
     let (scenario, world) = run(&[text]);

@@ -1,5 +1,4 @@
-//! What must hold of every discipline of the table, whatever its rule: it does all that comes, under both bindings, on
-//! several nodes, behind a placement rule, when it comes into force in the middle of a run, and when leaders change.
+//! Properties that every queue discipline must have: it completes all tasks under early and late binding, on several nodes, with a placement policy, when it is activated in the middle of a run, and when the leader changes.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -20,11 +19,11 @@ fn run(text: &str) -> (View, Trace) {
     (world.view(), trace)
 }
 
-fn keys() -> impl Iterator<Item = &'static str> {
+/*>>discipline_keys*/ fn keys() -> impl Iterator<Item = &'static str> {
     Queue::TABLE.iter().map(|entry| entry.key)
 }
 
-/// Bars of the Gantt chart: task, start, end; bars of one task that touch are one.
+/// Returns the bars of the Gantt chart as `(task, start, end)`. Adjacent bars of one task are merged.
 fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
     let mut bars: Vec<(u32, u64, u64)> = Vec::new();
     let mut running = BTreeMap::new();
@@ -36,7 +35,7 @@ fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
             EventKind::TaskFinished { task, .. } | EventKind::TaskPreempted { task, .. } => {
                 let start = running.remove(&task).unwrap();
                 match bars.last_mut() {
-                    Some(last) if last.0 == task.0 && last.2 == start => last.2 = event.at.0,
+                    Some((last_task, _, end)) if *last_task == task.0 && *end == start => *end = event.at.0,
                     _ => bars.push((task.0, start, event.at.0)),
                 }
             }
@@ -46,10 +45,10 @@ fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
     bars
 }
 
-/// Tasks of all kinds, up to so many processors each.
+/// Returns the YAML of `count` random tasks that need up to `processors` processors each.
 fn tasks(rng: &mut Rng, count: u64, processors: u64) -> String {
     let mut task = |at: u64| {
-        let mut up_to = |most: u64| rng.below(most) + 1;
+        let mut up_to = |max: u64| rng.below(max) + 1;
         format!(
             "      - {{arrival: {at}s, work: {}s, cpu: {}, priority: {}, deadline: {}s, period: {}s, weight: {}, tenant: t{}}}\n",
             up_to(5),
@@ -61,11 +60,11 @@ fn tasks(rng: &mut Rng, count: u64, processors: u64) -> String {
             up_to(3)
         )
     };
-    (0..count).map(|place| task(place * 2 % 31)).collect()
+    (0..count).map(|index| task(index * 2 % 31)).collect()
 }
 
 #[test]
-fn one_worker_runs_alike_under_both_bindings() {
+fn single_worker_schedule_is_the_same_under_early_and_late_binding() {
     let mut rng = Rng::stream(5, "bindings");
     for key in [
         "fcfs",
@@ -94,30 +93,30 @@ fn one_worker_runs_alike_under_both_bindings() {
 }
 
 #[test]
-fn several_nodes_do_all_that_comes() {
+fn every_discipline_completes_all_tasks_on_several_nodes() {
     let mut rng = Rng::stream(6, "nodes");
     for key in keys() {
-        for (binding, more) in
+        for (binding, extra_policies) in
             [("early", ""), ("late", ""), ("late", ", place: best_fit"), ("late", ", predict: estimate")]
         {
             let tasks = tasks(&mut rng, 40, 3);
             let (view, _) = run(&format!(
-                "version: 1\nuntil: 1h\nnodes: [{{cpu: 3}}, {{cpu: 4, speed: 0.5}}]\npolicies: {{binding: {binding}, queue: {key}{more}}}\nworkload:\n  - tasks:\n{tasks}"
+                "version: 1\nuntil: 1h\nnodes: [{{cpu: 3}}, {{cpu: 4, speed: 0.5}}]\npolicies: {{binding: {binding}, queue: {key}{extra_policies}}}\nworkload:\n  - tasks:\n{tasks}"
             ));
-            assert_eq!(view.tally.completed, 40, "{key} {binding} {more}\n{tasks}");
+            assert_eq!(view.tally.completed, 40, "{key} {binding} {extra_policies}\n{tasks}");
         }
     }
 }
 
 #[test]
-fn a_discipline_may_come_into_force_at_any_time() {
+fn discipline_can_be_switched_at_any_time() {
     let mut rng = Rng::stream(7, "switch");
     for key in keys() {
         let tasks = tasks(&mut rng, 40, 3);
         let script: String = keys()
             .enumerate()
-            .map(|(place, other)| {
-                let at = 3 * place + 1;
+            .map(|(index, other)| {
+                let at = 3 * index + 1;
                 format!("  - {{at: {at}s, set_queue: {other}}}\n  - {{at: {}s, set_queue: {key}}}\n", at + 1)
             })
             .filter(|step| !step.starts_with(&format!("  - {{at: 1s, set_queue: {key}}}")))
@@ -132,7 +131,7 @@ fn a_discipline_may_come_into_force_at_any_time() {
 }
 
 #[test]
-fn a_new_leader_goes_on_under_every_discipline() {
+fn every_discipline_survives_a_leader_change() {
     let mut rng = Rng::stream(8, "leaders");
     for key in keys() {
         let tasks = tasks(&mut rng, 30, 3);
@@ -144,8 +143,8 @@ fn a_new_leader_goes_on_under_every_discipline() {
 }
 
 #[test]
-fn an_urgent_task_takes_the_room_of_the_least_urgent_ones_of_one_node() {
-    // It needs three processors: the two of priority 8 on w2 give way, not the one of priority 9 on w1.
+fn urgent_task_preempts_the_least_urgent_tasks_of_one_node() {
+    // The urgent task needs three processors, so it preempts the two tasks of priority 8 on w2, not the one of priority 9 on w1.
     let (_, trace) = run("version: 1
 nodes: [{cpu: 3}, {cpu: 3}]
 policies: {binding: late, queue: {priority: {preemptive: true}}, balance: least_connections}
@@ -173,8 +172,8 @@ workload:
 }
 
 #[test]
-fn backfilling_goes_where_it_planned() {
-    // The wide one is promised w2 at 4. The filler delays it there, and not on w1, whatever the balancer would like.
+fn backfilling_overrides_the_balancer_with_its_planned_node() {
+    // `wide` has a reservation on w2 at 4 s. `filler` would delay it there, so it must run on w1, whatever the balancer prefers.
     let (_, trace) = run("version: 1
 nodes: [{cpu: 3}, {cpu: 3}]
 policies: {binding: late, queue: easy, balance: greedy}
@@ -196,7 +195,7 @@ workload:
 }
 
 #[test]
-fn who_names_no_tenant_is_one_of_its_own() {
+fn tasks_without_a_tenant_count_as_a_separate_tenant() {
     for key in ["max_min", "drf"] {
         let (view, _) = run(&format!(
             "version: 1
@@ -213,8 +212,8 @@ workload:
     }
 }
 
-/// When each task of the class `late` first ran, in microseconds, and how many tasks were preempted.
-fn latecomers(trace: &Trace) -> (Vec<u64>, usize) {
+/// Returns the first start time of each task of the class `late`, in microseconds, and the number of preemptions.
+/*>>late_starts_and_preemptions*/ fn latecomers(trace: &Trace) -> (Vec<u64>, usize) {
     let mut late = Vec::new();
     let mut starts = Vec::new();
     let mut preempted = 0;
@@ -229,8 +228,8 @@ fn latecomers(trace: &Trace) -> (Vec<u64>, usize) {
     (starts, preempted)
 }
 
-/// One tenant fills eight processors with tasks of an hour; another comes a minute later.
-fn latecomer(queue: &str, late: &str, rest: &str) -> String {
+/// Returns a scenario in which one tenant fills eight processors with one-hour tasks and another arrives a minute later.
+/*>>late_tenant_scenario*/ fn latecomer(queue: &str, late_settings: &str, rest: &str) -> String {
     let tasks = "arrivals: {uniform: {low: 1ms, high: 1ms}}, service: {fixed: 3600s}, limit: 12";
     format!(
         "version: 1
@@ -238,7 +237,7 @@ nodes: [{{count: 2, cpu: 4}}]
 policies: {{binding: late, queue: {queue}}}
 workload:
   - {{class: early, tenant: early, {tasks}}}
-  - {{class: late, tenant: late, start: 60s, {late}, {tasks}}}
+  - {{class: late, tenant: late, start: 60s, {late_settings}, {tasks}}}
 {rest}"
     )
 }
@@ -250,20 +249,20 @@ fn a_later_tenant_gets_its_share_back_within_a_second() {
         assert_eq!(starts[0] / 1_000_000, 3_600, "{key} without reclaim");
         assert_eq!(preempted, 0, "{key} without reclaim");
         let queue = format!("{{{key}: {{reclaim: true}}}}");
-        // Its share in tasks, and the tasks that make way for them.
-        for (late, share, victims) in [("weight: 1", 4, 4), ("weight: 3", 6, 6), ("cpu: 2", 2, 4), ("cpu: 3", 1, 3)] {
+        // `share` is the late tenant's share in tasks, and `victims` the number of tasks preempted for it.
+        for (late_settings, share, victims) in [("weight: 1", 4, 4), ("weight: 3", 6, 6), ("cpu: 2", 2, 4), ("cpu: 3", 1, 3)] {
             for rest in ["until: 62s", "until: 62s\ncontrol: {raft: {nodes: 3}}"] {
-                let (starts, preempted) = latecomers(&run(&latecomer(&queue, late, rest)).1);
-                assert_eq!(starts.len(), share, "{key}, {late}, {rest}");
-                assert_eq!(preempted, victims, "{key}, {late}, {rest}");
-                assert!(starts.iter().all(|start| *start < 61_000_000), "{key}, {late}, {rest}: {starts:?}");
+                let (starts, preempted) = latecomers(&run(&latecomer(&queue, late_settings, rest)).1);
+                assert_eq!(starts.len(), share, "{key}, {late_settings}, {rest}");
+                assert_eq!(preempted, victims, "{key}, {late_settings}, {rest}");
+                assert!(starts.iter().all(|start| *start < 61_000_000), "{key}, {late_settings}, {rest}: {starts:?}");
             }
         }
     }
 }
 
 #[test]
-fn tenants_that_take_shares_back_all_get_done() {
+fn all_tasks_complete_when_tenants_reclaim_shares() {
     let mut rng = Rng::stream(1, "reclaim");
     let mut preempted = 0;
     for seed in 0..60 {

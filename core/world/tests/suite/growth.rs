@@ -1,5 +1,4 @@
-//! What a placement costs while tasks wait in the central queue: see [`switchyard_support::growth`]. It is counted in a world, since
-//! finding the tasks that a rule sees is the dispatcher's part of it.
+//! Tests of how the cost of a placement grows with the central queue; see [`switchyard_support::growth`]. The cost is counted in a whole world, since it includes the dispatcher's search for the tasks that a policy sees.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -11,9 +10,10 @@ use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
 use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
+/// Number of placements per measurement.
 const TURNS: u64 = 3;
 
-/// Counts placements.
+/// An event sink that counts placements.
 struct Placed(u64);
 
 impl Sink for Placed {
@@ -22,7 +22,7 @@ impl Sink for Placed {
     }
 }
 
-/// A world in which so many tasks have arrived, and hardly any has ended.
+/// Returns a world in which `tasks` tasks have arrived and hardly any has ended.
 fn backlog(tasks: u32) -> World {
     let text = format!(
         "version: 1
@@ -39,6 +39,7 @@ fn policies() -> impl Iterator<Item = PlacePolicy> {
     Place::TABLE.iter().filter_map(|entry| PlacePolicy::new(entry.key))
 }
 
+/// Runs the placements whose instructions `no_cost_bends_upwards` counts.
 #[test]
 fn decides() {
     let worlds: Vec<_> = sizes().iter().map(|size| backlog(*size)).collect();
@@ -57,6 +58,7 @@ fn decides() {
     }
 }
 
+/// Checks that no placement policy's cost grows too fast with the length of the queue.
 #[test]
 fn no_cost_bends_upwards() {
     let row = |policy: PlacePolicy| Row { policy: policy.key().to_owned(), window: policy.build().window() as u32 };

@@ -1,4 +1,4 @@
-//! Steps that name workers by a label.
+//! Tests of script steps that select workers by a label.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -22,7 +22,7 @@ fn fingerprint(script: &str) -> u64 {
 }
 
 #[test]
-fn a_step_with_a_label_is_that_step_for_each_worker_that_has_it() {
+fn step_with_a_label_applies_to_every_matching_worker() {
     for (before, step) in [
         ("", "crash: X"),
         ("{at: 1s, crash: a2},", "crash: X"),
@@ -47,7 +47,7 @@ fn a_step_with_a_label_is_that_step_for_each_worker_that_has_it() {
 }
 
 #[test]
-fn labels_follow_the_nodes_and_a_name_comes_first() {
+fn labels_match_added_nodes_and_node_names_take_precedence() {
     let joins = "{at: 1s, add_node: {name: c, labels: {k: v, rack: r2}}}";
     for (label, name) in [
         ("partition: [[rack=r1], [control, zone=z]]", "partition: [[a1, a2], [control, b]]"),
@@ -61,7 +61,7 @@ fn labels_follow_the_nodes_and_a_name_comes_first() {
 
 #[test]
 fn a_label_that_no_node_has_is_refused() {
-    for (script, said) in [
+    for (script, expected) in [
         (
             "{at: 2s, crash: rack=r2}",
             "script.0.crash: at 2s no node has the label \"rack=r2\" (did you mean \"rack=r1\"?)",
@@ -73,7 +73,7 @@ fn a_label_that_no_node_has_is_refused() {
         ("{at: 2s, cut: {from: rack=r1, to: zone=z}}", "at one end only"),
     ] {
         let error = scenario(script).unwrap_err();
-        assert!(error.contains(said), "{error}");
+        assert!(error.contains(expected), "{error}");
     }
     let world = World::new(&scenario("").unwrap()).unwrap();
     assert_eq!(world.allows(&Input::Crash("rack=r1".to_owned())), Ok(()));

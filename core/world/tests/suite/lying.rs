@@ -1,4 +1,4 @@
-//! What becomes of the promises when what Raft relies on does not hold: a disk that calls writes durable and loses them.
+//! Tests of the safety invariants under a *lying disk*, which breaks Raft's assumptions by reporting writes as durable and then losing them.
 
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
@@ -15,8 +15,8 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/// Three control nodes of which `n3` hears no peer until the cut moves on to `n1`, with `n2` in the middle crashing between.
-fn between_two_majorities(at: &str, disk: &str) -> String {
+/// Returns a scenario in which the majority changes from `n1` and `n2` to `n2` and `n3` at time `at`. At that time `n2` crashes and loses up to `lost_writes` writes.
+fn between_two_majorities(at: &str, lost_writes: &str) -> String {
     format!(
         "version: 1
 control: {{raft: {{nodes: 3, pre_vote: false, check_quorum: false, leader_stickiness: false}}}}
@@ -26,7 +26,7 @@ workload: [{{tasks: [{{arrival: 500ms, work: 10s}}]}}]
 until: 4s
 script:
   - {{at: 1ms, isolate: n3}}
-  - {{at: 1ms, lying_disk: {{node: n2, writes: {disk}}}}}
+  - {{at: 1ms, lying_disk: {{node: n2, writes: {lost_writes}}}}}
   - {{at: 2ms, timeout: n1}}
   - {{at: {at}, isolate: n1}}
   - {{at: {at}, crash: n2}}
@@ -40,25 +40,25 @@ script:
 
 #[test]
 fn a_lost_vote_elects_two_leaders_in_one_term() {
-    // n3 is in term 1 only when it campaigns; until then no peer has heard of it.
+    // n3 enters term 1 only when it campaigns, because it is isolated until then.
     let (world, trace) = run(&between_two_majorities("20ms", "16"));
-    let broken = world.broken().unwrap();
-    assert_eq!(broken.invariant, Invariant::ElectionSafety);
-    assert_eq!(broken.replica, ReplicaId(2));
-    assert_eq!(broken.term.0, 1);
+    let violation = world.broken().unwrap();
+    assert_eq!(violation.invariant, Invariant::ElectionSafety);
+    assert_eq!(violation.replica, ReplicaId(2));
+    assert_eq!(violation.term.0, 1);
     let event = trace.iter().find(|event| matches!(event.kind, EventKind::Broken { .. })).unwrap();
     let cause = trace.get(event.cause.unwrap()).unwrap();
     assert!(matches!(cause.kind, EventKind::Consensus { .. } | EventKind::MessageDelivered { .. }), "{cause:?}");
     assert!(trace.iter().any(|event| matches!(event.kind, EventKind::DiskForgot { writes: 1.. })));
     let view = world.view();
-    assert_eq!(view.broken, Some(broken));
+    assert_eq!(view.broken, Some(violation));
     assert_eq!(view.broken_at, Some(event.seq));
     assert_eq!(view.control.iter().map(|node| node.disk_forgot > 0).collect::<Vec<_>>(), [false, true, false]);
 }
 
 #[test]
 fn a_lost_entry_elects_a_leader_without_what_was_committed() {
-    // Two writes are the submitted task and what came of it; the vote in term 1 is older and stays.
+    // The two lost writes are the task's submission and its assignment. The vote in term 1 is older and survives.
     let text = between_two_majorities("1s", "2").replace("timeout: n3}", "timeout: n3}\n  - {at: 1100ms, timeout: n3}");
     let (world, _) = run(&text);
     let Violation { invariant, replica, term, index } = world.broken().unwrap();
@@ -69,7 +69,7 @@ fn a_lost_entry_elects_a_leader_without_what_was_committed() {
 }
 
 #[test]
-fn with_an_honest_disk_the_same_run_keeps_every_promise() {
+fn honest_disk_violates_no_invariant_in_the_same_scenario() {
     for at in ["20ms", "1s"] {
         let (world, trace) = run(&between_two_majorities(at, "0"));
         assert_eq!(world.broken(), None);
@@ -77,10 +77,10 @@ fn with_an_honest_disk_the_same_run_keeps_every_promise() {
     }
 }
 
-/// The fault is off unless it is asked for, and with it some seeds break a promise; none stops the run.
+/// The fault is off by default. When it is on, some seeds violate an invariant, but none aborts the run.
 #[test]
-fn at_random_lying_disks_break_promises_of_every_kind_of_log() {
-    let scenario = |seed: u64, lies: &str| {
+fn random_lying_disks_violate_several_invariants() {
+    let scenario = |seed: u64, extra_faults: &str| {
         format!(
             "version: 1
 seed: {seed}
@@ -89,17 +89,17 @@ nodes: [{{count: 3}}]
 network: {{latency: {{fixed: 5ms}}}}
 policies: {{detect: {{heartbeat: 200ms, timeout: 1s}}}}
 workload: [{{arrivals: {{poisson: {{rate: 5}}}}, service: {{fixed: 200ms}}, limit: 40}}]
-faults: {{random: {{crash: 2, partition: 0.5, worker_crash: 0.2{lies}}}, until: 12s}}
+faults: {{random: {{crash: 2, partition: 0.5, worker_crash: 0.2{extra_faults}}}, until: 12s}}
 until: 20s
 "
         )
     };
-    let mut broken = BTreeSet::new();
+    let mut violated = BTreeSet::new();
     for seed in 0..60 {
         assert_eq!(run(&scenario(seed, "")).0.broken(), None, "seed {seed}");
         let (world, _) = run(&scenario(seed, ", lying_disk: 2"));
-        broken.extend(world.view().broken.map(|violation| violation.invariant));
+        violated.extend(world.view().broken.map(|violation| violation.invariant));
     }
-    assert!(broken.contains(&Invariant::LeaderCompleteness), "{broken:?}");
-    assert!(broken.len() > 1, "{broken:?}");
+    assert!(violated.contains(&Invariant::LeaderCompleteness), "{violated:?}");
+    assert!(violated.len() > 1, "{violated:?}");
 }

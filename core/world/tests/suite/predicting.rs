@@ -1,4 +1,4 @@
-//! What a prediction changes, and what it does not: disciplines and balancers go by it, work goes by the truth.
+//! Tests of work prediction: queue disciplines and balancers use the predicted work, while execution uses the actual work.
 
 use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
@@ -19,7 +19,7 @@ fn run(text: &str) -> (View, Trace) {
     (world.view(), trace)
 }
 
-/// Who began when, in seconds.
+/// Returns each task start as `(time in seconds, task ID)`.
 fn starts(trace: &Trace) -> Vec<(u64, u32)> {
     let started = trace.iter().filter_map(|event| match event.kind {
         EventKind::TaskStarted { task, .. } => Some((event.at.0 / 1_000_000, task.0)),
@@ -28,8 +28,8 @@ fn starts(trace: &Trace) -> Vec<(u64, u32)> {
     started.collect()
 }
 
-/// Two classes of different length, whose owners say little that is true.
-fn mixed(policies: &str) -> String {
+/// Returns a scenario with two classes of different task length, both with misleading estimates.
+/*>>two_class_scenario*/ fn mixed(policies: &str) -> String {
     format!(
         "version: 1
 seed: 9
@@ -44,12 +44,12 @@ workload:
 }
 
 #[test]
-fn who_does_not_ask_for_lengths_does_not_notice_the_prediction() {
+fn round_robin_is_unaffected_by_the_predictor() {
     let fingerprint = |predict: &str| {
-        let mut seen = Fingerprint::default();
+        let mut fingerprint = Fingerprint::default();
         world(&mixed(&format!("queue: {{round_robin: {{quantum: 1s}}}}, predict: {predict}")))
-            .run(Time::NEVER, &mut seen);
-        seen.to_string()
+            .run(Time::NEVER, &mut fingerprint);
+        fingerprint.to_string()
     };
     for entry in Predict::TABLE {
         assert_eq!(fingerprint(entry.key), fingerprint("exact"), "{}", entry.key);
@@ -66,7 +66,7 @@ fn every_task_does_its_true_work_whatever_was_predicted() {
             let mut left = vec![None; 260];
             for event in trace.iter() {
                 match event.kind {
-                    EventKind::TaskArrived { task, work: whole, .. } => work[task.index()] = whole.0,
+                    EventKind::TaskArrived { task, work: total, .. } => work[task.index()] = total.0,
                     EventKind::TaskStarted { task, remaining, .. } => {
                         let expected = left[task.index()].unwrap_or(work[task.index()]);
                         assert_eq!(remaining.0, expected, "{} {queue}", entry.key);
@@ -80,7 +80,7 @@ fn every_task_does_its_true_work_whatever_was_predicted() {
 }
 
 #[test]
-fn the_order_goes_by_what_owners_say() {
+fn shortest_job_first_orders_by_user_estimates() {
     let jobs = "version: 1
 nodes: [{cpu: 1}]
 policies: {queue: sjf, predict: PREDICT}
@@ -109,7 +109,7 @@ workload:
       - {arrival: 100ms, work: 2s, estimate: 8s}
       - {arrival: 200ms, work: 1s, estimate: 1s}
 ";
-    let node_of_the_last = |predict: &str| {
+    let last_assigned_node = |predict: &str| {
         let (_, trace) = run(&jobs.replace("PREDICT", predict));
         let mut newest = trace.iter().collect::<Vec<_>>().into_iter().rev();
         newest.find_map(|event| match event.kind {
@@ -117,13 +117,13 @@ workload:
             _ => None,
         })
     };
-    assert_eq!(node_of_the_last("exact"), Some(1));
-    assert_eq!(node_of_the_last("estimate"), Some(0));
+    assert_eq!(last_assigned_node("exact"), Some(1));
+    assert_eq!(last_assigned_node("estimate"), Some(0));
 }
 
 #[test]
 fn a_task_that_outlives_its_prediction_looks_almost_done() {
-    // It said 1 s and takes 9: after that no task seems shorter, so none takes its place.
+    // The task is estimated at 1 s and takes 9 s. After 1 s no other task seems shorter, so none preempts it.
     let (_, trace) = run("version: 1
 nodes: [{cpu: 1}]
 policies: {queue: srtf, predict: estimate}
@@ -136,7 +136,7 @@ workload:
 }
 
 #[test]
-fn a_predictor_may_come_into_force_at_any_time_and_a_new_leader_learns_anew() {
+fn predictors_survive_policy_switches_and_leader_changes() {
     for entry in Predict::TABLE {
         let script =
             format!("script:\n  - {{at: 20s, set_predict: {}}}\n  - {{at: 60s, set_predict: exact}}\n", entry.key);
@@ -154,7 +154,7 @@ fn a_predictor_may_come_into_force_at_any_time_and_a_new_leader_learns_anew() {
 }
 
 #[test]
-fn a_copy_goes_on_like_the_original() {
+fn cloned_world_continues_like_the_original() {
     let bandits = ["ucb1", "thompson", "epsilon_greedy"]
         .map(|algorithm| format!("balance: {{bandit: {{algorithm: {algorithm}}}}}"));
     let predictors = Predict::TABLE.iter().map(|entry| format!("queue: sjf, balance: greedy, predict: {}", entry.key));
@@ -162,9 +162,9 @@ fn a_copy_goes_on_like_the_original() {
         let mut original = world(&mixed(&policies));
         original.run(Time(60_000_000), &mut ());
         let mut copy = original.clone();
-        let [mut one, mut other] = [Fingerprint::default(), Fingerprint::default()];
-        original.run(Time::NEVER, &mut one);
-        copy.run(Time::NEVER, &mut other);
-        assert_eq!(one.to_string(), other.to_string(), "{policies}");
+        let [mut original_fingerprint, mut copy_fingerprint] = [Fingerprint::default(), Fingerprint::default()];
+        original.run(Time::NEVER, &mut original_fingerprint);
+        copy.run(Time::NEVER, &mut copy_fingerprint);
+        assert_eq!(original_fingerprint.to_string(), copy_fingerprint.to_string(), "{policies}");
     }
 }

@@ -1,4 +1,4 @@
-//! Tests of checks and restarts, with the times that the rules of Kubernetes and Docker lead to.
+//! Tests of container health checks and restarts, with the times that follow from the rules of Kubernetes and Docker.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
@@ -6,7 +6,7 @@ use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::view::ContainerStatus;
 use switchyard_world::world::World;
 
-/// One service `web` on one node, for so many seconds.
+/// Runs one service `web` on one node for `until` seconds.
 fn run(service: &str, until: u32) -> (World, Trace) {
     let text = format!("version: 1\nnodes: [{{cpu: 8}}]\nuntil: {until}s\nservices: [{{name: web, {service}}}]\n");
     let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -16,8 +16,8 @@ fn run(service: &str, until: u32) -> (World, Trace) {
     (world, trace)
 }
 
-fn times(trace: &Trace, is: impl Fn(&EventKind) -> bool) -> Vec<f64> {
-    trace.iter().filter(|event| is(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+/*>>event_times*/ fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
+    trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
 }
 
 fn starts(trace: &Trace) -> Vec<f64> {
@@ -33,7 +33,7 @@ fn delays(trace: &Trace) -> Vec<f64> {
 }
 
 #[test]
-fn a_container_is_ready_when_its_checks_say_so() {
+fn container_becomes_ready_when_its_checks_pass() {
     for (service, ready) in [
         ("start: 4s", Some(4.0)),
         // Kubernetes: initialDelaySeconds 0 and periodSeconds 10 are checks at 0, 10 and 20.
@@ -41,10 +41,10 @@ fn a_container_is_ready_when_its_checks_say_so() {
         ("readiness: {delay: 0, interval: 10s}", Some(0.0)),
         ("start: 4s, readiness: {delay: 180s, interval: 10s}", Some(180.0)),
         ("readiness: {delay: 5s, interval: 10s, successes: 3}", Some(25.0)),
-        // One that is alive is not for that ready, and one without readiness need not be found alive.
+        // Passing liveness does not make a container ready, and readiness does not wait for the liveness probe.
         ("start: 4s, liveness: {delay: 100s, interval: 10s}", Some(4.0)),
         ("start: 4s, liveness: {delay: 0, interval: 10s, retries: 9}, readiness: {delay: 7s, interval: 1s}", Some(7.0)),
-        // The delay of the others begins when startup has passed: at 10.
+        // The other probes' delays begin when the startup probe has passed, at 10 s.
         ("start: 4s, startup: {delay: 0, interval: 10s}", Some(10.0)),
         ("start: 4s, startup: {delay: 0, interval: 10s}, readiness: {delay: 5s, interval: 10s}", Some(15.0)),
         ("start: 4s, startup: {delay: 0, interval: 10s}, liveness: {delay: 50s, interval: 10s}", Some(10.0)),
@@ -63,13 +63,13 @@ fn a_container_is_ready_when_its_checks_say_so() {
 #[test]
 fn startup_and_liveness_start_a_container_again_and_readiness_does_not() {
     // Three checks at 0, 10 and 20 fail.
-    let slow = "{delay: 0, interval: 10s, retries: 3}";
+    let probe = "{delay: 0, interval: 10s, retries: 3}";
     for (service, expected) in [
-        (format!("start: 25s, startup: {slow}"), vec![0.0, 30.0]),
-        (format!("start: 25s, liveness: {slow}"), vec![0.0, 30.0]),
-        (format!("start: 25s, readiness: {slow}"), vec![0.0]),
-        // The others do not begin while startup has not passed: it does at 30, and then they pass too.
-        (format!("start: 25s, liveness: {slow}, startup: {{delay: 0, interval: 10s, retries: 5}}"), vec![0.0]),
+        (format!("start: 25s, startup: {probe}"), vec![0.0, 30.0]),
+        (format!("start: 25s, liveness: {probe}"), vec![0.0, 30.0]),
+        (format!("start: 25s, readiness: {probe}"), vec![0.0]),
+        // The other probes wait until the startup probe passes at 30 s, and then they pass too.
+        (format!("start: 25s, liveness: {probe}, startup: {{delay: 0, interval: 10s, retries: 5}}"), vec![0.0]),
     ] {
         let (_, trace) = run(&service, 45);
         assert_eq!(starts(&trace), expected, "{service}");
@@ -77,13 +77,13 @@ fn startup_and_liveness_start_a_container_again_and_readiness_does_not() {
 }
 
 #[test]
-fn one_that_hangs_is_not_ready_until_liveness_starts_it_again() {
+fn hung_container_is_unready_until_liveness_restarts_it() {
     let (world, trace) = run(
         "readiness: {delay: 0, interval: 5s, timeout: 1s, retries: 1}, liveness: {delay: 0, interval: 10s, timeout: 1s, \
          retries: 3}, restart: {first: 0}, fails: {after: {fixed: 21s}, how: hang, times: 1}",
         200,
     );
-    // Readiness is checked at 25 and given up at 26; liveness at 30, 41 and 52, each given up 1 s later.
+    // Readiness is checked at 25 s and times out at 26 s. Liveness is checked at 30, 41 and 52 s, timing out 1 s later each time.
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })), [26.0]);
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })), [53.0]);
     assert_eq!(starts(&trace), [0.0, 53.0], "at once the first time");
@@ -117,7 +117,7 @@ fn waits_before_restarts_are_those_of_the_kubelet_and_of_docker() {
 }
 
 #[test]
-fn no_retries_is_not_the_same_as_no_number_of_retries() {
+fn zero_retries_differs_from_an_unset_retry_limit() {
     let (world, _) = run("restart: {policy: on_failure, retries: 0}, fails: {after: {fixed: 1s}}", 100);
     assert_eq!(world.view().services[0].failed, 1);
     assert_eq!(world.view().services[0].restarts, 0);
@@ -127,8 +127,8 @@ fn no_retries_is_not_the_same_as_no_number_of_retries() {
 }
 
 #[test]
-fn a_job_fails_when_its_containers_have_failed_often_enough_all_together() {
-    // Both fail every second: at 1 s, and again at 2 s after a restart without a wait.
+fn job_backoff_limit_counts_failures_of_all_containers() {
+    // Both containers fail every second: at 1 s, and again at 2 s after an immediate restart.
     let job = "kind: job, replicas: 2, work: 10s, restart: {first: 0}, fails: {after: {fixed: 1s}}";
     for (limit, at) in [(0, 1.0), (1, 1.0), (2, 1.0), (3, 2.0), (4, 2.0)] {
         let (world, trace) = run(&format!("{job}, backoff_limit: {limit}"), 100);

@@ -1,4 +1,4 @@
-//! Random services on random nodes while nodes fail, are drained, join and leave: what must hold does, at every step.
+//! Checks invariants at every step for random services on random nodes, while nodes fail, are drained, join and leave.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -13,9 +13,9 @@ use switchyard_world::world::World;
 
 const SEEDS: u64 = 60;
 
-/// A random part of a scenario: one of these.
-fn one<'t>(rng: &mut Rng, of: &[&'t str]) -> &'t str {
-    of[rng.below(of.len() as u64) as usize]
+/// Returns one of `options` at random.
+/*>>choose*/ fn one<'t>(rng: &mut Rng, options: &[&'t str]) -> &'t str {
+    options[rng.below(options.len() as u64) as usize]
 }
 
 fn scenario(seed: u64) -> String {
@@ -29,8 +29,8 @@ fn scenario(seed: u64) -> String {
     let nodes = 2 + rng.below(4);
     for _ in 0..nodes {
         let limit = one(rng, &["", ", containers: 4", ", extended: {gpu: 2}"]);
-        let marks = one(rng, &["", "", ", labels: {zone: a}", ", taints: [{key: dedicated}]"]);
-        writeln!(text, "- {{cpu: {}{limit}{marks}}}", 2 + rng.below(4)).unwrap();
+        let labels_or_taints = one(rng, &["", "", ", labels: {zone: a}", ", taints: [{key: dedicated}]"]);
+        writeln!(text, "- {{cpu: {}{limit}{labels_or_taints}}}", 2 + rng.below(4)).unwrap();
     }
     text += "services:\n";
     let services = 1 + rng.below(4);
@@ -68,44 +68,44 @@ fn scenario(seed: u64) -> String {
         at += 1 + rng.below(50);
         let node = 1 + rng.below(nodes);
         let service = rng.below(services);
-        let what = match rng.below(8) {
+        let input = match rng.below(8) {
             0 | 1 => format!("crash: w{node}"),
             2 | 3 => format!("restart: w{node}"),
             4 => format!("drain: w{node}"),
             5 => format!("uncordon: w{node}"),
             6 => format!("add_node: {{name: more{step}, cpu: 4}}"),
-            // No later step may name it.
+            // Remove a node only in the last step, because no later step may name it.
             _ if step == 11 => format!("remove_node: w{node}"),
             _ if text.contains(&format!("name: s{service}, kind: job")) => format!("restart: w{node}"),
             _ => format!("update: {{service: s{service}, image: v{step}}}"),
         };
-        writeln!(text, "- {{at: {at}s, {what}}}").unwrap();
+        writeln!(text, "- {{at: {at}s, {input}}}").unwrap();
     }
     text
 }
 
-/// What the events say of where containers run.
+/// The nodes on which each container runs and its number of completions, reconstructed from events.
 #[derive(Default)]
 struct Runs {
-    on: BTreeMap<ContainerId, BTreeSet<NodeId>>,
+    /*>>nodes*/ on: BTreeMap<ContainerId, BTreeSet<NodeId>>,
     completed: BTreeMap<ContainerId, u32>,
 }
 
 impl Runs {
-    fn hear(&mut self, event: &Event) {
+    /*>>record*/ fn hear(&mut self, event: &Event) {
         match event.kind {
             EventKind::ContainerStarted { container, node, .. } => {
-                let on = self.on.entry(container).or_default();
-                on.insert(node);
-                assert_eq!(on.len(), 1, "{container:?} runs on {on:?}");
+                let nodes = self.on.entry(container).or_default();
+                nodes.insert(node);
+                assert_eq!(nodes.len(), 1, "{container:?} runs on {nodes:?}");
             }
             EventKind::ContainerExited { container, node, exit } => {
-                // One that was still on its way had not started.
+                // The container may exit without having started.
                 self.on.entry(container).or_default().remove(&node);
                 *self.completed.entry(container).or_default() += u32::from(exit == Exit::Completed);
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.on.values_mut().for_each(|on| on.retain(|other| *other != node));
+                self.on.values_mut().for_each(|nodes| nodes.retain(|other| *other != node));
             }
             _ => {}
         }
@@ -113,32 +113,32 @@ impl Runs {
 }
 
 fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
-    for (place, worker) in view.workers.iter().enumerate() {
-        assert!(worker.used.iter().zip(&worker.capacity).all(|(used, has)| used <= has), "{}", worker.name);
-        let on: Vec<_> =
-            view.containers.iter().filter(|it| it.node == Some(NodeId(place as u16)) && !it.status.is_over()).collect();
-        if let Some(spec) = scenario.nodes.get(place) {
-            assert!(on.len() <= spec.containers.unwrap_or(u32::MAX) as usize, "{}", worker.name);
+    for (index, worker) in view.workers.iter().enumerate() {
+        assert!(worker.used.iter().zip(&worker.capacity).all(|(used, capacity)| used <= capacity), "{}", worker.name);
+        let hosted: Vec<_> =
+            view.containers.iter().filter(|container| container.node == Some(NodeId(index as u16)) && !container.status.is_over()).collect();
+        if let Some(spec) = scenario.nodes.get(index) {
+            assert!(hosted.len() <= spec.containers.unwrap_or(u32::MAX) as usize, "{}", worker.name);
             let gpus =
-                on.iter().filter(|it| !scenario.services[it.service.index()].requests.extended.is_empty()).count();
+                hosted.iter().filter(|container| !scenario.services[container.service.index()].requests.extended.is_empty()).count();
             assert!(gpus as u64 <= spec.extended.get("gpu").copied().unwrap_or(0), "{}", worker.name);
         }
         for service in scenario.services.iter().filter(|service| service.kind == ServiceKind::Daemon) {
-            let own = on.iter().filter(|it| scenario.services[it.service.index()].name == service.name);
-            assert!(own.count() <= 1, "{} on {}", service.name, worker.name);
+            let daemons = hosted.iter().filter(|container| scenario.services[container.service.index()].name == service.name);
+            assert!(daemons.count() <= 1, "{} on {}", service.name, worker.name);
         }
     }
-    for (place, spec) in scenario.services.iter().enumerate() {
-        let service = &view.services[place];
+    for (index, spec) in scenario.services.iter().enumerate() {
+        let service = &view.services[index];
         if spec.kind == ServiceKind::Job {
             assert!(service.completed <= service.desired, "{}", service.name);
         }
         let Some(budget) = spec.budget else { continue };
-        let leaves = |it: &&switchyard_world::view::ContainerView| {
-            it.service.index() == place && it.stop == Some(StopReason::Evicted)
+        let is_evicted = |container: &&switchyard_world::view::ContainerView| {
+            container.service.index() == index && container.stop == Some(StopReason::Evicted)
         };
-        let now = view.containers.iter().filter(leaves).count();
-        if now > evicted.insert(place, now).unwrap_or(0) {
+        let evicted_now = view.containers.iter().filter(is_evicted).count();
+        if evicted_now > evicted.insert(index, evicted_now).unwrap_or(0) {
             let must_stay = budget.must_stay(service.desired);
             assert!(service.ready >= must_stay, "{}: {} ready of {must_stay}", service.name, service.ready);
         }
@@ -146,7 +146,7 @@ fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>)
 }
 
 #[test]
-fn what_must_hold_does_at_every_step() {
+fn invariants_hold_at_every_step() {
     let mut completed = 0;
     let mut moved = 0;
     let mut evictions = 0;
@@ -154,34 +154,34 @@ fn what_must_hold_does_at_every_step() {
     for seed in 0..SEEDS {
         let text = scenario(seed);
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-        let told = std::panic::catch_unwind(|| {
+        let outcome = std::panic::catch_unwind(|| {
             let mut world = World::new(&scenario).unwrap();
             let mut trace = Trace::new(10_000);
             let mut runs = Runs::default();
             let mut next = world.next_seq();
-            for service in world.view().containers.iter().filter(|it| it.node.is_some()) {
-                runs.on.entry(service.id).or_default().extend(service.node);
+            for container in world.view().containers.iter().filter(|container| container.node.is_some()) {
+                runs.on.entry(container.id).or_default().extend(container.node);
             }
             let mut evicted = BTreeMap::new();
             while world.step(&mut trace) {
-                let mut news: Vec<_> = trace.iter().rev().take_while(|event| event.seq >= next).collect();
-                news.reverse();
+                let mut new_events: Vec<_> = trace.iter().rev().take_while(|event| event.seq >= next).collect();
+                new_events.reverse();
                 next = world.next_seq();
-                news.iter().for_each(|event| runs.hear(event));
-                if news.iter().any(|event| event.kind.container().is_some()) {
+                new_events.iter().for_each(|event| runs.hear(event));
+                if new_events.iter().any(|event| event.kind.container().is_some()) {
                     check(&scenario, &world.view(), &mut evicted);
                 }
             }
             assert!(runs.completed.values().all(|times| *times <= 1), "a container of a job completes once");
             (world.view(), runs.completed.values().sum::<u32>())
         });
-        let (view, done) = told.unwrap_or_else(|_| panic!("seed {seed}:\n{text}"));
+        let (view, done) = outcome.unwrap_or_else(|_| panic!("seed {seed}:\n{text}"));
         let recorded: u32 = view.services.iter().map(|service| u32::from(service.completed)).sum();
         assert_eq!(recorded, done, "seed {seed}: each completion is recorded\n{text}");
         completed += done;
         moved += view.container_tally.displaced;
         evictions += view.container_tally.evicted;
-        daemons += view.services.iter().filter(|it| it.kind == ServiceKind::Daemon && it.ready > 0).count();
+        daemons += view.services.iter().filter(|service| service.kind == ServiceKind::Daemon && service.ready > 0).count();
     }
     assert!(completed > 50, "{completed} {moved} {evictions} {daemons}");
     assert!(moved > 50, "{completed} {moved} {evictions} {daemons}");

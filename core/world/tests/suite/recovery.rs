@@ -1,6 +1,6 @@
 //! Progress of the control plane under slow links, slow disks, load and lost data.
 //!
-//! Where a scenario makes sense for several protocols, it runs under each of them.
+//! A scenario that makes sense for several protocols runs under each of them.
 
 use switchyard_base::clock::Time;
 use switchyard_consensus::Reason as _;
@@ -36,7 +36,7 @@ fn longest_outage(text: &str) -> f64 {
 }
 
 /// Returns the scenario with another protocol and the same parameters.
-fn under(protocol: &str, text: &str) -> String {
+/*>>with_protocol*/ fn under(protocol: &str, text: &str) -> String {
     let (before, rest) = text.split_once("control: {").unwrap();
     format!("{before}control: {{{protocol}:{}", rest.split_once(':').unwrap().1)
 }
@@ -117,7 +117,7 @@ fn a_leader_sends_while_it_writes() {
 }
 
 #[test]
-fn nothing_is_applied_on_the_strength_of_a_pending_write() {
+fn entry_is_not_applied_before_its_write_is_durable() {
     for protocol in ["raft: {}", "multi_paxos: {}", "zab: {}", "vr: {disk: true}"] {
         let committed_at = |until| {
             let view = view(&format!(
@@ -163,7 +163,7 @@ fn a_primary_whose_lease_keeps_lapsing_behind_a_busy_disk_completes_its_tasks() 
 }
 
 #[test]
-fn a_paxos_candidate_gives_up_against_a_busy_holder() {
+fn paxos_candidate_yields_to_a_busy_leader() {
     for seed in 1..=20 {
         let view = view(&format!(
             "{{version: 1, seed: {seed}, until: 10s, control: {{paxos: {{nodes: 5}}}}, nodes: [{{cpu: 64}}],
@@ -236,7 +236,7 @@ fn a_late_ping_does_not_remove_a_backup() {
 }
 
 #[test]
-fn renewed_sessions_take_turns() {
+fn sessions_that_evict_each_other_still_complete_their_tasks() {
     for protocol in MAJORITY_PROTOCOLS {
         let view = view(&under(protocol, include_str!("recovery/sessions-close-each-other.yaml")));
         assert_eq!(view.tally.completed, 3, "{protocol}");
@@ -313,7 +313,7 @@ fn half_of_the_nodes_is_not_called_a_majority() {
 }
 
 #[test]
-fn a_run_names_a_leader_that_hears_nothing() {
+fn progress_reports_a_leader_that_receives_no_messages() {
     for protocol in ["paxos", "multi_paxos", "vr", "{raft: {check_quorum: false}}"] {
         let world = run(&format!(
             "{{version: 1, until: 30s, control: {protocol}, nodes: [{{}}], workload: [{{tasks: [{{arrival: 2s, work: 1s}}]}}],
@@ -340,7 +340,7 @@ fn timeouts_that_are_too_short_get_a_note() {
         ))
         .notes();
         match expected {
-            Some(words) => assert!(notes[0].reason.contains(words), "{control}: {notes:?}"),
+            Some(fragment) => assert!(notes[0].reason.contains(fragment), "{control}: {notes:?}"),
             None => assert_eq!(notes, [], "{control}"),
         }
     }

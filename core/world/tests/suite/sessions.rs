@@ -1,5 +1,4 @@
-//! Tests of clients that ask again: what is asked for twice is recorded once, and answered as the first time
-//! (Raft paper section 8; dissertation section 6.3). And about workers that are heard of again under another leader.
+//! Tests of client sessions: a repeated request is recorded once and gets the same answer as the first time (Raft paper section 8; dissertation section 6.3). Also tests workers that come back under another leader.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -16,7 +15,7 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-fn load(control: &str, script: &str) -> String {
+/*>>scenario*/ fn load(control: &str, script: &str) -> String {
     format!(
         "version: 1
 control: {{raft: {{nodes: 3{control}}}}}
@@ -33,10 +32,10 @@ script:
     )
 }
 
-/// A repeat: the task, its session and its number in it, and the first entry.
+/// A repeated submission: the task, its session, its serial number in the session, and the log index of the original entry.
 type Repeat = (TaskId, u32, u32, u64);
 
-/// How often each task was recorded, and every repeat.
+/// Returns how often each task was recorded, and all repeated submissions.
 fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
     let mut times: BTreeMap<TaskId, u32> = BTreeMap::new();
     let mut repeats = Vec::new();
@@ -50,9 +49,9 @@ fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
     (times, repeats)
 }
 
-/// The answers of the leader do not arrive: the gateway asks again and again.
+/// The leader's answers are lost, so the gateway keeps repeating its requests.
 #[test]
-fn a_submission_that_is_asked_for_again_is_answered_as_the_first_time() {
+fn repeated_submission_gets_the_original_answer() {
     let (world, trace) = run(&load("", "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 3s, heal: all}\n"));
     assert_eq!(world.tally().completed, 70);
     assert_eq!(world.broken(), None);
@@ -64,13 +63,13 @@ fn a_submission_that_is_asked_for_again_is_answered_as_the_first_time() {
     for (task, session, serial, index) in repeats {
         assert_eq!(*first.entry(task).or_insert((session, serial, index)), (session, serial, index));
     }
-    // Two sessions, and each numbers its own.
+    // There are two sessions, each with its own serial numbers.
     let sessions: std::collections::BTreeSet<_> = first.values().map(|(session, ..)| *session).collect();
     assert_eq!(sessions.into_iter().collect::<Vec<_>>(), [1, 2]);
     assert!(first.values().all(|(.., serial, index)| *serial <= 40 && *index > 1));
 }
 
-/// The leader crashes when it has recorded and not answered: the next one knows the answer from its own copy.
+/// The leader crashes after recording a request and before answering it. The next leader answers from its own copy of the ledger.
 #[test]
 fn the_next_leader_knows_what_the_last_one_answered() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
@@ -87,7 +86,7 @@ fn the_next_leader_knows_what_the_last_one_answered() {
     assert!(by_another.count() > 0);
 }
 
-/// A ledger that keeps one session closes each when the other client opens its own; nothing is lost or done twice.
+/// A ledger with a limit of one session closes it whenever the other client opens its own. Nothing is lost or done twice.
 #[test]
 fn clients_whose_session_was_closed_open_another() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
@@ -105,7 +104,7 @@ fn clients_whose_session_was_closed_open_another() {
     assert!(world.view().control.iter().all(|node| node.sessions == 1), "every copy keeps as many");
 }
 
-/// Without faults no client asks twice, and nothing about sessions is to be told.
+/// A run without faults has no repeated requests and no session events.
 #[test]
 fn without_faults_no_session_is_opened_and_nothing_repeated() {
     let (world, trace) = run(&load("", ""));
@@ -114,9 +113,9 @@ fn without_faults_no_session_is_opened_and_nothing_repeated() {
     assert_eq!(world.view().control[0].sessions, 2);
 }
 
-/// A worker that was given up under one leader and is heard of under the next still runs what others have by now.
+/// A worker that one leader declared dead comes back under the next, still running a task that has been reassigned.
 #[test]
-fn a_new_leader_calls_back_what_a_worker_should_not_have_any_more() {
+fn new_leader_recalls_stale_attempts_from_a_returning_worker() {
     let text = "version: 1
 control: {raft: {nodes: 3}}
 nodes: [{count: 2}]

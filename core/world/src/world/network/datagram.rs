@@ -1,11 +1,8 @@
 //! Messages between control nodes: datagrams.
 //!
-//! They cross the same network as all others, with its latency and loss, but a lost one is not retransmitted and nothing
-//! keeps them in order beyond their latency: the protocol sees to both itself. Their randomness is a stream of its own, so
-//! that what control nodes tell each other moves no other draw. When too many are on one way, a new one is lost at once.
+//! Datagrams cross the same network as all other messages, with its latency and loss, but they are not retransmitted and may be reordered: the consensus protocol handles both. They use a separate random stream, so that traffic between control nodes does not change any other random draw. When too many are in flight on one link, a new one is dropped at once.
 //!
-//! A protocol that asks for ordered links gets connections instead: nothing overtakes or comes twice, and what is lost at random
-//! arrives [`RESEND`] later. A cut or a crash still loses messages, as a connection that breaks does.
+//! A protocol that requires ordered links gets connections instead: no message is reordered or duplicated, and one that is lost at random arrives [`RESEND_DELAY`] later. A cut link or a crash still loses messages, as a broken connection does.
 
 use crate::world::control::host::Message;
 use crate::world::control::inbox::DeferredInput;
@@ -21,13 +18,13 @@ use switchyard_base::rng::Rng;
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
 
-/// How much later a lost message arrives on an ordered link.
-const RESEND: Duration = Duration::from_millis(40);
+/// Extra delay of a lost message on an ordered link.
+/*>>RESEND_DELAY*/ const RESEND: Duration = Duration::from_millis(40);
 
-/// The most messages in flight on an ordered link. A connection with more breaks, and loses the new ones.
+/// Maximum number of messages in flight on an ordered link. Further messages are dropped, as if the connection had broken.
 const CONNECTION_MESSAGES_MAX: u32 = 65_536;
 
-/// What one control node says to another.
+/// The payload of a packet between two control nodes.
 #[derive(Clone)]
 pub(in crate::world) enum PacketContent {
     Protocol(Message),
@@ -43,25 +40,26 @@ impl PacketContent {
         }
     }
 
+    /// Returns whether the message grants or refuses a request, or `None` if it is not such an answer.
     pub fn grants(&self) -> Option<bool> {
         if let Self::Protocol(message) = self { message.grants() } else { None }
     }
 }
 
-/// A message on its way from one control node to another.
+/// A message in flight from one control node to another.
 #[derive(Clone)]
 pub(in crate::world) struct Packet {
     pub from: ReplicaId,
     pub to: ReplicaId,
-    /// Its link, as [`super::link::Network::link_index`] numbers it.
+    /// Index of the link, from [`super::link::Network::link_index`].
     link_index: u32,
     pub content: PacketContent,
     pub kind: MessageKind,
-    /// The event that sent it.
+    /// Sequence number of the packet's `MessageSent` event.
     pub sent_seq: Option<Seq>,
     pub sent: Time,
     pub due: Time,
-    /// Why it will not arrive, when that is known already.
+    /// The reason why the packet will be dropped, if already known.
     pub drop_reason: Option<DropReason>,
 }
 
@@ -69,7 +67,7 @@ pub(in crate::world) struct Packet {
 pub(in crate::world) struct Packets {
     pub rng: Rng,
     slots: Slots<Packet>,
-    /// True when links are connections.
+    /// Whether links behave as ordered connections.
     is_ordered: bool,
 }
 
@@ -78,23 +76,23 @@ impl Packets {
         Self { rng: Rng::stream(seed, "control network"), slots: Slots::EMPTY, is_ordered }
     }
 
-    /// Those on their way, in no particular order.
+    /// Returns the packets in flight, in no particular order.
     pub fn iter(&self) -> impl Iterator<Item = &Packet> {
         self.slots.iter()
     }
 }
 
-/// What the network will do to a packet.
+/// The link, arrival time, loss and duplication chosen for one packet.
 struct Route {
     link_index: u32,
     due: Time,
     drop_reason: Option<DropReason>,
-    /// When a duplicate is due.
+    /// Arrival time of a duplicate, if there is one.
     duplicate_due: Option<Time>,
 }
 
 impl World {
-    /// Callers know the protocol, so that little is left of [`Content::kind`] when this is inlined.
+    /// Sends a packet between two control nodes. The function is inlined because callers know the protocol, which lets the compiler remove most of [`PacketContent::kind`].
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send_packet(
         &mut self,
@@ -107,31 +105,31 @@ impl World {
         self.route_and_put([from, to], content.kind(), content, cause, sink);
     }
 
-    fn route_and_put(
+    /*>>route_and_schedule*/ fn route_and_put(
         &mut self,
         [from, to]: [ReplicaId; 2],
-        what: MessageKind,
+        message_kind: MessageKind,
         content: PacketContent,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let Some(Route { link_index, due, drop_reason, duplicate_due }) = self.route(from, to) else { return };
-        let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
+        let kind = EventKind::MessageSent { to: Site::Control(to), due, what: message_kind, task: None };
         let sent_seq = self.emit_routine(sink, Site::Control(from), cause, kind);
         let in_flight = self.network.link(link_index).in_flight_count;
         let is_ordered = || self.replicated_plane.as_ref().is_some_and(|plane| plane.packets.is_ordered);
         if in_flight >= LINK_MESSAGES_MAX && (in_flight >= CONNECTION_MESSAGES_MAX || !is_ordered()) {
             let message = sent_seq.unwrap_or_default();
             let reason = DropReason::Full;
-            self.emit(sink, Site::Control(from), sent_seq, EventKind::MessageDropped { message, what, reason });
+            self.emit(sink, Site::Control(from), sent_seq, EventKind::MessageDropped { message, what: message_kind, reason });
             return;
         }
-        // A duplicate is put on its way first.
+        // A duplicate is scheduled before the original.
         let sent = self.now;
-        let first = duplicate_due.unwrap_or(due);
-        let Some(vacancy) = self.schedule_packet(link_index, first) else { return };
+        let first_due = duplicate_due.unwrap_or(due);
+        let Some(vacancy) = self.schedule_packet(link_index, first_due) else { return };
         let slot =
-            vacancy.fill(Packet { from, to, link_index, content, kind: what, sent_seq, sent, due: first, drop_reason });
+            vacancy.fill(Packet { from, to, link_index, content, kind: message_kind, sent_seq, sent, due: first_due, drop_reason });
         if duplicate_due.is_some() {
             self.repeat_packet(slot, due);
         }
@@ -146,7 +144,7 @@ impl World {
         }
     }
 
-    /// Counts one more packet on `link_index`, schedules its arrival, and returns the slot for it.
+    /// Counts one more packet in flight on link `link_index`, schedules its arrival, and returns the slot for it.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn schedule_packet(&mut self, link_index: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
         let slots = &mut self.replicated_plane.as_mut()?.packets.slots;
@@ -156,34 +154,34 @@ impl World {
         Some(vacancy)
     }
 
-    /// Draws latency, loss and duplication; `None` when there is no such receiver.
+    /// Draws a packet's latency, loss and duplication. Returns `None` if the receiver does not exist.
     #[inline]
     fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
         self.control_nodes.get(to.index())?;
         let from = Site::Control(from);
         let to = Site::Control(to);
-        let ends = LinkKey::of(from, to);
-        let distance = self.region_latency(from, to, || None);
+        let link_key = LinkKey::of(from, to);
+        let region_latency = self.region_latency(from, to, || None);
         let plane = self.replicated_plane.as_mut()?;
         let rng = &mut plane.packets.rng;
-        if let Some(common) = self.network.common_rng(ends, self.now) {
-            *rng = common;
+        if let Some(common_rng) = self.network.common_rng(link_key, self.now) {
+            *rng = common_rng;
         }
-        let mut due = self.now + self.network.sample_latency(rng)? + distance;
+        let mut due = self.now + self.network.sample_latency(rng)? + region_latency;
         if let Some(probe) = &mut plane.probe {
             probe.costs.messages += 1;
             probe.costs.transit += due.since(self.now);
         }
         let mut lost = self.network.draw_loss_with(rng).then_some(DropReason::Lost);
         let mut duplicate_due = None;
-        let link_index = self.network.link_index(ends);
+        let link_index = self.network.link_index(link_key);
         let link = self.network.link(link_index);
         if let Some(impaired) = &link.impaired {
             lost = lost.or((rng.unit() < impaired.loss).then_some(DropReason::Lost));
             let on_time = due;
             due = on_time + Duration(rng.below(impaired.delay.0 + 1));
-            let again = on_time + Duration(rng.below(impaired.delay.0 + 1));
-            duplicate_due = (rng.unit() < impaired.duplicate).then_some(again);
+            let second_arrival = on_time + Duration(rng.below(impaired.delay.0 + 1));
+            duplicate_due = (rng.unit() < impaired.duplicate).then_some(second_arrival);
         }
         if plane.packets.is_ordered {
             if !link.is_dead && lost.take().is_some() {
@@ -196,18 +194,18 @@ impl World {
         Some(Route { link_index, due, drop_reason: link.is_cut.then_some(DropReason::Cut).or(lost), duplicate_due })
     }
 
-    /// Whether a message of any kind that was sent as this event is on its way.
-    pub(in crate::world) fn is_in_flight(&self, sent_as: Seq) -> bool {
+    /// Returns whether the packet or stream message that event `sent_seq` sent is still in flight.
+    pub(in crate::world) fn is_in_flight(&self, sent_seq: Seq) -> bool {
         let packets = self.replicated_plane.as_ref().map(|plane| &plane.packets);
-        let sent = |flight: &InFlight| flight.envelope.cause == Some(sent_as) && !flight.awaits_resend;
-        packets.is_some_and(|it| it.iter().any(|packet| packet.sent_seq == Some(sent_as)))
-            || self.network.in_flight().any(sent)
+        let is_match = |flight: &InFlight| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend;
+        packets.is_some_and(|packets| packets.iter().any(|packet| packet.sent_seq == Some(sent_seq)))
+            || self.network.in_flight().any(is_match)
     }
 
-    /// A person takes a packet out, holds it, or lets it arrive now.
-    pub(in crate::world) fn intercept_packet(&mut self, sent_as: Seq, input: &Input) {
+    /// Applies a user's `input` to the packet that event `sent_seq` sent: drops it, holds it, or delivers it now.
+    pub(in crate::world) fn intercept_packet(&mut self, sent_seq: Seq, input: &Input) {
         let Some(plane) = &mut self.replicated_plane else { return };
-        let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, it)| it.sent_seq == Some(sent_as)) else {
+        let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, packet)| packet.sent_seq == Some(sent_seq)) else {
             return;
         };
         if let Input::Drop(_) = input {
@@ -224,17 +222,17 @@ impl World {
         }
     }
 
-    /// Whether a node would take this in: one under repair hears nothing of the protocol.
+    /// Returns whether node `control` would accept `content`. A node under repair accepts only repair messages.
     #[inline]
     pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &PacketContent) -> bool {
         let replica = self.control_nodes[control.index()].replica.as_ref();
-        replica.is_some_and(|it| it.is_up() || (it.repairing.is_some() && matches!(content, PacketContent::Repair(_))))
+        replica.is_some_and(|replica| replica.is_up() || (replica.repairing.is_some() && matches!(content, PacketContent::Repair(_))))
     }
 
-    /// A packet is due.
+    /// Delivers or drops the packet in `slot` at its arrival time.
     #[inline(never)]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(Packet { from, to, link_index, content, kind: what, sent_seq, drop_reason, .. }) =
+        let Some(Packet { from, to, link_index, content, kind: message_kind, sent_seq, drop_reason, .. }) =
             self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.remove(slot))
         else {
             return;
@@ -255,10 +253,10 @@ impl World {
             None
         };
         if let Some(reason) = reason {
-            self.emit(sink, site, sent_seq, EventKind::MessageDropped { message, what, reason });
+            self.emit(sink, site, sent_seq, EventKind::MessageDropped { message, what: message_kind, reason });
             return;
         }
-        let cause = self.emit_routine(sink, site, sent_seq, EventKind::MessageDelivered { message, what });
+        let cause = self.emit_routine(sink, site, sent_seq, EventKind::MessageDelivered { message, what: message_kind });
         match content {
             PacketContent::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
             PacketContent::Repair(repair) if self.is_reachable(site) => {

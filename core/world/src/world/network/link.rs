@@ -1,7 +1,6 @@
-//! Links: the latency, loss and partitions between each two sites.
+//! Links: the latency, loss and partitions between each pair of sites (network endpoints).
 //!
-//! Between two sites messages keep their order, as on a connection. How they travel is told in `stream`; control nodes tell
-//! each other datagrams, which `datagram` has.
+//! Messages between two sites keep their order, as on a connection; see the `stream` module. Control nodes exchange datagrams instead; see the `datagram` module.
 
 use crate::world::network::link_table::{LinkKey, LinkTable};
 use crate::world::network::message::MessageBody;
@@ -13,12 +12,10 @@ use switchyard_base::rng::Rng;
 use switchyard_scenario as scenario;
 use switchyard_trace::trace::{DropReason, Site};
 
-/// How long a message takes between several control nodes and all other sites, when the scenario does not say.
+/// Default message latency between all sites when the control plane is replicated.
 pub const LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
 
-/// The most messages on one way, from one site to another. What comes beyond that and is said again anyway (heartbeats, what
-/// waits for an answer, datagrams of control nodes) is lost at once; of everything else there is no more than there
-/// are tasks. The gateway's ways hold more while they deliver.
+/// Maximum number of messages in flight on one directed link. Beyond it, messages that their sender repeats anyway (heartbeats, messages that await an answer, datagrams of control nodes) are dropped at once. All other messages are bounded by the number of tasks. The gateway's links hold more as long as they deliver.
 pub(in crate::world) const LINK_MESSAGES_MAX: u32 = 1_024;
 
 /// A message with its addresses and the event that led to it.
@@ -30,43 +27,43 @@ pub(in crate::world) struct Envelope {
     pub cause: Option<Seq>,
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct InFlight {
-    /// Its cause is the event that sent it.
+    /// The message, whose `cause` is the event that sent it.
     pub envelope: Envelope,
-    /// Its link, as [`Network::link_index`] numbers it.
+    /// Index of the link, from [`Network::link_index`].
     pub link_index: u32,
     pub sent: Time,
     pub due: Time,
     pub transit: Duration,
-    /// When the last try arrives.
+    /// Arrival time of the final transmission.
     pub arrives: Time,
-    /// How many more times it will be lost.
+    /// Number of transmissions that are still to be lost.
     pub losses_left: u8,
-    /// Why this try will not arrive, when that is known already.
+    /// The reason why the current transmission will be dropped, if already known.
     pub drop_reason: Option<DropReason>,
-    /// True while it is lost and not yet sent again.
+    /// Whether the message was lost and has not been retransmitted yet.
     pub awaits_resend: bool,
-    /// True when its entry in the event queue counts as housekeeping: nothing comes of it by itself.
+    /// Whether the message's timer counts as housekeeping, meaning that it causes no progress by itself.
     pub is_housekeeping: bool,
 }
 
-/// From one site to another.
+/// The state of a directed link from one site to another.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Link {
-    /// When the last message arrives: on a connection, none sent later arrives earlier.
+    /// Arrival time of the last message sent. On a connection, no later message arrives before it.
     pub due: Time,
-    /// How many are on their way.
+    /// Number of messages in flight.
     pub in_flight_count: u32,
-    /// What [`Network::is_cut`], [`Network::is_dead`] and [`Network::impairment`] say of it, kept here since every message asks.
+    /// Cached result of [`Network::is_cut`]. The next two fields cache [`Network::is_dead`] and [`Network::impairment`], because every message needs all three.
     pub is_cut: bool,
     pub is_dead: bool,
-    /// Boxed, since few links have one and there are 2 or more for each worker.
+    /// The link's impairment. It is boxed, since few links have one and there are 2 or more links for each worker.
     pub impaired: Option<Box<LinkImpairment>>,
 }
 
-/// What a way does to messages beyond what the network does to all.
+/// Loss, duplication and delay on one link, in addition to those of the whole network.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct LinkImpairment {
     pub from: Site,
@@ -78,33 +75,33 @@ pub(in crate::world) struct LinkImpairment {
 
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Network {
-    /// `None` when messages take no time and are never lost.
+    /// The latency distribution, or `None` if messages take no time and are never lost.
     latency: Option<Sampler>,
     pub mean_latency: Duration,
     loss: f64,
     pub rng: Rng,
-    /// With it, what happens to a message depends on its link and millisecond alone: common random numbers for protocols.
+    /// Seed of the common random numbers used to compare protocols. If set, a message's random draws depend only on its link and the millisecond in which it is sent.
     pub common_seed: Option<u64>,
-    /// What impaired ways draw from, so that no other draw is another because of them.
+    /// A separate random stream for impaired links, so that impairments change no other draw.
     pub impairment_rng: Rng,
     in_flight: Slots<InFlight>,
-    /// In the order in which they were first used.
+    /// All links, in order of first use.
     links: Vec<Link>,
-    /// The places of `links`.
+    /// Lookup table of indices into `links`.
     indices: LinkTable,
-    /// Ways that are cut, from one site to another. Invariant: ascending.
+    /// Cut links as `(from, to)`. Invariant: sorted in ascending order.
     cuts: Vec<(Site, Site)>,
     impaired: Vec<LinkImpairment>,
-    /// After this moment a dead link stays dead; [`Time::NEVER`] where that is not known.
+    /// The time after which a dead link stays dead, or [`Time::NEVER`] if unknown.
     pub repairs_end: Time,
 }
 
 impl Network {
-    /// `replicated`: between several control nodes messages always take time.
+    /// Creates the network. If the control plane is `replicated`, messages are never delivered instantly.
     pub fn new(network: &scenario::Network, replicated: bool, seed: u64) -> Result<Self, String> {
         let has_effect = replicated || network.latency.is_some() || network.loss > 0.0 || !network.regions.is_empty();
-        let least = if replicated { LATENCY } else { Duration::ZERO };
-        let latency = network.latency.clone().unwrap_or(scenario::Distribution::Fixed(least));
+        let default_latency = if replicated { LATENCY } else { Duration::ZERO };
+        let latency = network.latency.clone().unwrap_or(scenario::Distribution::Fixed(default_latency));
         Ok(Self {
             latency: if has_effect { Some(Sampler::new(&latency)?) } else { None },
             mean_latency: latency.mean(),
@@ -121,17 +118,17 @@ impl Network {
         })
     }
 
-    /// Messages on their way, in no particular order.
+    /// Returns the messages in flight, in no particular order.
     pub fn in_flight(&self) -> impl Iterator<Item = &InFlight> {
         self.in_flight.iter()
     }
 
-    /// The one that was sent as this event, with its slot.
-    pub fn find(&mut self, sent_as: Seq) -> Option<(u32, &mut InFlight)> {
-        self.in_flight.iter_mut().find(|(_, flight)| flight.envelope.cause == Some(sent_as) && !flight.awaits_resend)
+    /// Returns the slot and the in-flight message that event `sent_seq` sent.
+    pub fn find(&mut self, sent_seq: Seq) -> Option<(u32, &mut InFlight)> {
+        self.in_flight.iter_mut().find(|(_, flight)| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend)
     }
 
-    /// The message in a slot, with its link.
+    /// Returns the message in `slot` and its link.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn message_and_link(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
         let flight = self.in_flight.get(slot)?;
@@ -139,14 +136,14 @@ impl Network {
         Some((flight, link))
     }
 
-    /// The slot for one more message on `link_index`.
+    /// Counts one more message on link `link_index` and returns a slot for it.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn vacant_slot(&mut self, link_index: u32) -> VacantSlot<'_, InFlight> {
         self.link(link_index).in_flight_count += 1;
         self.in_flight.vacant_slot()
     }
 
-    /// A message is on its way no more.
+    /// Removes the message in `slot` from the network.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn remove_message(&mut self, slot: u32) {
         if let Some(flight) = self.in_flight.remove(slot) {
@@ -154,25 +151,25 @@ impl Network {
         }
     }
 
-    /// True when messages take time.
+    /// Returns whether messages take time.
     pub fn has_latency(&self) -> bool {
         self.latency.is_some()
     }
 
-    /// True when a message arrives the moment it is sent.
+    /// Returns whether a message from `from` to `to` arrives as soon as it is sent.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_instant(&self, from: Site, to: Site) -> bool {
         self.latency.is_none() && (self.links.is_empty() && self.is_fault_free() || self.is_open(from, to))
     }
 
-    /// True when no way is cut or impaired.
+    /// Returns whether no link is cut or impaired.
     #[inline]
     pub fn is_fault_free(&self) -> bool {
         self.cuts.is_empty() && self.impaired.is_empty()
     }
 
-    /// Nothing is the matter on this way, and nothing is on it.
-    fn is_open(&self, from: Site, to: Site) -> bool {
+    /// Returns whether the link has no fault and no message in flight.
+    /*>>is_idle_and_healthy*/ fn is_open(&self, from: Site, to: Site) -> bool {
         let idle = self
             .indices
             .get(LinkKey::of(from, to))
@@ -180,17 +177,17 @@ impl Network {
         idle && !self.is_cut(from, to) && self.impairment(from, to).is_none()
     }
 
-    /// The number of the way between these ends.
+    /// Returns the index of the link for `key`, creating the link on first use.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn link_index(&mut self, ends: LinkKey) -> u32 {
-        self.indices.get(ends).unwrap_or_else(|| self.add_link(ends))
+    pub fn link_index(&mut self, key: LinkKey) -> u32 {
+        self.indices.get(key).unwrap_or_else(|| self.add_link(key))
     }
 
     #[cold]
-    fn add_link(&mut self, ends: LinkKey) -> u32 {
+    fn add_link(&mut self, key: LinkKey) -> u32 {
         let link_index = self.links.len() as u32;
-        let [from, to] = ends.sites();
-        self.indices.insert(ends, link_index);
+        let [from, to] = key.sites();
+        self.indices.insert(key, link_index);
         self.links.push(Link { due: Time::ZERO, in_flight_count: 0, is_cut: false, is_dead: false, impaired: None });
         self.refresh(from, to);
         link_index
@@ -201,34 +198,34 @@ impl Network {
         &mut self.links[link_index as usize]
     }
 
-    /// The random stream of a message that leaves now, where runs are compared.
+    /// Returns the random stream for a message sent at `now`, if common random numbers are in use.
     #[inline]
-    pub fn common_rng(&self, ends: LinkKey, now: Time) -> Option<Rng> {
-        self.common_seed.map(|seed| Rng::at(seed, [ends.stream(), now.0 / 1_000]))
+    pub fn common_rng(&self, key: LinkKey, now: Time) -> Option<Rng> {
+        self.common_seed.map(|seed| Rng::at(seed, [key.stream(), now.0 / 1_000]))
     }
 
-    /// How long a message takes: the first draw for it from the network's random stream.
+    /// Draws a message's transit time. This is the message's first draw from the network's random stream.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn draw_transit(&mut self, ends: LinkKey, now: Time) -> Duration {
-        if let Some(mut rng) = self.common_rng(ends, now) {
+    pub fn draw_transit(&mut self, key: LinkKey, now: Time) -> Duration {
+        if let Some(mut rng) = self.common_rng(key, now) {
             self.impairment_rng = Rng::stream(rng.bits(), "impaired");
             self.rng = rng;
         }
         self.latency.as_ref().map_or(Duration::ZERO, |latency| latency.sample(&mut self.rng))
     }
 
-    /// The latency of a message, drawn from the caller's random stream; `None` when messages take no time.
+    /// Draws a message's latency from `rng`. Returns `None` if messages take no time.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn sample_latency(&self, rng: &mut Rng) -> Option<Duration> {
         self.latency.as_ref().map(|latency| latency.sample(rng))
     }
 
-    /// True when any message may be lost.
+    /// Returns whether the network loses messages at random.
     pub fn is_lossy(&self) -> bool {
         self.loss > 0.0
     }
 
-    /// Whether such a message is lost.
+    /// Draws from `rng` whether a message is lost.
     pub fn draw_loss_with(&self, rng: &mut Rng) -> bool {
         self.is_lossy() && rng.unit() < self.loss
     }
@@ -242,48 +239,52 @@ impl Network {
         !self.cuts.is_empty() && self.cuts.binary_search(&(from, to)).is_ok()
     }
 
-    /// What a way does beyond what the network does to all.
+    /// Returns the link's additional loss, duplication and delay, if any.
     pub fn impairment(&self, from: Site, to: Site) -> Option<LinkImpairment> {
-        self.impaired.iter().find(|it| (it.from, it.to) == (from, to)).copied()
+        self.impaired.iter().find(|impairment| (impairment.from, impairment.to) == (from, to)).copied()
     }
 
-    /// True when nothing gets through, however often it is tried.
+    /// Returns whether the link drops every message, however often it is retransmitted.
     pub fn is_dead(&self, from: Site, to: Site) -> bool {
-        self.is_cut(from, to) || self.impairment(from, to).is_some_and(|it| it.loss >= 1.0)
+        self.is_cut(from, to) || self.impairment(from, to).is_some_and(|impairment| impairment.loss >= 1.0)
     }
 
-    /// The ways that are cut.
+    /// Returns the cut links as `(from, to)`.
     pub fn cuts(&self) -> &[(Site, Site)] {
         &self.cuts
     }
 
-    /// Cuts a way; true when it was not cut before.
+    /// Cuts a directed link. Returns `true` if it was not already cut.
     pub fn cut(&mut self, from: Site, to: Site) -> bool {
-        let place = self.cuts.binary_search(&(from, to));
-        if let Err(place) = place {
-            self.cuts.insert(place, (from, to));
+        let search_result = self.cuts.binary_search(&(from, to));
+        if let Err(index) = search_result {
+            self.cuts.insert(index, (from, to));
             self.refresh(from, to);
         }
-        place.is_err()
+        search_result.is_err()
     }
 
-    /// Impairs a way, in place of how it was impaired before.
+    /// Impairs a link, replacing any earlier impairment.
     pub fn impair(&mut self, impaired: LinkImpairment) {
         let LinkImpairment { from, to, .. } = impaired;
-        self.impaired.retain(|it| (it.from, it.to) != (from, to));
+        self.impaired.retain(|impairment| (impairment.from, impairment.to) != (from, to));
         self.impaired.push(impaired);
         self.refresh(from, to);
     }
 
-    /// Copies the faults of a way to its link, if it has one.
+    /// Updates the faults cached in the [`Link`] from `from` to `to`, if it exists.
     fn refresh(&mut self, from: Site, to: Site) {
         let Some(link_index) = self.indices.get(LinkKey::of(from, to)) else { return };
-        let faults = (self.is_cut(from, to), self.is_dead(from, to), self.impairment(from, to).map(Box::new));
-        let link = self.link(link_index);
-        (link.is_cut, link.is_dead, link.impaired) = faults;
+        let is_cut = self.is_cut(from, to);
+let is_dead = self.is_dead(from, to);
+let impaired = self.impairment(from, to).map(Box::new);
+let link = self.link(link_index);
+link.is_cut = is_cut;
+link.is_dead = is_dead;
+link.impaired = impaired;
     }
 
-    /// Mends every way. How many timers were housekeeping and are not any more.
+    /// Removes all cuts and impairments. Returns the number of timers that no longer count as housekeeping.
     pub fn heal(&mut self) -> usize {
         self.cuts.clear();
         self.impaired.clear();
@@ -292,7 +293,7 @@ impl Network {
             link.is_dead = false;
             link.impaired = None;
         });
-        let idle = self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());
-        idle.map(|(_, flight)| usize::from(std::mem::take(&mut flight.is_housekeeping))).sum()
+        let reliable_messages = self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());
+        reliable_messages.map(|(_, flight)| usize::from(std::mem::take(&mut flight.is_housekeeping))).sum()
     }
 }

@@ -6,15 +6,15 @@
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
 use switchyard_trace::trace::Site;
 
-/// No link has this index.
+/// Sentinel for a table entry without a link.
 const VACANT: u32 = u32::MAX;
-/// The bit of a row whose links lead to the hub.
+/// The bit that is set in a row number if the row's links lead to the hub.
 const INBOUND: u32 = 1 << 4;
 
-/// Sender and receiver as a place in the table. It is made where their kinds are known, and costs a match on each elsewhere.
+/// A sender and a receiver, encoded as a position in the table. Create the key where the kinds of both sites are known at compile time; elsewhere it costs a `match` on each.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct LinkKey {
-    /// From the highest bits down: the hub's id, [`INBOUND`], the hub's kind, the other end's kind.
+    /// Bit fields, from highest to lowest: the hub's ID, [`INBOUND`], the hub's kind, the other end's kind.
     row: u32,
     /// The other end's id.
     column: u32,
@@ -22,7 +22,7 @@ pub(in crate::world) struct LinkKey {
 
 impl LinkKey {
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn of(from: Site, to: Site) -> Self {
+    /*>>new*/ pub fn of(from: Site, to: Site) -> Self {
         let is_outbound = matches!(from, Site::Gateway | Site::Control(_));
         let (hub, other, direction) = if is_outbound { (from, to, 0) } else { (to, from, INBOUND) };
         let (hub_kind, hub_id) = kind_and_id(hub);
@@ -30,7 +30,7 @@ impl LinkKey {
         Self { row: hub_id << 5 | direction | hub_kind << 2 | kind, column }
     }
 
-    /// Sender and receiver.
+    /// Returns the sender and the receiver.
     pub fn sites(self) -> [Site; 2] {
         self.ends().map(|(kind, id)| match kind {
             0 => Site::Client(ClassId(id as u16)),
@@ -40,12 +40,12 @@ impl LinkKey {
         })
     }
 
-    /// Names the link's random streams, so results depend on it.
+    /// Returns the number that identifies the link's random streams. Simulation results depend on it.
     pub fn stream(self) -> u64 {
         self.ends().into_iter().fold(0, |number, (kind, id)| number << 32 | u64::from(kind << 16 | id))
     }
 
-    /// The [`kind_and_id`] of sender and receiver.
+    /// Returns the [`kind_and_id`] of the sender and of the receiver.
     fn ends(self) -> [(u32, u32); 2] {
         let hub = (self.row >> 2 & 3, self.row >> 5);
         let other = (self.row & 3, self.column);
@@ -90,8 +90,8 @@ mod tests {
 
     #[test]
     fn every_link_keeps_its_index_and_its_direction() {
-        let of_id = |id| [Site::Client(ClassId(id)), Site::Control(ReplicaId(id as u8)), Site::Worker(NodeId(id))];
-        let sites = || [7, 0, 1_000, 1].into_iter().flat_map(of_id).chain([Site::Gateway]);
+        let sites_with_id = |id| [Site::Client(ClassId(id)), Site::Control(ReplicaId(id as u8)), Site::Worker(NodeId(id))];
+        let sites = || [7, 0, 1_000, 1].into_iter().flat_map(sites_with_id).chain([Site::Gateway]);
         let pairs = || (0..).zip(sites().flat_map(|from| sites().map(move |to| (from, to))));
         let mut indices = LinkTable::default();
         for (index, (from, to)) in pairs() {

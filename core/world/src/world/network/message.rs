@@ -7,7 +7,7 @@ use switchyard_consensus::{SessionId, Stamp};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{MessageKind, ResilienceMessage};
 
-/// What a message says.
+/// The payload of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::world) enum MessageBody {
     Submit {
@@ -16,7 +16,7 @@ pub(in crate::world) enum MessageBody {
     Reply {
         task: TaskId,
     },
-    /// Carries the task itself, and the term of the leader that gives it; 0 with the control plane `none`.
+    /// An order to run a task. It carries the task and the term of the leader that assigns it, which is 0 with the control plane `none`.
     Order {
         term: u32,
         item: Item,
@@ -29,7 +29,7 @@ pub(in crate::world) enum MessageBody {
     Report {
         task: TaskId,
         attempt: u32,
-        /// The result is not what the task computed. Only the world knows.
+        /// Whether the result differs from what the task computed. Only the simulator knows this, not the simulated nodes.
         corrupted: bool,
     },
     Returned {
@@ -41,34 +41,34 @@ pub(in crate::world) enum MessageBody {
     Heartbeat {
         sent: Time,
     },
-    /// A client withdraws an attempt.
+    /// A client's cancellation of an attempt.
     Cancel {
         task: TaskId,
     },
-    /// The gateway wants a command recorded.
+    /// The gateway's request to record a command.
     CommandRequest {
         command: Command,
         stamp: Stamp,
     },
-    /// It is.
+    /// Confirmation that a requested command was recorded.
     Recorded {
         command: Command,
     },
-    /// The session is closed: it is unknown whether its requests were recorded.
+    /// Notice that the session is closed, so it is unknown whether its requests were recorded.
     SessionExpired {
         session: SessionId,
         term: u32,
     },
-    /// A report is recorded, or refused for good.
+    /// Confirmation that a worker's report was recorded or permanently refused.
     Ack {
         task: TaskId,
         attempt: u32,
     },
-    /// It is recorded that a worker was started.
+    /// Confirmation that a worker's start ([`Self::Hello`]) was recorded.
     Welcome {
         boot: u32,
     },
-    /// A container is to run.
+    /// An order to run a container.
     RunContainer {
         term: u32,
         container: ContainerId,
@@ -77,52 +77,52 @@ pub(in crate::world) enum MessageBody {
         replica: u16,
         version: u16,
     },
-    /// A container is to end.
+    /// An order to stop a container.
     StopContainer {
         term: u32,
         container: ContainerId,
         attempt: u32,
     },
-    /// How far a container is.
+    /// A worker's report of a container's state.
     ContainerState {
         container: ContainerId,
         attempt: u32,
         state: ContainerReport,
     },
-    /// That is recorded, or of no use any more.
+    /// Confirmation that a [`Self::ContainerState`] report was recorded or is obsolete.
     ContainerAck {
         container: ContainerId,
         serial: u32,
     },
-    /// The sender leads.
+    /// An announcement that the sender is the leader.
     Announce {
         term: u32,
-        /// It serves again after a lapse, in which it missed what it was told.
+        /// Whether the leader resumes serving after an interruption in which it missed messages.
         is_renewal: bool,
     },
-    /// The sender does not lead; who does, as far as it knows, and what it was asked.
+    /// Notice that the sender is not the leader, with the leader that it knows of and the command that it was asked to record.
     Redirect {
         leader: Option<ReplicaId>,
         about: Option<Command>,
     },
-    /// A worker was started, empty.
+    /// Notice that a worker has started with empty state.
     Hello {
-        /// How many times it was.
+        /// Number of times that the worker has been started.
         boot: u32,
     },
 }
 
-/// Why a worker sends a task back.
+/// The reason why a worker sends a task back.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::world) enum ReturnReason {
-    /// It was told to.
+    /// The control plane recalled the task.
     #[default]
     Recalled,
-    /// The task's slice was over.
+    /// The task's time slice ended.
     SliceOver,
-    /// The task does I/O.
+    /// The task is blocked on I/O.
     Blocked,
-    /// The task is not to run any more.
+    /// The task must not run any more.
     Dropped,
 }
 
@@ -152,7 +152,7 @@ impl MessageBody {
         }
     }
 
-    /// Whether it grants what was asked for, or refuses it; `None` when it is no such answer.
+    /// Returns whether the message grants or refuses a request, or `None` if it is not such an answer.
     pub fn grants(&self) -> Option<bool> {
         match self {
             Self::Recorded { .. } | Self::Ack { .. } | Self::Welcome { .. } => Some(true),
@@ -161,7 +161,7 @@ impl MessageBody {
         }
     }
 
-    /// True when its sender says it again by itself, so that it may be lost for good.
+    /// Returns whether the sender repeats this message by itself, so that the network may drop it without retransmission.
     pub fn is_resent(&self, replicated: bool) -> bool {
         match self {
             Self::Heartbeat { .. } => true,

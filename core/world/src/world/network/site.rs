@@ -1,4 +1,4 @@
-//! Sites: lookup by name, and the peers of each.
+//! Sites (network endpoints): lookup by name, and the peers of each.
 
 use crate::world::World;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
@@ -6,7 +6,7 @@ use switchyard_scenario::{ALL, CLIENT, CONTROL, GATEWAY};
 use switchyard_trace::trace::Site;
 
 impl World {
-    /// The control node, worker, client or gateway with this name.
+    /// Returns the control node, worker, client or gateway called `name`.
     pub(in crate::world) fn site_by_name(&self, name: &str) -> Result<Site, String> {
         if let Some(control) = self.control_by_name(name) {
             return Ok(Site::Control(control));
@@ -17,9 +17,9 @@ impl World {
         if let Ok(node) = self.node_by_name(name) {
             return Ok(Site::Worker(node));
         }
-        let class = |name| self.setup.classes.iter().position(|class| class == name);
-        match name.strip_prefix(CLIENT).and_then(class) {
-            Some(place) => Ok(Site::Client(ClassId(place as u16))),
+        let class_index = |name| self.setup.classes.iter().position(|class| class == name);
+        match name.strip_prefix(CLIENT).and_then(class_index) {
+            Some(index) => Ok(Site::Client(ClassId(index as u16))),
             None if name == CONTROL && self.replicated_plane.is_none() => Ok(Site::Control(ReplicaId(0))),
             None => Err(format!(
                 "there is neither a control node nor a worker nor a client {name:?}, and it is not the gateway"
@@ -27,7 +27,7 @@ impl World {
         }
     }
 
-    /// The ways between two names, one of which may stand for all.
+    /// Returns the directed links between the sites named `from` and `to`. One of the names may be the wildcard [`ALL`].
     pub(in crate::world) fn links_between(&self, from: &str, to: &str) -> Result<Vec<(Site, Site)>, String> {
         match (from, to) {
             (ALL, ALL) => Err("expected one site at least: not all at both ends".to_owned()),
@@ -39,7 +39,7 @@ impl World {
         }
     }
 
-    /// The peers with which a site exchanges messages.
+    /// Returns the sites with which `site` exchanges messages.
     pub(in crate::world) fn peers_of(&self, site: Site) -> Vec<Site> {
         let controls = (0..self.control_nodes.len() as u8).map(ReplicaId).map(Site::Control);
         let workers = (0..self.workers.len() as u16).map(NodeId).map(Site::Worker);

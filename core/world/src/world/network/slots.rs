@@ -1,12 +1,12 @@
-//! A slab: messages in transit under small numbers, by which the event queue names them.
+//! A slab that stores messages in transit under small indices, by which the event queue refers to them.
 //!
-//! Unlike that of the crate `slab`, a value is built in its slot. Messages are large, and a move is a call of `memcpy`.
+//! Unlike in the `slab` crate, a value is built directly in its slot. Messages are large, so each move would call `memcpy`.
 
-/// Values by their slots. The slot that was freed last is used next.
+/// A slab of values indexed by slot number. The most recently freed slot is reused first.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Slots<T> {
     slots: Vec<Slot<T>>,
-    /// The head of the list of free slots, which ends with the first that does not exist yet.
+    /// Head of the free list. The list ends with `slots.len()`, the first slot that does not exist yet.
     free: u32,
 }
 
@@ -16,7 +16,7 @@ enum Slot<T> {
     Free { next: u32 },
 }
 
-/// A slot that is to get its value.
+/// A reserved slot that has no value yet.
 #[must_use]
 pub(in crate::world) struct VacantSlot<'a, T> {
     pub slot: u32,
@@ -24,7 +24,7 @@ pub(in crate::world) struct VacantSlot<'a, T> {
 }
 
 impl<T> VacantSlot<'_, T> {
-    /// Returns the slot.
+    /// Stores `value` and returns the slot number.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fill(self, value: T) -> u32 {
         *self.entry = Slot::Taken(value);
@@ -35,7 +35,7 @@ impl<T> VacantSlot<'_, T> {
 impl<T> Slots<T> {
     pub const EMPTY: Self = Self { slots: Vec::new(), free: 0 };
 
-    /// Takes a slot. A value that is built after this call is written to its place without a copy.
+    /// Reserves a slot. A value that is built after this call is written into the slot without a copy.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn vacant_slot(&mut self) -> VacantSlot<'_, T> {
         let slot = self.free;
@@ -69,12 +69,12 @@ impl<T> Slots<T> {
         }
     }
 
-    /// In the order of their slots.
+    /// Returns the values in slot order.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
         self.slots.iter().filter_map(|slot| if let Slot::Taken(value) = slot { Some(value) } else { None })
     }
 
-    /// The same, with the slots.
+    /// Returns the slot numbers and mutable values in slot order.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (u32, &mut T)> {
         (0..).zip(&mut self.slots).filter_map(|(number, slot)| match slot {
             Slot::Taken(value) => Some((number, value)),

@@ -1,12 +1,8 @@
 //! Reliable streams: the delivery of messages from one site to another.
 //!
-//! A message other than a heartbeat that is lost is sent again after [`RETRY`], and those sent behind it wait for it, as on
-//! a connection; a lost heartbeat is gone. Without latency and loss a message arrives the moment it is sent, before its
-//! sender does anything else, and is not told as an event of its own: senders send last.
+//! A lost message is retransmitted after [`RETRY`], and later messages wait for it, as on a connection. Lost heartbeats are not retransmitted. Without latency and loss, a message is delivered as soon as it is sent, before its sender does anything else, and emits no event. Sending must therefore be the sender's last step.
 //!
-//! Where a way is impaired, messages are lost or late, and what arrives a second time a connection drops; only a
-//! heartbeat arrives twice. A person may take any message out, hold it or let it arrive: one that is taken out counts as
-//! lost, and others overtake it, as they do one that is held.
+//! An impaired link loses, delays and duplicates messages. The connection drops duplicates, so only a heartbeat can arrive twice. The user may drop, hold or deliver any message. A dropped message counts as lost, and later messages overtake both dropped and held ones.
 
 use crate::world::clients::gateway::WINDOW;
 use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link};
@@ -19,24 +15,28 @@ use switchyard_base::pending::{Lane, Rank};
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, Site};
 
-/// How long a sender waits before it sends a lost message again.
+/// The time that a sender waits before it retransmits a lost message.
 pub const RETRY: Duration = Duration::from_millis(200);
 
-/// The most times in a row that a message is lost.
+/// Maximum number of consecutive random losses of one message.
 const LOSSES_MAX: u8 = 16;
 
-/// What the network does to one message.
+/// Maximum number of messages in flight on a working link to or from the gateway.
+const GATEWAY_LINK_MESSAGES_MAX: usize = 4 * WINDOW;
+
+/// The delay, losses and duplication drawn for one message.
 struct Impairment {
     transit: Duration,
-    /// How many tries are lost, and by how much they delay the one that arrives.
+    /// Number of lost transmissions.
     losses: u8,
-    retries: Duration,
-    /// How much later it arrives a second time.
+    /// The delay that the lost transmissions add to the successful one.
+    /*>>retry_delay*/ retries: Duration,
+    /// The time between the arrivals of the message and of its duplicate, if there is one.
     duplicate_delay: Option<Duration>,
 }
 
 impl World {
-    /// Sends a message. Callers know its receiver, so that of the way there little is left when it is inlined.
+    /// Sends a message. The function is inlined because callers know the receiver, which lets the compiler remove most of the routing.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send(
         &mut self,
@@ -54,28 +54,28 @@ impl World {
         }
     }
 
-    fn send_over_link(&mut self, envelope: &Envelope, ends: LinkKey, sink: &mut AnySink<'_>) {
+    fn send_over_link(&mut self, envelope: &Envelope, link_key: LinkKey, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, .. } = *envelope;
-        let transit = self.network.draw_transit(ends, self.now) + self.region_latency(from, to, || body.task());
-        let link_index = self.network.link_index(ends);
+        let transit = self.network.draw_transit(link_key, self.now) + self.region_latency(from, to, || body.task());
+        let link_index = self.network.link_index(link_key);
         let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } = self.network.link(link_index);
-        let Impairment { transit, losses: losses_left, retries, duplicate_delay } =
+        let Impairment { transit, losses: losses_left, retries: retry_delay, duplicate_delay } =
             if impaired.is_some() || self.network.is_lossy() {
                 self.draw_impairment(link_index, transit, !body.is_heartbeat())
             } else {
                 Impairment { transit, losses: 0, retries: Duration::ZERO, duplicate_delay: None }
             };
-        // It also waits for what was sent before it on this connection.
+        // The message also waits for those sent before it on this connection.
         let soonest = self.now + transit;
-        let arrives = (soonest + retries).max(due);
+        let arrives = (soonest + retry_delay).max(due);
         if in_flight_count >= LINK_MESSAGES_MAX
             && body.is_resent(self.replicated_plane.is_some())
             && !self.carries_window(envelope, in_flight_count)
         {
             return self.drop_for_overflow(envelope, arrives, sink);
         }
-        // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
-        self.network.link(link_index).due = arrives + Duration(u64::from(!retries.is_zero()));
+        // Messages that are due at the same time arrive in order of transmission, so a later message would overtake a retransmitted one. The extra microsecond prevents that.
+        self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
         let due = arrival_of(soonest, arrives, losses_left);
         let is_housekeeping = body.is_heartbeat() || is_dead;
         let cause = self.emit_sent(envelope, due, sink);
@@ -92,62 +92,61 @@ impl World {
             is_housekeeping,
         });
         self.schedule_message(slot, due, is_housekeeping);
-        if let Some(later) = duplicate_delay {
-            self.duplicate(slot, later);
+        if let Some(delay) = duplicate_delay {
+            self.duplicate(slot, delay);
         }
     }
 
-    /// Draws what a lossy network or an impaired way does to a message.
+    /// Draws the delay, losses and duplication of a message on a lossy network or an impaired link.
     #[inline(never)]
     fn draw_impairment(&mut self, link_index: u32, mut transit: Duration, is_reliable: bool) -> Impairment {
         let network = &mut self.network;
-        let most = if is_reliable { LOSSES_MAX } else { 1 };
+        let max_losses = if is_reliable { LOSSES_MAX } else { 1 };
         let mut losses = 0;
         let mut duplicate_delay = None;
-        while losses < most && network.draw_loss() {
+        while losses < max_losses && network.draw_loss() {
             losses += 1;
         }
         if let Some(&impaired) = network.link(link_index).impaired.as_deref() {
             let rng = &mut network.impairment_rng;
             transit += Duration(rng.below(impaired.delay.0 + 1));
-            // Where everything is lost, each try is, until the way is healed.
-            while impaired.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < impaired.loss && losses < most {
+            // Total loss needs no draw: every transmission is lost until the link is healed.
+            while impaired.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < impaired.loss && losses < max_losses {
                 losses += 1;
             }
-            let later = Duration(rng.below(impaired.delay.0 + 1));
-            duplicate_delay = (rng.unit() < impaired.duplicate).then_some(later);
+            let delay = Duration(rng.below(impaired.delay.0 + 1));
+            duplicate_delay = (rng.unit() < impaired.duplicate).then_some(delay);
         }
         let tries = if is_reliable { u64::from(losses) } else { 0 };
         Impairment { transit, losses, retries: Duration((transit + RETRY).0 * tries), duplicate_delay }
     }
 
-    /// True when a way with `in_flight_count` messages on it takes one more of the gateway's, or for it. While it delivers, it holds a
-    /// whole window with the repetitions that a slow round trip adds.
+    /// Returns whether the link leads to or from the gateway and accepts a message beyond `in_flight_count`. As long as such a link delivers, it holds a whole request window plus the repeats that a slow round trip causes.
     #[cold]
-    fn carries_window(&self, &Envelope { from, to, .. }: &Envelope, in_flight_count: u32) -> bool {
+    /*>>gateway_link_has_capacity*/ fn carries_window(&self, &Envelope { from, to, .. }: &Envelope, in_flight_count: u32) -> bool {
         let delivers = !self.network.is_dead(from, to) && !self.is_inbox_full(to);
-        (from == Site::Gateway || to == Site::Gateway) && delivers && (in_flight_count as usize) < 4 * WINDOW
+        (from == Site::Gateway || to == Site::Gateway) && delivers && (in_flight_count as usize) < GATEWAY_LINK_MESSAGES_MAX
     }
 
-    /// The same message arrives again so much later. A connection drops it then; a heartbeat is heard twice.
+    /// Schedules a copy of the message in `slot` to arrive `delay` after it. The copy is dropped on arrival unless it is a heartbeat.
     #[cold]
-    fn duplicate(&mut self, slot: u32, later: Duration) {
+    fn duplicate(&mut self, slot: u32, delay: Duration) {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
-        let due = flight.arrives + later;
+        let due = flight.arrives + delay;
         let drop_reason = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
-        let twin = InFlight { due, drop_reason, is_housekeeping: true, losses_left: 0, ..flight.clone() };
-        let slot = self.network.vacant_slot(twin.link_index).fill(twin);
+        let duplicate = InFlight { due, drop_reason, is_housekeeping: true, losses_left: 0, ..flight.clone() };
+        let slot = self.network.vacant_slot(duplicate.link_index).fill(duplicate);
         self.periodic_timers += 1;
         self.event_queue.push(due, Rank::Arrival, Timer::Deliver(slot));
     }
 
-    /// There is too much on the way already.
+    /// Drops a message because too many are in flight on its link.
     #[cold]
     fn drop_for_overflow(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) {
         let sent = self.emit_sent(envelope, due, sink);
         let message = sent.unwrap_or_default();
-        let what = envelope.body.kind();
-        self.emit(sink, envelope.from, sent, EventKind::MessageDropped { message, what, reason: DropReason::Full });
+        let kind = envelope.body.kind();
+        self.emit(sink, envelope.from, sent, EventKind::MessageDropped { message, what: kind, reason: DropReason::Full });
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -157,18 +156,18 @@ impl World {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn schedule_message(&mut self, slot: u32, due: Time, is_idle: bool) {
-        self.periodic_timers += usize::from(is_idle);
+    fn schedule_message(&mut self, slot: u32, due: Time, is_housekeeping: bool) {
+        self.periodic_timers += usize::from(is_housekeeping);
         self.event_queue.push_in(Lane::Transit, due, Timer::Deliver(slot));
     }
 
-    /// A message is due: it arrives, or it turns out to be lost.
+    /// Delivers or drops the message in `slot` at its arrival time.
     #[inline(never)]
     pub(in crate::world) fn on_message_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         let Envelope { to, ref body, cause, .. } = flight.envelope;
         let mut envelope = Envelope { cause: None, ..flight.envelope };
-        let what = body.kind();
+        let kind = body.kind();
         let message = cause.unwrap_or_default();
         let is_reliable = !body.is_heartbeat();
         self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
@@ -193,11 +192,11 @@ impl World {
             } else {
                 self.network.remove_message(slot)
             }
-            self.emit(sink, to, cause, EventKind::MessageDropped { message, what, reason });
+            self.emit(sink, to, cause, EventKind::MessageDropped { message, what: kind, reason });
             return;
         }
         self.network.remove_message(slot);
-        envelope.cause = self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what });
+        envelope.cause = self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what: kind });
         if self.replicated_plane.is_some() {
             self.deliver_replicated(&envelope, sink)
         } else {
@@ -205,14 +204,14 @@ impl World {
         }
     }
 
-    /// A try was lost: the sender waits, and sends it again.
+    /// Schedules the retransmission of the lost message in `slot`.
     fn schedule_resend(&mut self, slot: u32) {
         let is_final = self.now > self.network.repairs_end;
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         flight.losses_left = flight.losses_left.saturating_sub(1);
         flight.awaits_resend = true;
         flight.is_housekeeping = link.is_dead;
-        // The message of a control node goes on, since a retransmission is where it ends once its sender is down.
+        // Stop retransmitting on a permanently dead link, except for a control node's message: `on_resend` must still remove that once its sender is down.
         if link.is_dead && is_final && !matches!(flight.envelope.from, Site::Control(_)) {
             flight.is_housekeeping = false;
             return;
@@ -225,8 +224,8 @@ impl World {
     /// steps and events, and the same outcome, as long as no alarm and no caller heals the network.
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
-        let mends = self.script.iter().filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
-        self.network.repairs_end = mends.map(|step| step.at).max().unwrap_or(Time::ZERO);
+        let link_changes = self.script.iter().filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
+        self.network.repairs_end = link_changes.map(|step| step.at).max().unwrap_or(Time::ZERO);
     }
 
     #[inline(never)]
@@ -234,7 +233,7 @@ impl World {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
         self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let from = flight.envelope.from;
-        // A control node that is down sends nothing again: what still matters is said by the next leader.
+        // A control node that is down does not retransmit. The next leader sends whatever is still needed.
         if matches!(from, Site::Control(_)) && !self.is_reachable(from) {
             self.network.remove_message(slot);
             return;
@@ -242,20 +241,20 @@ impl World {
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         let due = arrival_of(self.now + flight.transit, flight.arrives, flight.losses_left);
         let envelope = flight.envelope;
-        let idle = flight.envelope.body.is_heartbeat() || link.is_dead;
+        let is_housekeeping = flight.envelope.body.is_heartbeat() || link.is_dead;
         flight.sent = self.now;
         flight.due = due;
         flight.drop_reason = None;
         flight.awaits_resend = false;
-        flight.is_housekeeping = idle;
+        flight.is_housekeeping = is_housekeeping;
         flight.envelope.cause = sink.on.then_some(self.next_seq);
         self.emit_sent(&envelope, due, sink);
-        self.schedule_message(slot, due, idle);
+        self.schedule_message(slot, due, is_housekeeping);
     }
 
-    /// A person takes a message out, holds it, or lets it arrive now; false when it is not on this kind of way.
-    pub(in crate::world) fn intercept_message(&mut self, sent_as: Seq, input: &Input) -> bool {
-        let Some((slot, flight)) = self.network.find(sent_as) else { return false };
+    /// Applies a user's `input` to the message that event `sent_seq` sent: drops it, holds it, or delivers it now. Returns `false` if no stream carries that message.
+    pub(in crate::world) fn intercept_message(&mut self, sent_seq: Seq, input: &Input) -> bool {
+        let Some((slot, flight)) = self.network.find(sent_seq) else { return false };
         if let Input::Drop(_) = input {
             flight.drop_reason = Some(DropReason::Taken);
             return true;
@@ -265,14 +264,14 @@ impl World {
         self.event_queue.withdraw(Timer::Deliver(slot));
         if let Input::Deliver(_) = input {
             flight.losses_left = 0;
-            flight.drop_reason = flight.drop_reason.filter(|fate| *fate == DropReason::Taken);
+            flight.drop_reason = flight.drop_reason.filter(|reason| *reason == DropReason::Taken);
             flight.due = self.now;
             self.event_queue.push(self.now, Rank::Arrival, Timer::Deliver(slot));
         }
         true
     }
 
-    /// Hands a message to its receiver, under the control plane `none`. Only there can it arrive at once.
+    /// Delivers a message under the unreplicated control plane `none`, the only one that allows instant delivery.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn deliver(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let cause = envelope.cause;
@@ -312,16 +311,16 @@ impl World {
         }
     }
 
-    /// The part of a message's latency that the regions of its ends add.
+    /// Returns the latency that the regions of `from` and `to` add to a message.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn region_latency(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
         match self.setup.region_latencies[..] {
-            [within] => within,
+            [local_latency] => local_latency,
             _ => self.setup.region_latency(self.region_of(from, task()), self.region_of(to, task())),
         }
     }
 
-    /// A client is where its task says.
+    /// Returns the region of `site`. A client is in the region of its `task`.
     pub(in crate::world) fn region_of(&self, site: Site, task: Option<TaskId>) -> RegionId {
         match site {
             Site::Client(_) => {
@@ -349,7 +348,7 @@ impl World {
     }
 }
 
-/// When a try is due: one that will be lost does not wait for the messages before it.
+/// Returns the time at which a transmission is due. One that will be lost does not wait for earlier messages.
 fn arrival_of(soonest: Time, arrives: Time, losses: u8) -> Time {
     if losses > 0 { soonest } else { arrives.max(soonest) }
 }

@@ -8,13 +8,16 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Protocol as _, ReplicaSet, Settings as _, quorum};
 use switchyard_trace::trace::Site;
 
-/// From this share of lost messages on, several heartbeats in a row are lost often enough to depose leaders.
-const LOSSY: f64 = 0.1;
+/// The message loss rate from which consecutive heartbeats are lost often enough to depose leaders.
+/*>>DISRUPTIVE_LOSS_RATE*/ const LOSSY: f64 = 0.1;
+
+/// The rate of a clock without drift, in thousandths.
+const NOMINAL_CLOCK_RATE: u32 = 1_000;
 
 impl World {
-    fn replicas_that(&self, is: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
+    /*>>replicas_matching*/ fn replicas_that(&self, predicate: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
         let nodes = self.control_nodes.iter().zip((0..).map(ReplicaId));
-        nodes.filter_map(|(node, id)| is(id, node.replica.as_deref()?).then_some(id)).collect()
+        nodes.filter_map(|(node, id)| predicate(id, node.replica.as_deref()?).then_some(id)).collect()
     }
 
     /// Returns whether a full disk stops a replica. With a log in memory, that happens only once the replica writes.
@@ -32,12 +35,12 @@ impl World {
         quorum::is_quorum(&members, reached) && !quorum::is_quorum(&members, heard)
     }
 
-    /// Called after whatever can change which node leads, or which nodes it reaches.
+    /// Updates whether the control plane has a leader and can commit. Call it after anything that can change the leader or the nodes that the leader reaches.
     pub(in crate::world) fn update_availability(&mut self) {
         let Some(plane) = &self.replicated_plane else { return };
         let leaders = self.replicas_that(&|id, replica| self.control_nodes[id.index()].serving && !replica.paused);
-        let recovering = self.replicas_that(&|_, it| it.process.as_ref().is_some_and(|it| it.is_recovering()));
-        let commits = |leader: ReplicaId| {
+        let recovering = self.replicas_that(&|_, replica| replica.process.as_ref().is_some_and(|process| process.is_recovering()));
+        let can_commit = |leader: ReplicaId| {
             let process =
                 self.control_nodes[leader.index()].replica.as_ref().and_then(|replica| replica.process.as_ref());
             let Some(view) = process.map(|process| process.view()) else { return false };
@@ -56,14 +59,14 @@ impl World {
                     quorum::is_quorum(&view.membership, writers)
                 }
         };
-        let working: ReplicaSet = leaders.iter().filter(|leader| commits(*leader)).collect();
+        let working: ReplicaSet = leaders.iter().filter(|leader| can_commit(*leader)).collect();
         self.track_failover(working);
         self.counts.has_leader.set(self.now, !leaders.is_empty());
         self.counts.can_commit.set(self.now, !working.is_empty());
         self.replicated_plane.iter_mut().for_each(|plane| plane.recovering = recovering);
     }
 
-    /// Why nothing will be committed until a node comes back, if that is so.
+    /// Returns the reason why nothing can be committed until a node comes back, if that is the case.
     pub(super) fn lost_quorum(&self) -> Option<Cause> {
         let plane = self.replicated_plane.as_ref().filter(|_| !self.counts.can_commit.is_on())?;
         let processes = self.control_nodes.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
@@ -80,25 +83,25 @@ impl World {
         }
     }
 
-    /// A fault that has not ended, or a setting under which the protocol promises no progress.
+    /// Returns an ongoing fault, or a setting under which the protocol does not guarantee progress.
     pub(super) fn active_fault(&self) -> Option<Cause> {
         let is_cut = !self.network.is_fault_free();
         let Some(plane) = &self.replicated_plane else { return is_cut.then_some(Cause::Partition) };
-        let any = |is: &dyn Fn(&Replica) -> bool| !self.replicas_that(&|_, replica| is(replica)).is_empty();
+        let any_replica = |predicate: &dyn Fn(&Replica) -> bool| !self.replicas_that(&|_, replica| predicate(replica)).is_empty();
         let can_commit = self.counts.can_commit.is_on();
         // Elections end only where a round trip with its writes is much shorter than the timeouts (Raft, section 5.6).
         let is_slow = |replica: &Replica| {
-            let writes = replica
+            let write_time = replica
                 .held_effects
                 .back()
                 .map_or(Duration::ZERO, |held| held.due.since(self.now))
                 .max(replica.disk.sync_time);
-            let round = self.round_trip().0.saturating_add(2 * (writes.0 + replica.delay.0));
-            round.saturating_mul(3) > plane.params.patience()[0].0 * 2 || replica.clock_rate != 1_000
+            let round_trip = self.round_trip().0.saturating_add(2 * (write_time.0 + replica.delay.0));
+            round_trip.saturating_mul(3) > plane.params.patience()[0].0 * 2 || replica.clock_rate != NOMINAL_CLOCK_RATE
         };
-        if plane.params.waits_for_all() && !can_commit && any(&|it| !it.is_healthy()) {
+        if plane.params.waits_for_all() && !can_commit && any_replica(&|replica| !replica.is_healthy()) {
             Some(Cause::NoPrimary)
-        } else if any(&|replica| self.is_blocked_by_disk(replica)) {
+        } else if any_replica(&|replica| self.is_blocked_by_disk(replica)) {
             Some(Cause::DiskFull)
         } else if !can_commit && !plane.params.waits_for_all() && self.has_deaf_leader() {
             Some(Cause::DeafLeader)
@@ -107,11 +110,11 @@ impl World {
         } else if self.violation.is_some() || plane.protocol.mistake.is_some() {
             Some(Cause::Unsafe)
         } else {
-            (any(&is_slow) || self.setup.loss >= LOSSY).then_some(Cause::TooSlow)
+            (any_replica(&is_slow) || self.setup.loss >= LOSSY).then_some(Cause::TooSlow)
         }
     }
 
-    /// The mean time of a message and its answer between the regions that are furthest apart.
+    /// Returns the mean round-trip time between the regions that are furthest apart.
     pub(super) fn round_trip(&self) -> Duration {
         Duration(self.setup.longest_latency().0.saturating_mul(2))
     }

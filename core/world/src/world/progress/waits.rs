@@ -8,20 +8,21 @@ use crate::world::clients::source::Task;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId};
 
+/// The condition that an unfinished task is waiting for.
 pub(super) enum Wait {
-    /// It runs, is on its way, or waits for tasks that run.
+    /// The task is running, is in transit, or waits for running tasks.
     Turn,
-    /// It waits for another task of its graph.
+    /// The task waits for another task of its graph.
     Dependency,
-    /// It cannot go on, and that is right.
+    /// The task has been blocked since the given time, for a legitimate reason.
     Blocked(Cause, Time),
-    /// The dispatcher could give it to a worker, and no worker is busy.
+    /// The task could have been dispatched since the given time, and no worker is busy.
     Dispatch(Time),
-    /// Something else has been due since then; the cause holds if that lasts.
+    /// Another step has been due since the given time. The cause applies if the wait lasts too long.
     Due(Cause, Time),
 }
 
-/// Where a task is that a worker was given.
+/// The location of a task that was assigned to a worker.
 #[derive(Clone, Copy, PartialEq)]
 enum TaskLocation {
     Nowhere,
@@ -30,51 +31,51 @@ enum TaskLocation {
         advances: bool,
     },
     Hung,
-    /// At a server whose tasks all wait for their calls.
+    /// A server whose tasks all wait for their downstream calls.
     BehindCalls,
     Reported,
 }
 
-/// One look at the world, for all tasks.
+/// Facts about the world, collected once and used to classify the waits of all tasks.
 pub(super) struct LivenessSurvey<'a> {
     world: &'a World,
-    /// By task, from `first` on.
+    /// Location of each task, indexed by its ID minus `first_task_id`.
     locations: Vec<TaskLocation>,
-    first: u32,
-    /// True when a task gets on at some worker.
+    /*>>first_task_id*/ first: u32,
+    /// Whether a task is making progress on any worker.
     pub is_busy: bool,
-    /// True when a task keeps its worker while it waits for its calls.
+    /// Whether any task occupies its worker while it waits for its downstream calls.
     has_held_workers: bool,
-    /// When a task last got on.
+    /// The last time that a task made progress.
     last_active: Time,
-    /// True while the dispatcher takes a worker for down that is well.
+    /// Whether the dispatcher suspects a healthy worker of being down.
     pub has_false_alarm: bool,
     lost_quorum: Option<Cause>,
     gang_obstacle: Option<Cause>,
-    /// The last answer of [`World::placing_obstacle`] that went over all workers, for the many tasks that are alike.
+    /// The last result of [`World::placing_obstacle`] over all workers, cached for tasks of the same class and demand.
     cached_obstacle: Option<((ClassId, Resources), Option<Cause>)>,
 }
 
 impl<'a> LivenessSurvey<'a> {
     pub fn new(world: &'a World) -> Self {
-        let first = world.tasks.next_id().0 - world.tasks.len() as u32;
+        let first_task_id = world.tasks.next_id().0 - world.tasks.len() as u32;
         let mut locations = vec![TaskLocation::Nowhere; world.tasks.len()];
-        let mut put = |task: TaskId, place| {
-            if let Some(known) = task.0.checked_sub(first).and_then(|place| locations.get_mut(place as usize)) {
-                *known = place;
+        let mut set_location = |task: TaskId, location| {
+            if let Some(entry) = task.0.checked_sub(first_task_id).and_then(|index| locations.get_mut(index as usize)) {
+                *entry = location;
             }
         };
         world
             .network
             .in_flight()
-            .filter_map(|it| it.envelope.body.task())
-            .for_each(|task| put(task, TaskLocation::Network));
+            .filter_map(|flight| flight.envelope.body.task())
+            .for_each(|task| set_location(task, TaskLocation::Network));
         for (node, worker) in (0..).map(NodeId).zip(&world.workers) {
-            let is_given = |task: &TaskId| world.ledger().get(*task).is_some_and(|record| record.node == Some(node));
+            let is_assigned = |task: &TaskId| world.ledger().get(*task).is_some_and(|record| record.node == Some(node));
             let reported = world.replicated_plane.iter().flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
-            reported.filter(is_given).for_each(|task| put(task, TaskLocation::Reported));
+            reported.filter(is_assigned).for_each(|task| set_location(task, TaskLocation::Reported));
             for server in worker.servers() {
-                let place = if server.is_held {
+                let location = if server.is_held {
                     TaskLocation::Hung
                 } else if !server.has_pending_stop() && server.awaits_calls() {
                     TaskLocation::BehindCalls
@@ -82,8 +83,8 @@ impl<'a> LivenessSurvey<'a> {
                     TaskLocation::Server { advances: server.has_pending_stop() }
                 };
                 server.find(|item| {
-                    if is_given(&item.task) {
-                        put(item.task, place);
+                    if is_assigned(&item.task) {
+                        set_location(item.task, location);
                     }
                     false
                 });
@@ -98,9 +99,9 @@ impl<'a> LivenessSurvey<'a> {
         Self {
             world,
             locations,
-            first,
+            first: first_task_id,
             is_busy,
-            has_held_workers: world.workers.iter().flat_map(|worker| worker.servers()).any(|it| it.awaits_calls()),
+            has_held_workers: world.workers.iter().flat_map(|worker| worker.servers()).any(|server| server.awaits_calls()),
             last_active,
             has_false_alarm,
             lost_quorum: world.lost_quorum(),
@@ -122,7 +123,7 @@ impl<'a> LivenessSurvey<'a> {
         }
     }
 
-    /// Why a dispatcher has given out nothing since then.
+    /// Returns the reason why the dispatcher has dispatched nothing after `since`.
     pub fn dispatch_cause(&self, since: Time) -> Cause {
         let available = self.world.counts.can_commit;
         let is_down =
@@ -136,19 +137,19 @@ impl<'a> LivenessSurvey<'a> {
         }
     }
 
-    /// The next step of a task needs an entry in the log.
-    fn for_commit(&self, task: &Task, otherwise: Wait) -> Wait {
+    /// Returns the wait of a task whose next step needs a log entry: blocked if the quorum is lost, or else `otherwise`.
+    /*>>wait_for_commit*/ fn for_commit(&self, task: &Task, otherwise: Wait) -> Wait {
         let since = self.world.counts.can_commit.changed_at().max(task.arrival);
         self.lost_quorum.map_or(otherwise, |cause| Wait::Blocked(cause, since))
     }
 
-    /// A call may be on its way or backing off, so workers count as held for good only after a while.
-    fn behind_calls(&self, since: Time) -> Wait {
+    /// Returns the wait of a task behind workers that await downstream calls. A call may be in transit or backing off, so the workers count as permanently held only after a while.
+    /*>>wait_behind_calls*/ fn behind_calls(&self, since: Time) -> Wait {
         let is_stuck = !self.is_busy && (self.world.is_quiet() || self.world.now.since(since) > SLACK);
         if is_stuck { Wait::Blocked(Cause::HeldWorkers, since.min(self.world.now)) } else { Wait::Turn }
     }
 
-    fn at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
+    /*>>wait_at_dispatcher*/ fn at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
         let since = task.dispatched_at.max(task.io_until);
         let wait = if world.unmet_dependencies_in(world.ledger(), id) > 0 {
@@ -167,7 +168,7 @@ impl<'a> LivenessSurvey<'a> {
         self.for_commit(task, wait)
     }
 
-    fn at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
+    /*>>wait_at_worker*/ fn at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
         let world = self.world;
         let worker = &self.world.workers[node.index()];
         let since = task.dispatched_at.max(worker.last_active());
@@ -190,7 +191,7 @@ impl<'a> LivenessSurvey<'a> {
         }
     }
 
-    /// Why no worker could take a task even if it ran no other.
+    /// Returns the reason why no worker could take the task even if it ran no other.
     fn obstacle(&mut self, id: TaskId, task: &Task) -> Option<Cause> {
         let world = self.world;
         let demand = &task.attributes.demand;
@@ -198,30 +199,30 @@ impl<'a> LivenessSurvey<'a> {
             let cause = world.placing_obstacle(id, demand, &mut holders.iter().copied());
             return cause.map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
         }
-        let kind = (task.class, *demand);
-        let known = self.cached_obstacle.filter(|known| known.0 == kind).unwrap_or_else(|| {
-            (kind, world.placing_obstacle(id, demand, &mut (0..world.workers.len() as u16).map(NodeId)))
+        let cache_key = (task.class, *demand);
+        let entry = self.cached_obstacle.filter(|entry| entry.0 == cache_key).unwrap_or_else(|| {
+            (cache_key, world.placing_obstacle(id, demand, &mut (0..world.workers.len() as u16).map(NodeId)))
         });
-        self.cached_obstacle.insert(known).1
+        self.cached_obstacle.insert(entry).1
     }
 }
 
 impl World {
-    /// When a worker's report was last recorded.
+    /// Returns the time at which a worker's report was last recorded.
     fn last_report(&self) -> Time {
         self.last_completion.max(self.counts.last_return_at)
     }
 
-    /// Goes by what the workers are, not by what the dispatcher believes: a wrong belief is no excuse.
+    /// Returns the reason why none of `candidates` can take `task`, or `None` if one can. It uses the workers' actual health, so that a false suspicion by the dispatcher does not excuse a stall.
     fn placing_obstacle(
         &self,
         task: TaskId,
         demand: &Resources,
-        among: &mut dyn Iterator<Item = NodeId>,
+        candidates: &mut dyn Iterator<Item = NodeId>,
     ) -> Option<Cause> {
         let serving = self.serving_nodes(task).map(|(_, nodes)| nodes);
         let mut cause = Cause::NoWorker;
-        for node in among {
+        for node in candidates {
             let Some(worker) = self.workers.get(node.index()) else { continue };
             let is_cordoned = serving.is_none() && self.ledger().node(node).cordoned;
             if !worker.is_healthy() || is_cordoned || self.is_excluded(task, node) {
@@ -239,8 +240,8 @@ impl World {
         Some(cause)
     }
 
-    /// With early binding the dispatcher wants a task's whole demand beside the containers, also where processors are shared.
-    fn is_given_capacity(&self, node: NodeId, demand: &Resources) -> bool {
+    /// Returns whether the dispatcher sees enough free capacity for `demand` on `node`. Early binding needs the whole demand in addition to the containers, even under processor sharing.
+    /*>>dispatcher_sees_capacity*/ fn is_given_capacity(&self, node: NodeId, demand: &Resources) -> bool {
         let state = self.acting_dispatcher().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
         self.active_policies.is_late_binding() || state.is_none_or(|state| state.free.fits(demand))
     }

@@ -14,24 +14,27 @@ use switchyard_trace::trace::{AnySink, Incident, Site};
 
 const EVALUATIONS: usize = 60;
 
+/// Number of evaluations in the short window of a multiwindow burn-rate alert.
+const SHORT_WINDOW_EVALUATIONS: usize = EVALUATIONS / 12;
+
 #[derive(Clone)]
 pub(super) struct Alarm {
     rule: Arc<AlarmRule>,
     /// The counters at the last evaluations, the newest first.
-    past: VecDeque<Counters>,
+    /*>>history*/ past: VecDeque<Counters>,
     holds_since: Option<Time>,
     pub view: AlarmView,
 }
 
 impl Alarm {
-    /// A quotient of two increases over so many looks.
+    /// Returns the ratio of the increases of two counters over the last `evaluations` evaluations. `read` selects the numerator and the denominator.
     fn quotient(&self, evaluations: usize, read: fn(&Counters) -> [u64; 2]) -> Option<f64> {
-        let [new, old] = [0, evaluations.min(self.past.len() - 1)].map(|age| read(&self.past[age]));
-        (new[1] > old[1]).then(|| (new[0] - old[0]) as f64 / (new[1] - old[1]) as f64)
+        let [[new_numerator, new_denominator], [old_numerator, old_denominator]] = [0, evaluations.min(self.past.len() - 1)].map(|age| read(&self.past[age]));
+        (new_denominator > old_denominator).then(|| (new_numerator - old_numerator) as f64 / (new_denominator - old_denominator) as f64)
     }
 
     fn value(&self, waiting: u64, down: usize) -> Option<f64> {
-        let errors = |evaluations| self.quotient(evaluations, |it| [it.failed, it.failed + it.answered]);
+        let errors = |evaluations| self.quotient(evaluations, |counters| [counters.failed, counters.failed + counters.answered]);
         match self.rule.metric {
             AlarmMetric::Waiting => Some(waiting as f64),
             AlarmMetric::WorkersDown => Some(down as f64),
@@ -40,10 +43,10 @@ impl Alarm {
                 (self.past[0].answered - self.past.get(EVALUATIONS)?.answered) as f64 / self.rule.over.as_secs_f64(),
             ),
             AlarmMetric::ErrorRatio => errors(EVALUATIONS),
-            AlarmMetric::Amplification => self.quotient(EVALUATIONS, |it| [it.attempts, it.requests]),
-            AlarmMetric::Latency => Some(self.quotient(EVALUATIONS, |it| [it.latency.0, it.answered])? / 1e6),
+            AlarmMetric::Amplification => self.quotient(EVALUATIONS, |counters| [counters.attempts, counters.requests]),
+            AlarmMetric::Latency => Some(self.quotient(EVALUATIONS, |counters| [counters.latency.0, counters.answered])? / 1e6),
             AlarmMetric::BurnRate => {
-                Some(errors(EVALUATIONS)?.min(errors(EVALUATIONS / 12)?) / (1.0 - self.rule.objective?))
+                Some(errors(EVALUATIONS)?.min(errors(SHORT_WINDOW_EVALUATIONS)?) / (1.0 - self.rule.objective?))
             }
         }
     }
@@ -51,7 +54,7 @@ impl Alarm {
 
 impl World {
     pub(super) fn init_alarms(&mut self, rules: &[AlarmRule]) {
-        for (place, rule) in (0..).zip(rules) {
+        for (index, rule) in (0..).zip(rules) {
             let view = AlarmView { name: rule.name.clone(), ..AlarmView::default() };
             state!(self).alarms.push(Alarm {
                 rule: Arc::new(rule.clone()),
@@ -59,40 +62,40 @@ impl World {
                 holds_since: None,
                 view,
             });
-            self.set_timer_at(self.now, Timer::Alarm(place));
+            self.set_timer_at(self.now, Timer::Alarm(index));
         }
     }
 
-    pub(super) fn evaluate_alarm(&mut self, place: u16, sink: &mut AnySink<'_>) {
+    pub(super) fn evaluate_alarm(&mut self, index: u16, sink: &mut AnySink<'_>) {
         let records = (0..self.workers.len() as u16).map(|node| self.ledger().node(NodeId(node)));
         let down = records.filter(|node| node.down && !node.removed).count();
         let waiting = self.tally().waiting;
         let now = self.now;
         let state = state!(self);
-        let alarm = &mut state.alarms[usize::from(place)];
+        let alarm = &mut state.alarms[usize::from(index)];
         alarm.past.truncate(EVALUATIONS);
         alarm.past.push_front(state.tally.counters);
         let rule = Arc::clone(&alarm.rule);
         let value = alarm.value(waiting, down);
         let holds = value.is_some_and(|value| {
-            rule.above.is_some_and(|most| value > most) || rule.below.is_some_and(|least| value < least)
+            rule.above.is_some_and(|max| value > max) || rule.below.is_some_and(|min| value < min)
         });
         alarm.holds_since = holds.then(|| alarm.holds_since.unwrap_or(now));
-        let fired = alarm.view.firing;
+        let was_firing = alarm.view.firing;
         let firing = alarm.holds_since.is_some_and(|since| now.since(since) >= rule.lasting);
         alarm.view.value = value;
         alarm.view.holds = holds;
         alarm.view.firing = firing;
-        if firing && !fired {
+        if firing && !was_firing {
             alarm.view.fired += 1;
             let value = (value.unwrap_or(0.0) * 1e3).round() as u32;
-            let cause = self.emit_incident(sink, Site::Gateway, None, Incident::AlarmFired { alarm: place, value });
+            let cause = self.emit_incident(sink, Site::Gateway, None, Incident::AlarmFired { alarm: index, value });
             rule.then.iter().for_each(|step| {
                 self.defer(step.at.since(Time::ZERO), Action::Input(step.input.clone().into()), cause)
             });
-        } else if fired && !firing {
-            self.emit_incident(sink, Site::Gateway, None, Incident::AlarmResolved { alarm: place });
+        } else if was_firing && !firing {
+            self.emit_incident(sink, Site::Gateway, None, Incident::AlarmResolved { alarm: index });
         }
-        self.set_timer_at(now + Duration(rule.over.0 / EVALUATIONS as u64), Timer::Alarm(place));
+        self.set_timer_at(now + Duration(rule.over.0 / EVALUATIONS as u64), Timer::Alarm(index));
     }
 }

@@ -1,4 +1,4 @@
-//! The availability that a run has measured, beside the formula's.
+//! The availability of a redundant service, as measured in a run and as predicted analytically.
 
 use super::redundancy::RedundantUnits;
 use super::tally::ratio;
@@ -8,8 +8,7 @@ use switchyard_base::clock::Duration;
 use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
 impl RedundantUnits {
-    /// The expected share of time that the service is down with so many spares. The chain is exact. Takeovers and domains are
-    /// added as if none of them overlapped. Further spares lie in the domains of the first units.
+    /// Returns the expected fraction of time that the service is down with `spares` spare units. The Markov chain is exact. Takeovers and failures of whole domains are added as if they never overlapped. Spares beyond the existing ones are assumed to be in the domains of the first units.
     fn unavailability(&self, spares: u32) -> f64 {
         let spec = &self.spec;
         let takeover = self.spare.takeover.0 as f64;
@@ -26,23 +25,23 @@ impl RedundantUnits {
         };
         let units = spec.needed + spares;
         let needed = f64::from(spec.needed);
-        let mut up = (1.0 - chain(spares).more_down_than(spares)) * libm::exp(-needed * failure * takeover);
+        let mut availability = (1.0 - chain(spares).more_down_than(spares)) * libm::exp(-needed * failure * takeover);
         for domain in &self.domains {
             let copies = |node: &switchyard_base::ids::NodeId| {
                 units.saturating_sub(node.0.into()).div_ceil(self.all.len() as u32)
             };
-            let within: u32 = domain.units.iter().map(copies).sum();
-            let stops = spares.checked_sub(within).map_or(1.0, |left| chain(left).more_down_than(left));
-            let hits_serving = (f64::from(within) * needed / f64::from(units)).min(1.0);
-            if within > 0 {
-                up *= (1.0 - (stops * repair + hits_serving * takeover) / (domain.mttf + repair)).max(0.0);
+            let units_in_domain: u32 = domain.units.iter().map(copies).sum();
+            let outage_probability = spares.checked_sub(units_in_domain).map_or(1.0, |spares_left| chain(spares_left).more_down_than(spares_left));
+            let serving_unit_hit_probability = (f64::from(units_in_domain) * needed / f64::from(units)).min(1.0);
+            if units_in_domain > 0 {
+                availability *= (1.0 - (outage_probability * repair + serving_unit_hit_probability * takeover) / (domain.mttf + repair)).max(0.0);
             }
         }
-        1.0 - up
+        1.0 - availability
     }
 }
 
-/// A double tells no more than fifteen of them.
+/// Returns the number of nines of availability, capped at 15 by the precision of `f64`.
 fn nines(unavailability: f64) -> f64 {
     libm::log10(1.0 / unavailability.max(1e-15))
 }
@@ -50,21 +49,21 @@ fn nines(unavailability: f64) -> f64 {
 impl World {
     pub(super) fn availability(&self, units: &RedundantUnits) -> AvailabilityFigures {
         let downtime = units.downtime + units.down_since.map_or(Duration::ZERO, |since| self.now.since(since));
-        let down = ratio(downtime.0, self.now.0);
+        let unavailability = ratio(downtime.0, self.now.0);
         let count = units.all.len();
         let unit_price = self.workers[..count].iter().map(|worker| worker.price).sum::<f64>() / count as f64;
         let price = |spares| unit_price * (f64::from(units.spec.needed) + f64::from(spares) * units.spare.cost);
         let option = |spares| {
-            let down = units.unavailability(spares);
-            SpareOption { spares, nines: nines(down), downtime: down * YEAR_MINUTES, price: price(spares) }
+            let unavailability = units.unavailability(spares);
+            SpareOption { spares, nines: nines(unavailability), downtime: unavailability * YEAR_MINUTES, price: price(spares) }
         };
         let spares = count as u32 - units.spec.needed;
         AvailabilityFigures {
             up: units.down_since.is_none(),
-            measured: 1.0 - down,
+            measured: 1.0 - unavailability,
             formula: 1.0 - units.unavailability(spares),
-            nines: (down > 0.0).then(|| nines(down)),
-            downtime: down * YEAR_MINUTES,
+            nines: (unavailability > 0.0).then(|| nines(unavailability)),
+            downtime: unavailability * YEAR_MINUTES,
             mttr: ratio(downtime.0, units.metrics.outages) / 1e6,
             price: price(spares),
             options: (spares.saturating_sub(2)..).take(4).map(option).collect(),

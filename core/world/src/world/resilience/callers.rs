@@ -1,7 +1,6 @@
-//! The clients of each source, each with guards of its own, and where their requests come from.
+//! The clients of each task source, their guards (such as circuit breakers), and the generation of their requests.
 //!
-//! Policies send different numbers of attempts, so no draw comes from a shared stream: each is a function of the seed, the
-//! source, the client, the request and the attempt. The lanes of a race therefore meet the same requests.
+//! Policies send different numbers of attempts, so no draw comes from a shared random stream: each is a function of the seed, the source, the client, the request and the attempt. Runs that compare policies therefore see the same requests.
 
 use super::requests::RequestSpec;
 use super::{Resilience, Timer, state};
@@ -21,17 +20,17 @@ use switchyard_policies::script::retry::ScriptedRetry;
 use switchyard_scenario::{Additions, CallGraph, CallStage, Scenario};
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
-/// The least that a client of a closed loop thinks after a failure: a refusal takes no time, and the loop would stop the clock.
-const AFTER_FAILURE: Duration = Duration::from_millis(1);
+/// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without it the loop would stop the clock.
+/*>>MIN_THINK_TIME_AFTER_FAILURE*/ const AFTER_FAILURE: Duration = Duration::from_millis(1);
 
-/// A client.
+/// Identifier of a client: its source and its index within that source.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ClientId {
     pub source: u16,
     pub number: u32,
 }
 
-/// What a scenario fixes of a source's clients.
+/// The scenario's settings for the clients of one source.
 #[derive(Clone, Default)]
 pub(super) struct Spec {
     seed: u64,
@@ -43,9 +42,9 @@ pub(super) struct Spec {
     pub calls: Vec<CallStage>,
     pub holds_worker: bool,
     pub patience: Option<Sampler>,
-    /// How many layers lie before it.
+    /// Number of tiers upstream of this source in the call graph.
     pub depth: usize,
-    /// Its workers in ascending order; empty for all.
+    /// The workers that serve this source, in ascending order. Empty means all workers.
     pub nodes: Vec<NodeId>,
     pub timeout: Option<Duration>,
     retry: Option<RetryPolicy>,
@@ -56,25 +55,25 @@ pub(super) struct Spec {
 pub(super) struct ClientGroup {
     pub spec: Arc<Spec>,
     pub retry: Schedule,
-    /// Decides in place of `retry`, where that is a script.
+    /// The retry policy if it is a script. It takes precedence over `retry`.
     pub retry_script: Option<ScriptedRetry>,
     pub clients: Vec<Caller>,
-    pub figures: LayerFigures,
+    /*>>metrics*/ pub figures: LayerFigures,
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Caller {
     pub guards: Vec<(u8, Box<dyn Gate>)>,
-    /// Its counts of attempts.
+    /// The client's attempt counts, which are passed to its guards.
     pub load: Call,
-    /// Requests that a guard lets wait.
+    /// Requests that a guard is holding back.
     pub held_requests: BTreeSet<RequestId>,
-    /// Requests that it began by itself.
-    begun: u64,
+    /// Number of requests that the client started itself, excluding calls from upstream tiers.
+    /*>>requests_started*/ begun: u64,
     pub view: ClientView,
 }
 
-/// What a random number is drawn for.
+/// The purpose of a random draw, which selects its stream.
 #[derive(Clone, Copy)]
 pub(super) enum DrawPurpose {
     Work,
@@ -89,20 +88,20 @@ pub(super) enum DrawPurpose {
 }
 
 impl DrawPurpose {
-    /// The stream for this purpose of the request with this key, at this attempt.
-    pub fn of(self, key: u64, attempt: u32) -> Rng {
+    /// Returns the random stream for this purpose in attempt number `attempt` of the request with `key`.
+    /*>>rng*/ pub fn of(self, key: u64, attempt: u32) -> Rng {
         Rng::at(key, [attempt.into(), self as u64])
     }
 }
 
 impl Caller {
-    /// The first refusal, or else the first wait, with the guard's place in its table.
+    /// Checks `call` against the guards. Returns the first refusal, or else the first wait, with that guard's index in the table of guard policies.
     pub fn permit(&mut self, call: &Call) -> (Permit, u8) {
         let mut verdict = (Permit::Send, 0);
-        for (place, guard) in &mut self.guards {
+        for (guard_index, guard) in &mut self.guards {
             match guard.permit(call) {
-                refusal @ Permit::Refuse(_) => return (refusal, *place),
-                permit if verdict.0 == Permit::Send => verdict = (permit, *place),
+                refusal @ Permit::Refuse(_) => return (refusal, *guard_index),
+                permit if verdict.0 == Permit::Send => verdict = (permit, *guard_index),
                 _ => {}
             }
         }
@@ -111,24 +110,24 @@ impl Caller {
 }
 
 impl Resilience {
-    pub(super) fn group(&mut self, who: ClientId) -> &mut ClientGroup {
-        &mut self.client_groups[usize::from(who.source)]
+    pub(super) fn group(&mut self, client: ClientId) -> &mut ClientGroup {
+        &mut self.client_groups[usize::from(client.source)]
     }
 
-    pub(super) fn caller(&mut self, who: ClientId) -> &mut Caller {
-        &mut self.group(who).clients[who.number as usize]
+    pub(super) fn caller(&mut self, client: ClientId) -> &mut Caller {
+        &mut self.group(client).clients[client.number as usize]
     }
 
-    /// The key of the next request that a client begins by itself.
-    fn next_key(&mut self, who: ClientId) -> u64 {
+    /// Returns the random key of the next request that `client` starts itself.
+    fn next_key(&mut self, client: ClientId) -> u64 {
         Rng::at(
-            self.group(who).spec.seed,
-            [u64::from(who.source) << 32 | u64::from(who.number), self.caller(who).begun],
+            self.group(client).spec.seed,
+            [u64::from(client.source) << 32 | u64::from(client.number), self.caller(client).begun],
         )
         .bits()
     }
 
-    /// The clients of a source take its requests in turn.
+    /// Returns the client that takes the next request of `source`, in round-robin order.
     pub(super) fn next_client(&self, source: u16) -> ClientId {
         let group = &self.client_groups[usize::from(source)];
         ClientId { source, number: (group.figures.requests % group.clients.len() as u64) as u32 }
@@ -139,20 +138,20 @@ impl World {
     pub(super) fn init_clients(&mut self, scenario: &Scenario, additions: &Additions, seed: u64) -> Result<(), String> {
         let mut graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
         let names = scenario.node_names();
-        for (place, source) in scenario.workload.iter().enumerate() {
+        for (source_index, source) in scenario.workload.iter().enumerate() {
             let nodes = scenario.select_workers(&names, &source.nodes).unwrap_or_default();
-            let own = additions.workload.get(place);
+            let source_additions = additions.workload.get(source_index);
             let spec = Spec {
                 seed,
-                service: self.setup.sources[place].service.clone(),
+                service: self.setup.sources[source_index].service.clone(),
                 keys: source.keys.as_ref().map(KeySampler::new),
                 think: source.think.as_ref().map(Sampler::new).transpose()?,
                 limit: source.limit,
                 end: source.end,
-                calls: std::mem::take(&mut graph.stages[place]),
-                holds_worker: own.is_some_and(|own| own.holds_worker),
-                patience: own.and_then(|own| own.patience.as_ref()).map(Sampler::new).transpose()?,
-                depth: graph.depths[place],
+                calls: std::mem::take(&mut graph.stages[source_index]),
+                holds_worker: source_additions.is_some_and(|source_additions| source_additions.holds_worker),
+                patience: source_additions.and_then(|source_additions| source_additions.patience.as_ref()).map(Sampler::new).transpose()?,
+                depth: graph.depths[source_index],
                 nodes: nodes.into_iter().map(|index| NodeId(index as u16)).collect(),
                 timeout: source.timeout,
                 retry: source.retry.clone(),
@@ -161,7 +160,7 @@ impl World {
             let clients = source.clients.unwrap_or(1);
             self.add_group(spec, clients);
             (0..clients)
-                .for_each(|number| self.start_think_time(ClientId { source: place as u16, number }, source.start));
+                .for_each(|number| self.start_think_time(ClientId { source: source_index as u16, number }, source.start));
         }
         self.install_clients();
         Ok(())
@@ -183,13 +182,13 @@ impl World {
         let class = self.setup.sources[groups.len()].class;
         let caller =
             |number| Caller { view: ClientView { class, number, ..ClientView::default() }, ..Caller::default() };
-        let figures = LayerFigures { class, ..LayerFigures::default() };
+        let metrics = LayerFigures { class, ..LayerFigures::default() };
         groups.push(ClientGroup {
             spec: Arc::new(spec),
             retry: Schedule::default(),
             retry_script: None,
             clients: (0..clients).map(caller).collect(),
-            figures,
+            figures: metrics,
         });
     }
 
@@ -201,15 +200,15 @@ impl World {
     }
 
     pub(super) fn install_retry(&mut self) {
-        let common = self.active_policies.policies.retry.clone();
+        let default_policy = self.active_policies.policies.retry.clone();
         for group in &mut state!(self).client_groups {
-            let policy = group.spec.retry.as_ref().or(common.as_ref());
+            let policy = group.spec.retry.as_ref().or(default_policy.as_ref());
             group.retry = policy.map(|policy| *policy.build()).unwrap_or_default();
             group.retry_script = policy.and_then(RetryPolicy::script).map(ScriptedRetry::new);
         }
     }
 
-    /// Requests that the old guards held ask the new ones.
+    /// Replaces every client's guards. Requests that the old guards held are checked against the new ones.
     pub(super) fn install_guards(&mut self) {
         let guards = self.active_policies.policies.guard.build();
         let mut held = Vec::new();
@@ -223,23 +222,23 @@ impl World {
         }
     }
 
-    /// Tells that a client's breaker has changed its state, if it has.
-    pub(super) fn emit_circuit(&mut self, who: ClientId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Caller { guards, view, .. } = state!(self).caller(who);
+    /// Emits an event if the client's circuit breaker has changed state.
+    pub(super) fn emit_circuit(&mut self, client: ClientId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let Caller { guards, view, .. } = state!(self).caller(client);
         let circuit = guards.iter().filter_map(|guard| guard.1.circuit()).max();
         if let Some(state) = circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit) {
             let site = Site::Client(view.class);
-            self.emit_incident(sink, site, cause, Incident::CircuitChanged { client: who.number, state });
+            self.emit_incident(sink, site, cause, Incident::CircuitChanged { client: client.number, state });
         }
     }
 
-    /// Whether arrivals are requests of clients.
+    /// Returns whether arriving tasks are requests of clients.
     #[inline]
     pub(in crate::world) fn has_clients(&self) -> bool {
         self.resilience.as_ref().is_some_and(|state| !state.client_groups.is_empty())
     }
 
-    /// A request of an open loop.
+    /// Starts an open-loop request.
     #[inline(never)]
     pub(in crate::world) fn start_open_request(
         &mut self,
@@ -260,26 +259,26 @@ impl World {
         );
     }
 
-    /// A client of a closed loop begins to think.
-    pub(super) fn start_think_time(&mut self, who: ClientId, from: Time) {
+    /// Starts the think time of a closed-loop client.
+    pub(super) fn start_think_time(&mut self, client: ClientId, from: Time) {
         let state = state!(self);
-        let least = if state.caller(who).view.gave_up { AFTER_FAILURE } else { Duration(1) };
-        let key = state.next_key(who);
-        let spec = &state.group(who).spec;
-        let at = spec.think.as_ref().map(|think| from + think.sample(&mut DrawPurpose::Think.of(key, 0)).max(least));
+        let min_think_time = if state.caller(client).view.gave_up { AFTER_FAILURE } else { Duration(1) };
+        let key = state.next_key(client);
+        let spec = &state.group(client).spec;
+        let at = spec.think.as_ref().map(|think| from + think.sample(&mut DrawPurpose::Think.of(key, 0)).max(min_think_time));
         if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
-            self.set_timer_at(at, Timer::ThinkEnd(who.source, who.number));
+            self.set_timer_at(at, Timer::ThinkEnd(client.source, client.number));
         }
     }
 
-    pub(super) fn on_think_end(&mut self, who: ClientId, sink: &mut AnySink<'_>) {
+    pub(super) fn on_think_end(&mut self, client: ClientId, sink: &mut AnySink<'_>) {
         let state = state!(self);
-        let key = state.next_key(who);
-        state.caller(who).begun += 1;
-        let group = state.group(who);
+        let key = state.next_key(client);
+        state.caller(client).begun += 1;
+        let group = state.group(client);
         if group.spec.limit.is_none_or(|limit| group.figures.requests < limit) {
-            let order = RequestSpec { is_closed_loop: true, ..self.draw_request_spec(who, key) };
-            self.begin_request(order, Time::NEVER, None, sink);
+            let spec = RequestSpec { is_closed_loop: true, ..self.draw_request_spec(client, key) };
+            self.begin_request(spec, Time::NEVER, None, sink);
         }
     }
 
@@ -288,8 +287,8 @@ impl World {
         let source = &self.setup.sources[usize::from(client.source)];
         let work =
             spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.of(key, 1)));
-        let about = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.of(key, 0))));
-        let attributes = TaskAttributes { key: about.unwrap_or(source.attributes.key), ..source.attributes };
+        let task_key = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.of(key, 0))));
+        let attributes = TaskAttributes { key: task_key.unwrap_or(source.attributes.key), ..source.attributes };
         RequestSpec {
             client,
             key,

@@ -1,8 +1,6 @@
 //! Calls: the requests that an attempt makes to other tiers once its own work is done.
 //!
-//! They come in stages. The calls of a stage begin together, and the next stage when all of them have ended; after a failure none
-//! does. Without `holds_worker` the task has left its worker by then, and the gateway keeps back the reply. With it the task stays on
-//! its processors with no work left and no timer, and each stage begins from there: so a worker that is down makes no more calls.
+//! Calls are made in stages. The calls of a stage begin together, and the next stage begins when all of them have ended, unless one failed. Without `holds_worker`, the task has left its worker by then, and the gateway withholds the reply. With it, the task stays on its processors with no work left and no timer. Each stage then begins from the worker, so a worker that is down makes no more calls.
 
 use super::callers::DrawPurpose;
 use super::requests::{Attempt, AttemptStage, Request, RequestSpec};
@@ -18,28 +16,28 @@ use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
 use switchyard_trace::trace::{AnySink, Site};
 
-/// How far an attempt is with its calls.
+/// The progress of an attempt's downstream calls.
 #[derive(Clone, Copy, Default)]
 pub(super) struct CallProgress {
-    /// How many stages have begun.
+    /// Number of stages that have begun.
     stages: u16,
-    /// The requests of the last stage have so many ids from `first` on.
+    /// Number of requests in the latest stage. Their IDs are consecutive, starting at `first`.
     count: u16,
     first: u32,
-    /// Those of them that have not ended.
+    /// Number of requests in the latest stage that have not ended.
     pending: u16,
     has_failed: bool,
-    /// The worker on which the task waits for them.
+    /// The worker on which the task waits for its calls.
     holder: Option<NodeId>,
 }
 
 impl CallProgress {
-    /// The requests of the last stage, whether or not they have ended.
+    /// Returns the requests of the latest stage, whether or not they have ended.
     pub fn requests(self) -> impl Iterator<Item = RequestId> {
         (self.first..self.first + u32::from(self.count)).map(RequestId)
     }
 
-    /// The task begins anew, and so do its calls unless some are under way.
+    /// Resets the progress for a task that restarts, unless calls are still pending.
     pub fn restart(&mut self) {
         if self.pending == 0 {
             *self = Self::default();
@@ -60,21 +58,21 @@ impl Resilience {
 }
 
 impl Running {
-    /// True for a task that keeps its processors while it waits for its calls.
+    /// Returns whether the task keeps its processors while it waits for its calls.
     fn awaits_calls(&self) -> bool {
         self.timer == TimerId::NONE && self.item.left.get().is_zero()
     }
 }
 
 impl Server {
-    /// True when one of its tasks does.
+    /// Returns whether any running task is waiting for its calls.
     pub(in crate::world) fn awaits_calls(&self) -> bool {
         self.running.iter().any(Running::awaits_calls)
     }
 }
 
 impl World {
-    /// A running task has done its work; true when it stays on its processors for its calls.
+    /// Keeps a task that has finished its own work on its processors, if it must hold them during its calls. Returns whether it does.
     #[inline(never)]
     pub(in crate::world) fn hold_for_calls(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) -> bool {
         let server = &self.workers[id];
@@ -95,9 +93,9 @@ impl World {
         running.item = item;
         running.since = self.now;
         running.timer = TimerId::NONE;
-        state!(self).attempts.modify(item.task, |it| {
-            it.calls.holder = Some(id.node);
-            it.cause = start_event;
+        state!(self).attempts.modify(item.task, |attempt| {
+            attempt.calls.holder = Some(id.node);
+            attempt.cause = start_event;
         });
         if attempt.calls.pending == 0 {
             self.begin_calls(item.task, sink);
@@ -105,10 +103,10 @@ impl World {
         true
     }
 
-    /// Lets the task come to the end of its work once more, if it still waits on a worker.
+    /// Sets the completion timer of `task` again, if it is still waiting on a worker.
     fn wake_holder(&mut self, task: TaskId) {
-        let Some(node) = state!(self).attempts.get_mut(task).and_then(|it| it.calls.holder.take()) else { return };
-        let find = |server: &Server| server.running.iter().position(|it| it.item.task == task && it.awaits_calls());
+        let Some(node) = state!(self).attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take()) else { return };
+        let find = |server: &Server| server.running.iter().position(|running| running.item.task == task && running.awaits_calls());
         // A server that is frozen sets all of its timers when it resumes.
         if let Some((id, index)) = self.find_in_servers(node, find).filter(|(id, _)| !self.workers[*id].is_held) {
             self.arm_run_timer(id, index);
@@ -142,7 +140,7 @@ impl World {
         }
     }
 
-    /// A call of an attempt was answered after so much work, or has failed.
+    /// Records the end of one call of attempt `task`. `work` is the work spent on the answer, or `None` if the call failed.
     pub(super) fn on_call_ended(
         &mut self,
         task: TaskId,
@@ -160,7 +158,7 @@ impl World {
         }
     }
 
-    /// Unless calls are under way: wakes the task on its worker, or has the gateway begin the next stage or reply.
+    /// Continues an attempt unless calls are pending: wakes the task on its worker, or lets the gateway begin the next stage or reply.
     pub(super) fn continue_attempt(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let Some(&attempt) = state.attempts.get(task).filter(|attempt| attempt.calls.pending == 0) else { return };

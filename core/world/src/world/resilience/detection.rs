@@ -14,12 +14,12 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::detect::{Detector, Method, Monitor};
 use switchyard_trace::trace::AnySink;
 
-/// How many workers have a line of suspicion.
+/// Maximum number of workers whose suspicion level is plotted.
 const PLOTTED_MAX: usize = 12;
-/// How many silences of each of them are kept.
-const SILENCES: usize = 24;
+/// Number of [`Silence`] curves kept for each plotted worker.
+/*>>SILENCES_MAX*/ const SILENCES: usize = 24;
 
-/// The suspicion from one heartbeat to the next, at some moments: the first and the last, and the deadline if it passed.
+/// Samples of the suspicion level between two heartbeats. They include the start, the end, and the deadline if it passed.
 pub(super) type Silence = [(Time, f32); 10];
 
 #[derive(Clone)]
@@ -28,23 +28,23 @@ pub(super) struct Detection {
     pub datagrams: Datagrams,
     pub messages: u64,
     timer: TimerId,
-    /// How many half periods are over.
+    /// Number of half periods that have elapsed.
     half_periods: u64,
-    /// The sum of the times for which each node took part.
-    exposure: Duration,
-    /// Workers that are not well: since when, and whether a member has suspected them since.
+    /// Total time that nodes took part in detection, summed over nodes.
+    /*>>total_node_time*/ exposure: Duration,
+    /// Unhealthy workers, each with the time of its failure and whether a member has suspected it since.
     failed: BTreeMap<NodeId, (Time, bool)>,
     detected: u64,
     false_alarms: u64,
-    to_detect: Mean,
-    to_suspect: Mean,
+    /*>>time_to_detect*/ to_detect: Mean,
+    /*>>time_to_suspect*/ to_suspect: Mean,
     trend: TrendBuilder,
-    /// By worker, the oldest first. They are only shown.
+    /// Recent suspicion curves of each worker, oldest first. They are used only for display.
     pub silences: [VecDeque<Silence>; PLOTTED_MAX],
 }
 
 impl Detection {
-    pub fn figures(&self, now: Time) -> DetectorFigures {
+    /*>>metrics*/ pub fn figures(&self, now: Time) -> DetectorFigures {
         DetectorFigures {
             detected: self.detected,
             false_alarms: self.false_alarms,
@@ -68,7 +68,7 @@ impl Detection {
 }
 
 impl World {
-    /// Puts the chosen detector in the place of the one before. The figures go on.
+    /// Replaces the failure detector with the one in the active policies. The metrics keep accumulating.
     pub(super) fn install_detector(&mut self) {
         let Some(detector) = self.active_policies.policies.detector.as_ref().map(|policy| *policy.build()) else {
             return;
@@ -118,12 +118,12 @@ impl World {
         }
     }
 
-    /// Whether the workers watch each other.
+    /// Returns whether the workers monitor each other with a membership protocol.
     pub(in crate::world) fn has_peers(&self) -> bool {
         self.active_policies.policies.detector.is_some() && self.active_policies.heartbeat.is_none()
     }
 
-    /// A worker's monitor. Before the first heartbeat, one that counts from the moment at which the worker was last heard of.
+    /// Calls `read` with the heartbeat monitor of `node`. Before the first heartbeat, it uses a new monitor that starts when the worker was last heard from.
     fn with_monitor<T>(&self, control: ReplicaId, node: NodeId, read: impl Fn(&dyn Monitor) -> T) -> Option<T> {
         let member = self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?;
         member.monitor.as_deref().map(&read).or_else(|| {
@@ -133,13 +133,13 @@ impl World {
         })
     }
 
-    /// When the chosen detector gives a worker up, if heartbeats decide.
+    /// Returns the time at which a heartbeat-based detector declares `node` down.
     #[inline(never)]
     pub(in crate::world) fn monitor_deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
         self.with_monitor(control, node, |monitor| Time(monitor.deadline().ceil() as u64))
     }
 
-    /// A heartbeat that left at `sent` arrives; without that, a worker that was started. False when it is no sign of life.
+    /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was started, and resets the monitor. Returns whether the worker now counts as alive.
     #[inline(never)]
     pub(in crate::world) fn feed_monitor(&mut self, control: ReplicaId, node: NodeId, sent: Option<Time>) -> bool {
         let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
@@ -175,18 +175,18 @@ impl World {
         }
     }
 
-    /// A worker's silence so far. The moments crowd around the deadline, where φ is steep.
+    /// Returns the suspicion curve of `node` since its last heartbeat. Samples are densest around the deadline, where the φ accrual curve is steep.
     pub(super) fn silence(&self, control: ReplicaId, node: NodeId) -> Option<Silence> {
         let from = self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard;
         self.with_monitor(control, node, |monitor| {
             let span = Time(monitor.deadline().ceil() as u64).min(self.now).since(from).0 as f64;
-            let shares = [0.0, 0.4, 0.6, 0.75, 0.85, 0.93, 1.0, 1.04, 1.25, f64::MAX];
-            let moments = shares.map(|share| (from + Duration((span * share) as u64)).min(self.now));
-            moments.map(|at| (at, monitor.suspicion(at) as f32))
+            let fractions = [0.0, 0.4, 0.6, 0.75, 0.85, 0.93, 1.0, 1.04, 1.25, f64::MAX];
+            let sample_times = fractions.map(|fraction| (from + Duration((span * fraction) as u64)).min(self.now));
+            sample_times.map(|at| (at, monitor.suspicion(at) as f32))
         })
     }
 
-    fn keep_silence(&mut self, control: ReplicaId, node: NodeId) {
+    /*>>record_silence*/ fn keep_silence(&mut self, control: ReplicaId, node: NodeId) {
         if node.index() < PLOTTED_MAX
             && let Some(silence) = self.silence(control, node)
             && let Some(detection) = &mut state!(self).detection
@@ -202,15 +202,15 @@ impl World {
     pub(super) fn on_half_period(&mut self, sink: &mut AnySink<'_>) {
         let nodes =
             self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64 + u64::from(self.has_peers());
-        let Some(half) = state!(self).detection.as_ref().map(|it| Duration(it.detector.period.0 / 2)) else { return };
-        let timer = self.set_timer_at(self.now + half, Timer::Detect);
+        let Some(half_period) = state!(self).detection.as_ref().map(|detection| Duration(detection.detector.period.0 / 2)) else { return };
+        let timer = self.set_timer_at(self.now + half_period, Timer::Detect);
         let Some(detection) = &mut state!(self).detection else { return };
         detection.timer = timer;
         detection.half_periods += 1;
-        detection.exposure += Duration(half.0.saturating_mul(nodes));
-        let begins = detection.half_periods.is_multiple_of(2);
+        detection.exposure += Duration(half_period.0.saturating_mul(nodes));
+        let period_begins = detection.half_periods.is_multiple_of(2);
         if self.has_peers() {
-            self.step_members(begins, sink);
+            self.step_members(period_begins, sink);
         } else if let Some(control) = self.serving_control() {
             (0..PLOTTED_MAX as u16).for_each(|node| self.plot_suspicion(control, NodeId(node)));
         }

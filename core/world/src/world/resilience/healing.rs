@@ -1,4 +1,4 @@
-//! The host of the healing rules: signals in, remedies out.
+//! Runs the self-healing rules: passes signals to them and carries out the remedies that they return.
 //!
 //! Signals arise while a command is applied. A remedy that sends messages or proposes commands is therefore carried out in a
 //! step of its own, at the same instant.
@@ -24,14 +24,14 @@ use switchyard_trace::trace::{AnySink, Incident, Site};
 pub(super) struct Healing {
     rules: Vec<(u8, Box<dyn Healer>)>,
     timer: Option<(Time, TimerId)>,
-    /// Once for each rule that has ejected it.
+    /// Ejected workers. A worker appears once for each rule that ejected it.
     pub ejected: Vec<NodeId>,
-    /// `None` until a rule is in force.
-    pub figures: Option<HealingFigures>,
+    /// Counts of remedies, or `None` until a rule is active.
+    /*>>metrics*/ pub figures: Option<HealingFigures>,
     canary: Option<Canary>,
 }
 
-/// A balancer on trial.
+/// A new load balancer that is being tested on a percentage of the tasks.
 #[derive(Clone)]
 struct Canary {
     balancer: Balancers,
@@ -39,7 +39,7 @@ struct Canary {
 }
 
 impl super::Resilience {
-    /// The balancer on trial with its place in the table, if it places this task.
+    /// Returns the canary balancer and its index in the policy table, if it is the one to place `task`.
     #[inline(never)]
     pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Balancers, usize)> {
         let trial = self
@@ -54,7 +54,7 @@ impl super::Resilience {
 }
 
 impl World {
-    /// New rules know nothing of the old ones' ejections and trials, which end.
+    /// Replaces the healing rules. The old rules' ejections and canary trial end, since the new rules know nothing of them.
     pub(super) fn install_healers(&mut self) {
         let healing = &mut state!(self).healing;
         healing.rules = self.active_policies.policies.heal.build();
@@ -88,22 +88,22 @@ impl World {
             loads.extend(self.dispatcher().nodes.iter().filter(|node| node.up).map(|node| (node.id, node.active)));
         }
         let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
-        for place in 0..state!(self).healing.rules.len() {
-            let (heal, ref mut rule) = state!(self).healing.rules[place];
+        for index in 0..state!(self).healing.rules.len() {
+            let (heal, ref mut rule) = state!(self).healing.rules[index];
             let mut cx = Context { now, nodes, loads: &loads, remedies: Vec::new() };
             if signal != Signal::Due || rule.next().is_some_and(|due| due <= now) {
                 rule.on(&mut cx, signal);
             }
             for remedy in cx.remedies {
                 let site = self.serving_control().map_or(Site::Gateway, Site::Control);
-                let told = self.emit_incident(sink, site, cause, Incident::Healed { heal, remedy });
-                self.start_remedy(remedy, told);
+                let event_seq = self.emit_incident(sink, site, cause, Incident::Healed { heal, remedy });
+                self.start_remedy(remedy, event_seq);
             }
         }
         self.arm_healers();
     }
 
-    /// Tells how a task fared on its worker, if it has one.
+    /// Signals the outcome of `task` to the healing rules, if the task has a worker.
     pub(super) fn signal_answer(&mut self, task: TaskId, ok: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some((node, took)) = self.ledger().get(task).and_then(|record| record.node).zip(self.response_time(task))
         else {
@@ -111,7 +111,7 @@ impl World {
         };
         let (set, candidate) = self.dispatcher().routed.choice(task, node);
         let state = state!(self);
-        let canary = state.task_flags.get(&task).is_some_and(|mark| mark.canary);
+        let canary = state.task_flags.get(&task).is_some_and(|flags| flags.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
             trial.balancer.of(set).finished(self.now, candidate, task, Some(took));
         }
@@ -120,15 +120,15 @@ impl World {
 
     pub(super) fn on_task_lost(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.tasks.get(task).is_some_and(|task| task.first_run.is_some())
-            && let Some(mark) = self.flags_mut(task)
+            && let Some(flags) = self.flags_mut(task)
         {
-            mark.losses += 1;
-            let times = mark.losses;
+            flags.losses += 1;
+            let times = flags.losses;
             self.signal_healers(Signal::Lost { task, times }, cause, sink);
         }
     }
 
-    /// Offers a new balancer for a trial; false when no rule wants one.
+    /// Offers a new balancer to the healing rules for a canary trial. Returns `false` if no rule starts one.
     pub(super) fn try_canary(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
         let mut policy = policy.clone();
         crate::world::scripts::share_names(&mut policy, &self.setup.classes, &self.setup.tenants);
@@ -139,32 +139,32 @@ impl World {
 
     /// Counts a remedy, and does what cannot wait for the next step.
     fn start_remedy(&mut self, remedy: Remedy, cause: Option<Seq>) {
-        let Healing { figures, ejected, canary, .. } = &mut state!(self).healing;
-        let figures = figures.get_or_insert_default();
+        let Healing { figures: metrics, ejected, canary, .. } = &mut state!(self).healing;
+        let metrics = metrics.get_or_insert_default();
         match remedy {
-            Remedy::Restart { .. } => figures.restarts += 1,
-            Remedy::Replace { .. } => figures.replacements += 1,
-            Remedy::Drain { .. } => figures.drains += 1,
-            Remedy::Promote { .. } => figures.promotions += 1,
-            Remedy::Withheld { .. } => figures.withheld += 1,
+            Remedy::Restart { .. } => metrics.restarts += 1,
+            Remedy::Replace { .. } => metrics.replacements += 1,
+            Remedy::Drain { .. } => metrics.drains += 1,
+            Remedy::Promote { .. } => metrics.promotions += 1,
+            Remedy::Withheld { .. } => metrics.withheld += 1,
             Remedy::RollBack { .. } => {
-                figures.rollbacks += 1;
+                metrics.rollbacks += 1;
                 *canary = None;
             }
             Remedy::Trial { percent } => canary.iter_mut().for_each(|canary| canary.percent = percent),
             Remedy::Eject { node, .. } => {
-                figures.ejections += 1;
+                metrics.ejections += 1;
                 ejected.push(node);
             }
             Remedy::Return { node } => {
-                if let Some(place) = ejected.iter().position(|other| *other == node) {
-                    ejected.remove(place);
+                if let Some(index) = ejected.iter().position(|other| *other == node) {
+                    ejected.remove(index);
                 }
                 self.lift_bar(node);
             }
             Remedy::Quarantine { task, .. } => {
-                figures.quarantines += 1;
-                self.flags_mut(task).into_iter().for_each(|mark| mark.dropped = Some((Failure::Quarantined, cause)));
+                metrics.quarantines += 1;
+                self.flags_mut(task).into_iter().for_each(|flags| flags.dropped = Some((Failure::Quarantined, cause)));
             }
             Remedy::Migrate { .. } | Remedy::Uncordon { .. } => {}
         }
@@ -193,32 +193,32 @@ impl World {
         }
     }
 
-    /// Calls the newest tasks of a worker back, to be given to others.
-    fn migrate(&mut self, node: NodeId, most: usize, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    /// Recalls the newest `max_tasks` tasks of `node`, so that they are dispatched to other workers.
+    fn migrate(&mut self, node: NodeId, max_tasks: usize, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(ReplicaId(control)) = self.serving_control() else { return };
         let held: Vec<_> =
             self.control_nodes[usize::from(control)].ledger.assigned_to(node).map(|(task, _)| task).collect();
-        for &task in &held[held.len().saturating_sub(most)..] {
-            self.flags_mut(task).into_iter().for_each(|mark| mark.avoids = Some(node));
+        for &task in &held[held.len().saturating_sub(max_tasks)..] {
+            self.flags_mut(task).into_iter().for_each(|flags| flags.avoids = Some(node));
             state!(self).healing.figures.get_or_insert_default().migrations += 1;
             self.recall_task(task, cause, sink);
         }
     }
 
-    /// The new worker joins the sources of the old one, which stays if there is no room or name for another.
+    /// Replaces `node` with a new worker that serves the same sources. The old worker stays if the worker limit is reached or no name is free.
     fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let new = NodeId(self.workers.len() as u16);
+        let new_node = NodeId(self.workers.len() as u16);
         let add = Input::AddNode(self.replacement_spec(node));
         self.on_input(&add, cause, sink);
-        if self.workers.len() > new.index() {
+        if self.workers.len() > new_node.index() {
             for group in state!(self).client_groups.iter_mut().filter(|group| group.spec.nodes.contains(&node)) {
-                std::sync::Arc::make_mut(&mut group.spec).nodes.push(new);
+                std::sync::Arc::make_mut(&mut group.spec).nodes.push(new_node);
             }
             self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
         }
     }
 
-    /// A new worker like this one.
+    /// Returns the specification of a new worker like `node`.
     fn replacement_spec(&self, node: NodeId) -> NodeSpec {
         let worker = &self.workers[node.index()];
         let [cpu, memory, disk] = amounts(&worker.own_server.capacity);

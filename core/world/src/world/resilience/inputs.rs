@@ -1,4 +1,4 @@
-//! Inputs about resilience, and actions that the run sets off by itself. A new policy is in force at once, without the ledger.
+//! Resilience inputs, and deferred actions that the run triggers itself. A new resilience policy takes effect at once, without being recorded in the ledger.
 
 use super::{Timer, state};
 use crate::world::World;
@@ -9,7 +9,7 @@ use switchyard_policies::heal::{Remedy, Signal};
 use switchyard_scenario::{Errors, Input, ResilienceContext, TimedCondition};
 use switchyard_trace::trace::{AnySink, Incident, Part, Site};
 
-/// What happens later without being part of the script.
+/// A deferred action that is not part of the scenario's script.
 #[derive(Clone)]
 pub(super) enum Action {
     Input(Box<Input>),
@@ -45,17 +45,17 @@ impl World {
         state!(self).errors = Errors { nodes, ..*errors };
     }
 
-    /// For inputs that have a [`Input::resilience_key`].
+    /// Validates an input that has an [`Input::resilience_key`].
     #[inline(never)]
     pub(in crate::world) fn check_resilience(&self, input: &Input) -> Result<(), String> {
-        let setting = ResilienceContext {
+        let context = ResilienceContext {
             has_end: self.setup.until.0 < u64::MAX,
             has_graph: self.setup.graph.is_some(),
             is_redundant: self.resilience.as_ref().is_some_and(|state| state.units.is_some()),
             workers: self.workers.len(),
             is_worker: &|name| self.node_by_name(name).is_ok() || self.selected_workers(name).next().is_some(),
         };
-        setting.check_input(input).map_err(|problem| problem.to_string())?;
+        context.check_input(input).map_err(|problem| problem.to_string())?;
         match input {
             Input::Stall(TimedCondition { node, .. }) => self.check_input(&Input::Pause(node.clone())),
             Input::Warn(TimedCondition { node, .. }) => self.check_input(&Input::Crash(node.clone())),
@@ -68,7 +68,7 @@ impl World {
         }
     }
 
-    /// False when the input is about something else.
+    /// Applies a resilience input. Returns `false` if `input` must be handled elsewhere.
     #[inline(never)]
     pub(in crate::world) fn on_resilience_input(
         &mut self,
@@ -81,8 +81,8 @@ impl World {
             Input::SetBalance(policy) => return self.try_canary(policy, sink),
             Input::Stall(TimedCondition { node, length }) => {
                 self.on_input(&Input::Pause(node.clone()), cause, sink);
-                let paused = self.next_seq.0.checked_sub(1).map(Seq);
-                self.defer(*length, Action::Input(Input::Resume(node.clone()).into()), paused);
+                let pause_seq = self.next_seq.0.checked_sub(1).map(Seq);
+                self.defer(*length, Action::Input(Input::Resume(node.clone()).into()), pause_seq);
             }
             Input::Warn(TimedCondition { node, length }) => {
                 let Ok(node) = self.node_by_name(node) else { return true };
@@ -97,7 +97,7 @@ impl World {
             }
             Input::Cancel(class) => {
                 let class = self.class_by_name(class);
-                // The newest first, so that none that waits at a guard is sent in the place of an older one.
+                // Cancel the newest first. Otherwise cancelling an older request would let one that waits at a guard be sent.
                 let open = state!(self).requests.iter().rev().filter(|(_, request)| Some(request.spec.class) == class);
                 for request in open.map(|(id, _)| id).collect::<Vec<_>>() {
                     self.give_up(request, Failure::Cancelled, sink);

@@ -1,4 +1,4 @@
-//! The inner state of guards, admission rules and failure detectors. Pictures ask for it; it is no part of a view.
+//! The internal state of guards, admission rules and failure detectors. Visualisations query it on demand; it is not part of a view.
 
 use super::Resilience;
 use super::callers::ClientGroup;
@@ -12,7 +12,7 @@ use switchyard_policies::detect::{Method, OBSERVER, Opinion};
 use switchyard_policies::guard::{Call, Circuit};
 use switchyard_policies::retry::Schedule;
 
-/// The clients of one source at one moment.
+/// The current state of the clients of one task source.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct Clients<'a> {
@@ -23,99 +23,98 @@ pub struct Clients<'a> {
 }
 
 impl<'a> Clients<'a> {
-    /// The source's class.
+    /// Returns the source's task class.
     pub fn class(self) -> ClassId {
         self.group.figures.class
     }
 
-    /// How many there are.
+    /// Returns the number of clients.
     pub fn count(self) -> usize {
         self.group.clients.len()
     }
 
-    /// How many layers lie before them.
+    /// Returns the number of tiers upstream of these clients.
     pub fn depth(self) -> usize {
         self.group.spec.depth
     }
 
-    /// The workers that serve them; empty for all.
+    /// Returns the workers that serve these clients. An empty slice means all workers.
     pub fn nodes(self) -> &'a [NodeId] {
         &self.group.spec.nodes
     }
 
-    /// How long they wait for an attempt.
+    /// Returns the timeout of one attempt.
     pub fn timeout(self) -> Option<Duration> {
         self.group.spec.timeout.or(self.world.active_policies.policies.client?.timeout)
     }
 
-    /// When they try again.
+    /// Returns the retry schedule.
     pub fn schedule(self) -> Schedule {
         self.group.retry
     }
 
-    /// Requests that a guard lets wait.
+    /// Returns the number of requests that a guard is holding back.
     pub fn held(self) -> usize {
         self.group.clients.iter().map(|caller| caller.held_requests.len()).sum()
     }
 
-    /// Requests between a failed attempt and the next.
+    /// Returns the number of requests that are between a failed attempt and the next.
     pub fn backing_off(self) -> usize {
-        let own = self.state.requests.values().filter(|request| usize::from(request.spec.client.source) == self.source);
-        own.filter(|request| request.attempts > 0 && request.live_attempts.is_empty()).count()
+        let requests = self.state.requests.values().filter(|request| usize::from(request.spec.client.source) == self.source);
+        requests.filter(|request| request.attempts > 0 && request.live_attempts.is_empty()).count()
     }
 
-    /// The first client's guard at this place of the stack: its circuit and its level.
-    pub fn guard(self, place: usize) -> Option<(Option<Circuit>, [f64; 2])> {
+    /// Returns the circuit state and the level of the guard at `index` in the first client's stack of guards.
+    pub fn guard(self, index: usize) -> Option<(Option<Circuit>, [f64; 2])> {
         let caller = self.group.clients.first()?;
-        let (_, guard) = caller.guards.get(place)?;
+        let (_, guard) = caller.guards.get(index)?;
         Some((guard.circuit(), guard.level(&Call { now: self.world.now, ..caller.load })))
     }
 
-    /// The level of the admission rule at this place of the stack, as their next attempt would find it.
-    pub fn admission(self, place: usize) -> Option<[f64; 2]> {
+    /// Returns the level of the admission rule at `index` in the stack of rules, as the clients' next attempt would find it.
+    pub fn admission(self, index: usize) -> Option<[f64; 2]> {
         let world = self.world;
         let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
         let arrival =
             Arrival { now: world.now, queue: world.backlog_of(self.class(), self.nodes()), priority, draw: 1.0 };
-        self.state.admission_rules.get(self.depth())?.get(place)?.1.level(&arrival)
+        self.state.admission_rules.get(self.depth())?.get(index)?.1.level(&arrival)
     }
 }
 
 #[doc(hidden)]
 impl World {
-    /// The clients of each source, where they wait for answers.
+    /// Returns the clients of each source, if the run has clients that wait for answers.
     pub fn clients(&self) -> impl Iterator<Item = Clients<'_>> {
         let groups =
             self.resilience.iter().flat_map(|state| state.client_groups.iter().map(move |group| (state, group)));
         groups.enumerate().map(|(source, (state, group))| Clients { world: self, state, group, source })
     }
 
-    /// The attempts that were admitted and wait for a worker, the oldest first, each with its number at its request.
+    /// Returns the admitted attempts that wait for a worker, oldest first, as `(task, class, attempt number)`.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
-        let waits =
-            |task| self.ledger().get(task).is_some() && self.tasks.get(task).is_some_and(|it| it.running_count == 0);
+        let is_waiting =
+            |task| self.ledger().get(task).is_some() && self.tasks.get(task).is_some_and(|task| task.running_count == 0);
         let attempts = self.resilience.iter().flat_map(|state| state.attempts.iter());
-        let waiting = attempts.filter(move |(task, attempt)| attempt.stage == AttemptStage::Open && waits(*task));
+        let waiting = attempts.filter(move |(task, attempt)| attempt.stage == AttemptStage::Open && is_waiting(*task));
         waiting.map(|(task, attempt)| (task, attempt.class, attempt.number))
     }
 
-    /// What a worker, or else the control plane, thinks of a worker under a membership protocol.
-    pub fn opinion(&self, of: Option<NodeId>, about: NodeId) -> Option<Opinion> {
+    /// Returns the opinion that `observer` has of worker `subject` under a membership protocol. `None` as `observer` means the control plane.
+    pub fn opinion(&self, observer: Option<NodeId>, subject: NodeId) -> Option<Opinion> {
         let Method::Peers(protocol) = &self.resilience.as_ref()?.detection.as_ref()?.detector.method else {
             return None;
         };
-        Some(protocol.opinion(of.map_or(OBSERVER, |node| node.index() + 1), about.index() + 1, self.now))
+        Some(protocol.opinion(observer.map_or(OBSERVER, |node| node.index() + 1), subject.index() + 1, self.now))
     }
 
-    /// The leader's suspicion of a worker, 1 at the deadline, in each of its latest silences. Each but the last ends with a
-    /// heartbeat. Only the first workers have more than the present one.
+    /// Returns the leader's suspicion of `node` over each recent gap between heartbeats, scaled to 1 at the deadline. The last gap is still open. Earlier gaps are kept only for the first workers.
     pub fn silences(&self, node: NodeId) -> Vec<Silence> {
         let detection = self.resilience.as_ref().and_then(|state| state.detection.as_ref());
-        let past = detection.and_then(|it| it.silences.get(node.index())).into_iter().flatten().copied();
+        let past = detection.and_then(|detection| detection.silences.get(node.index())).into_iter().flatten().copied();
         past.chain(self.serving_control().and_then(|control| self.silence(control, node))).collect()
     }
 
-    /// When the leader gives a worker up unless a heartbeat comes.
+    /// Returns the time at which the leader declares `node` down unless a heartbeat arrives.
     pub fn heartbeat_deadline(&self, node: NodeId) -> Option<Time> {
         self.monitor_deadline(self.serving_control()?, node)
     }

@@ -4,8 +4,7 @@
 //! [`super::stalls`] defines it. It counts as a failure of that second. A request that only waits for a retry counts only
 //! if nothing was answered, since retries may well hide a few errors.
 //!
-//! A second is one of outage when more than 10 % of its requests failed. An outage goes on while requests are stalled
-//! and none is answered.
+//! A second counts as an outage when more than 10 % of its requests failed. An outage continues while requests are stalled and none is answered.
 
 use super::requests::Request;
 use super::stalls::{Retries, StallSurvey};
@@ -17,12 +16,12 @@ use switchyard_base::ids::RequestId;
 #[derive(Clone, Copy, Default)]
 pub(super) struct Outages {
     /// The second in which `answered` and `failed` are counted.
-    current: u64,
+    /*>>current_second*/ current: u64,
     pub answered: u64,
     pub failed: u64,
-    /// Open requests that were found stalled.
+    /// Number of open requests that are marked as stalled.
     pub stalled: u64,
-    /// Every open request before this one is among them, or is a call.
+    /// The request ID below which every open request is either marked as stalled or a downstream call.
     first_unmarked: u32,
     pub seconds: u64,
     pub healthy_since: Time,
@@ -33,13 +32,13 @@ impl Outages {
         Time((self.current + 1).saturating_mul(SECOND))
     }
 
-    /// Ends a number of `seconds` that are alike. Seconds that begin before `warm_up_end` do not add to the total.
+    /// Closes `seconds` consecutive seconds that have the same outcome. Seconds that begin before `warm_up_end` do not add to the total.
     fn close(&mut self, seconds: u64, warm_up_end: Time) {
         let was_down = self.current > 0 && self.healthy_since.0 == self.current * SECOND;
-        let goes_on = was_down && self.stalled > 0 && self.answered == 0;
+        let outage_continues = was_down && self.stalled > 0 && self.answered == 0;
         let first_counted = self.current.max(warm_up_end.0.div_ceil(SECOND));
         self.current += seconds;
-        if goes_on || self.failed * 10 > self.answered + self.failed {
+        if outage_continues || self.failed * 10 > self.answered + self.failed {
             self.seconds += self.current.saturating_sub(first_counted);
             self.healthy_since = Time(self.current * SECOND);
         }
@@ -49,7 +48,7 @@ impl Outages {
 }
 
 impl World {
-    /// Ends the seconds until `now`, before anything changes there. Returns when the next one ends.
+    /// Closes the whole seconds up to `now`, and must be called before any state changes at `now`. Returns the end of the next second.
     #[inline(never)]
     pub(in crate::world) fn close_seconds(&mut self, now: Time) -> Time {
         let Some(state) = self.resilience.as_deref().filter(|_| self.has_clients()) else { return Time::NEVER };
@@ -63,34 +62,34 @@ impl World {
         outages.end_of_current()
     }
 
-    /// The outages until `now` when nothing changes before, and the requests that stall meanwhile.
+    /// Returns the outages up to `now`, assuming that no state changes until then, and the requests that stall meanwhile.
     pub(super) fn outages_until(&self, state: &Resilience, now: Time) -> (Outages, Vec<RequestId>) {
         let mut outages = state.tally.outages;
-        let mut found = Vec::new();
+        let mut newly_stalled = Vec::new();
         if now < outages.end_of_current() {
-            return (outages, found);
+            return (outages, newly_stalled);
         }
         let survey = StallSurvey::new(self, state);
         let requests = survey.may_be_stuck().then(|| unmarked(state)).into_iter().flatten();
         let mut stuck = requests.filter(|(_, request)| survey.is_stuck(request, Retries::Stuck)).peekable();
-        // After 2 seconds every request is old enough, and the others are alike.
+        // After 2 seconds every request is old enough to stall, so all remaining seconds have the same outcome.
         for _ in 0..(now.0 / SECOND - outages.current).min(2) {
             while let Some((id, request)) =
-                stuck.next_if(|(_, it)| it.began + Duration::SECOND <= outages.end_of_current())
+                stuck.next_if(|(_, request)| request.began + Duration::SECOND <= outages.end_of_current())
             {
-                found.push(id);
+                newly_stalled.push(id);
                 outages.stalled += 1;
                 outages.failed += u64::from(outages.answered == 0 || survey.is_stuck(request, Retries::Excused));
             }
             outages.close(1, self.setup.warm_up_end);
         }
         outages.close(now.0 / SECOND - outages.current, self.setup.warm_up_end);
-        (outages, found)
+        (outages, newly_stalled)
     }
 }
 
-/// The open outermost requests that were not found stalled, the oldest first.
-fn unmarked(state: &Resilience) -> impl Iterator<Item = (RequestId, &Request)> {
+/// Returns the open top-level requests that are not marked as stalled, oldest first.
+/*>>unmarked_requests*/ fn unmarked(state: &Resilience) -> impl Iterator<Item = (RequestId, &Request)> {
     let later = state.requests.iter_from(RequestId(state.tally.outages.first_unmarked));
     later.filter(|(_, request)| !request.is_stalled && request.spec.parent.is_none())
 }

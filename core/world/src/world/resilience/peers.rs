@@ -1,7 +1,6 @@
-//! The host of a membership protocol: its periods, its datagrams, and the way from the observer's table into the ledger.
+//! Runs a membership protocol: drives its periods, carries its datagrams, and records the verdicts of the observer (the control plane's member) in the ledger.
 //!
-//! Datagrams meet the network's latency, losses, cuts and impairments. A frozen worker loses those that reach it. The observer
-//! sits at the leader, and its table outlives a change of leader.
+//! Datagrams are subject to the network's latency, losses, cuts and impairments. A frozen worker loses those that reach it. The observer runs on the leader, and its membership table survives a change of leader.
 
 use super::{Timer, state};
 use crate::ledger::Command;
@@ -14,7 +13,10 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::detect::{Context, Kind, Membership, Message, Method, OBSERVER, PEERS_MAX};
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, Incident, MessageKind, ResilienceMessage, Site};
 
-/// Datagrams on their way, by their numbers.
+/// The suspicion level below which a worker counts as just heard from.
+const NEGLIGIBLE_SUSPICION: f64 = 0.1;
+
+/// The datagrams in flight, keyed by serial number.
 #[derive(Clone)]
 pub(super) struct Datagrams {
     in_flight: BTreeMap<u32, Datagram>,
@@ -37,7 +39,7 @@ impl Datagrams {
         Self { in_flight: BTreeMap::new(), next: 0, rng }
     }
 
-    /// Another protocol cannot read them.
+    /// Marks all datagrams in flight as lost, because a newly installed protocol could not read them.
     pub fn clear(&mut self) {
         self.in_flight.values_mut().for_each(|datagram| datagram.lost = true);
     }
@@ -57,16 +59,16 @@ impl World {
         1 + self.workers.len().min(PEERS_MAX)
     }
 
-    /// The mean time until a membership protocol takes back a live worker that it has declared down.
+    /// Returns the mean time until a membership protocol readmits a live worker that it has declared down.
     pub(in crate::world) fn time_to_rejoin(&self) -> Duration {
-        let detector = self.resilience.as_ref().and_then(|state| state.detection.as_ref()).map(|it| &it.detector);
+        let detector = self.resilience.as_ref().and_then(|state| state.detection.as_ref()).map(|detection| &detection.detector);
         match detector.map(|detector| (&detector.method, detector.period)) {
             Some((Method::Peers(protocol), period)) => Duration(period.0.saturating_mul(protocol.periods_to_rejoin())),
             _ => Duration(0),
         }
     }
 
-    /// Where a member is, and whether it works.
+    /// Returns the site of `member` and whether the member is running.
     fn member_site(&self, member: usize) -> (Site, bool) {
         match member {
             OBSERVER => match self.acting_dispatcher() {
@@ -99,7 +101,7 @@ impl World {
         let mut cx = Context { now: self.now, me, members, rng, sends: Vec::new(), suspects: None, refutes: None };
         step(&mut **protocol, &mut cx);
         let Context { sends, suspects, refutes, .. } = cx;
-        if let Some(node) = suspects.and_then(|member| member.checked_sub(1)).map(|place| NodeId(place as u16)) {
+        if let Some(node) = suspects.and_then(|member| member.checked_sub(1)).map(|index| NodeId(index as u16)) {
             detection.count_suspicion(node, self.now);
             self.emit_incident(sink, site, cause, Incident::NodeSuspected { node });
         }
@@ -116,15 +118,15 @@ impl World {
 
     fn send_datagram(&mut self, members: [usize; 2], message: Message, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let sites @ [from, to] = members.map(|member| self.member_site(member).0);
-        let distance = self.setup.region_latency(self.region_of(from, None), self.region_of(to, None));
+        let region_latency = self.setup.region_latency(self.region_of(from, None), self.region_of(to, None));
         let Some(detection) = &mut state!(self).detection else { return };
         detection.messages += 1;
         let Datagrams { rng, next, .. } = &mut detection.datagrams;
-        let mut due = self.now + distance + self.network.sample_latency(rng).unwrap_or_default();
+        let mut due = self.now + region_latency + self.network.sample_latency(rng).unwrap_or_default();
         let mut lost = self.network.draw_loss_with(rng);
-        if let Some(way) = self.network.impairment(from, to) {
-            due = due + Duration(rng.below(way.delay.0 + 1));
-            lost |= rng.unit() < way.loss;
+        if let Some(impairment) = self.network.impairment(from, to) {
+            due = due + Duration(rng.below(impairment.delay.0 + 1));
+            lost |= rng.unit() < impairment.loss;
         }
         let number = std::mem::replace(next, next.wrapping_add(1));
         let sent = self.emit(sink, from, cause, EventKind::MessageSent { to, due, what: kind(&message), task: None });
@@ -135,26 +137,26 @@ impl World {
     }
 
     pub(super) fn on_datagram(&mut self, number: u32, sink: &mut AnySink<'_>) {
-        let datagram = state!(self).detection.as_mut().and_then(|it| it.datagrams.in_flight.remove(&number));
-        let Some(Datagram { members: [sender, me], sites: [from, to], message: body, lost, sent }) = datagram else {
+        let datagram = state!(self).detection.as_mut().and_then(|detection| detection.datagrams.in_flight.remove(&number));
+        let Some(Datagram { members: [sender, receiver], sites: [from, to], message: body, lost, sent }) = datagram else {
             return;
         };
         let message = sent.unwrap_or_default();
-        let what = kind(&body);
+        let message_kind = kind(&body);
         let reason = if lost {
             DropReason::Lost
         } else if self.network.is_cut(from, to) {
             DropReason::Cut
-        } else if self.member_site(me) != (to, true) {
+        } else if self.member_site(receiver) != (to, true) {
             DropReason::ReceiverDown
         } else {
-            let cause = self.emit(sink, to, sent, EventKind::MessageDelivered { message, what });
-            return self.step_member(me, cause, sink, &|protocol, cx| protocol.on_message(cx, sender, &body));
+            let cause = self.emit(sink, to, sent, EventKind::MessageDelivered { message, what: message_kind });
+            return self.step_member(receiver, cause, sink, &|protocol, cx| protocol.on_message(cx, sender, &body));
         };
-        self.emit(sink, to, sent, EventKind::MessageDropped { message, what, reason });
+        self.emit(sink, to, sent, EventKind::MessageDropped { message, what: message_kind, reason });
     }
 
-    /// Has recorded what the observer believes and the ledger does not.
+    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the ledger disagree.
     fn follow_observer(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         for node in (0..self.peer_count() as u16 - 1).map(NodeId) {
             let Some(detection) = &mut state!(self).detection else { return };
@@ -164,14 +166,14 @@ impl World {
             let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index()) else {
                 return;
             };
-            // The silence that the event tells counts from the last look without a doubt.
-            if suspicion < 0.1 {
+            // The `silence` reported in `NodeDown` counts from the last check that found the worker unsuspected.
+            if suspicion < NEGLIGIBLE_SUSPICION {
                 member.last_heard = self.now;
             }
             let command = match (suspicion >= 1.0, member.suspected) {
                 _ if member.removed => continue,
                 (true, false) => Command::NodeDown { node, silence: self.now.since(member.last_heard) },
-                // A new table starts with every member alive, which is no news of a worker that is down.
+                // A new table starts with every member alive, which must not revive a worker that is actually down.
                 (false, true) if self.workers[node.index()].is_healthy() => Command::NodeUp { node },
                 _ => continue,
             };

@@ -1,7 +1,6 @@
 //! Redundancy: the initial workers are units of one service, which fail and are repaired while spares take over.
 //!
-//! Each unit has a Poisson clock at the rate of a working unit; a tick is a failure with the chance that its role has then. So
-//! all kinds of standby meet the same ticks. A worker that is crashed or frozen by an input counts as down, and gets no crew.
+//! Each unit has a Poisson clock that ticks at the failure rate of a working unit. A tick becomes a failure with a probability that depends on the unit's current role (thinning), so all kinds of standby see the same ticks. A worker that an input crashed or froze counts as down, and gets no repair crew.
 
 use super::{Timer, state};
 use crate::view::AvailabilityFigures;
@@ -16,25 +15,25 @@ use switchyard_scenario::{Input, REGION, Redundancy};
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
 /// The labels that name a worker's zone.
-const ZONE: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];
+/*>>ZONE_LABELS*/ const ZONE: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];
 
-/// What a unit of a redundant service does.
+/// The state of one unit of a redundant service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum UnitState {
-    /// It serves.
+    /// The unit is serving.
     Serving,
-    /// It is about to serve.
+    /// The unit is taking over and will serve soon.
     TakingOver,
-    /// It waits until it is needed.
+    /// The unit is on standby until it is needed.
     Spare,
-    /// A crew works on it.
+    /// A crew is repairing the unit.
     InRepair,
-    /// It is broken, and every crew is busy.
+    /// The unit has failed, and every repair crew is busy.
     AwaitsRepair,
-    /// It is down with its zone, its region or all units.
+    /// The unit is down together with its zone, its region or all units.
     CommonCause,
-    /// An input took it down.
+    /// An input took the unit down.
     Down,
 }
 
@@ -49,7 +48,7 @@ pub(super) struct RedundantUnits {
     busy_crews: u32,
     last_failure: Time,
     pub down_since: Option<Time>,
-    /// The length of the outages that are over.
+    /// Total duration of the outages that have ended.
     pub downtime: Duration,
     pub metrics: AvailabilityFigures,
 }
@@ -57,15 +56,15 @@ pub(super) struct RedundantUnits {
 #[derive(Clone)]
 pub(super) struct Unit {
     role: Role,
-    /// The time that its repair takes, while it is broken.
-    broken: Option<Duration>,
+    /// The duration of the repair that the unit needs, or `None` if it has not failed.
+    /*>>repair_time*/ broken: Option<Duration>,
     rng: Rng,
 }
 
 #[derive(Clone, Copy, PartialEq)]
 enum Role {
     Serving,
-    /// With the span of writes that it lacks.
+    /// A takeover in progress, with its timer and the time span of writes that the unit is missing.
     TakingOver(TimerId, Duration),
     /// A spare, or down.
     Idle,
@@ -75,14 +74,14 @@ enum Role {
 #[derive(Clone)]
 pub(super) struct Domain {
     pub units: Vec<NodeId>,
-    /// Microseconds.
+    /// Mean time to failure, in microseconds.
     pub mttf: f64,
     down: bool,
     rng: Rng,
 }
 
 impl RedundantUnits {
-    /// Those that do not serve.
+    /// Returns the units that are not serving.
     pub fn idle(&self) -> impl Iterator<Item = NodeId> {
         (0..).zip(&self.all).filter(|(_, unit)| unit.role != Role::Serving).map(|(node, _)| NodeId(node))
     }
@@ -93,7 +92,7 @@ fn exponential(rng: &mut Rng, mean: f64) -> Duration {
 }
 
 impl World {
-    /// The state of a unit, and the name of its zone or else of its region.
+    /// Returns the state of a unit, and the name of its zone or else of its region.
     #[doc(hidden)]
     pub fn unit(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
         let units = self.resilience.as_ref()?.units.as_ref()?;
@@ -103,7 +102,7 @@ impl World {
             Role::Serving => UnitState::Serving,
             Role::TakingOver(..) => UnitState::TakingOver,
             Role::Idle if worker.is_healthy() => UnitState::Spare,
-            _ if units.domains.iter().any(|it| it.down && it.units.contains(&node)) => UnitState::CommonCause,
+            _ if units.domains.iter().any(|domain| domain.down && domain.units.contains(&node)) => UnitState::CommonCause,
             _ if units.unrepaired.contains(&node) => UnitState::AwaitsRepair,
             _ if unit.broken.is_some() => UnitState::InRepair,
             _ => UnitState::Down,
@@ -118,21 +117,21 @@ impl World {
 
     pub(super) fn init_units(&mut self, spec: Redundancy) {
         let spare = self.active_policies.policies.standby.as_ref().map(|policy| *policy.build()).unwrap_or_default();
-        let stream = |what, place: usize| Rng::stream(self.setup.seed, &format!("{what}/{place}"));
-        let role = |place| if spare.serves || place < spec.needed as usize { Role::Serving } else { Role::Idle };
+        let stream = |prefix, index: usize| Rng::stream(self.setup.seed, &format!("{prefix}/{index}"));
+        let role = |index| if spare.serves || index < spec.needed as usize { Role::Serving } else { Role::Idle };
         let mut all: Vec<_> = (0..self.workers.len())
-            .map(|place| Unit { role: role(place), broken: None, rng: stream("unit", place) })
+            .map(|index| Unit { role: role(index), broken: None, rng: stream("unit", index) })
             .collect();
-        let domain = |(place, (mttf, units))| Domain { units, mttf, down: false, rng: stream("domain", place) };
+        let domain = |(index, (mttf, units))| Domain { units, mttf, down: false, rng: stream("domain", index) };
         let mut domains: Vec<_> = self.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
-        for (place, unit) in (0..).zip(&mut all) {
+        for (index, unit) in (0..).zip(&mut all) {
             self.set_timer_at(
                 self.now + exponential(&mut unit.rng, spec.mttf.0 as f64),
-                Timer::UnitFailure(NodeId(place)),
+                Timer::UnitFailure(NodeId(index)),
             );
         }
-        for (place, domain) in (0..).zip(&mut domains) {
-            self.set_timer_at(self.now + exponential(&mut domain.rng, domain.mttf), Timer::FailureDomain(place));
+        for (index, domain) in (0..).zip(&mut domains) {
+            self.set_timer_at(self.now + exponential(&mut domain.rng, domain.mttf), Timer::FailureDomain(index));
         }
         state!(self).units = Some(RedundantUnits {
             spec,
@@ -148,7 +147,7 @@ impl World {
         });
     }
 
-    /// All units, each zone and each region, as far as they fail. Workers without the label are one domain.
+    /// Returns the mean time to failure and the units of each domain that can fail: all units together, each zone and each region. Workers without the zone or region label form one domain.
     fn failure_domains(&self, spec: &Redundancy) -> Vec<(f64, Vec<NodeId>)> {
         let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
         let kinds: [(_, &[&str]); 3] = [
@@ -175,15 +174,15 @@ impl World {
         let is_quiescent =
             !spec.fails_while_down && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
         let unit = &mut all[node.index()];
-        let [next, repair] = [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
-        let chance = (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
-        if unit.rng.unit() < chance && unit.broken.is_none() && !is_quiescent {
+        let [next_delay, repair] = [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
+        let failure_probability = (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
+        if unit.rng.unit() < failure_probability && unit.broken.is_none() && !is_quiescent {
             unit.broken = Some(repair);
             unrepaired.push_back(node);
             self.send_crew();
             self.switch_unit(node, None, sink);
         }
-        self.set_timer_at(self.now + next, Timer::UnitFailure(node));
+        self.set_timer_at(self.now + next_delay, Timer::UnitFailure(node));
     }
 
     fn send_crew(&mut self) {
@@ -205,24 +204,24 @@ impl World {
         self.switch_unit(node, None, sink);
     }
 
-    pub(super) fn on_domain(&mut self, place: u16, sink: &mut AnySink<'_>) {
+    pub(super) fn on_domain(&mut self, index: u16, sink: &mut AnySink<'_>) {
         let units = self.units();
-        let domain = &mut units.domains[usize::from(place)];
+        let domain = &mut units.domains[usize::from(index)];
         domain.down = !domain.down;
-        let next = exponential(&mut domain.rng, if domain.down { units.spec.repair.0 as f64 } else { domain.mttf });
+        let next_delay = exponential(&mut domain.rng, if domain.down { units.spec.repair.0 as f64 } else { domain.mttf });
         let nodes = domain.units.clone();
         let down = domain.down;
         let incident = Incident::CommonFailure { units: nodes.len() as u32 };
         let cause = if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
         nodes.into_iter().for_each(|node| self.switch_unit(node, cause, sink));
-        self.set_timer_at(self.now + next, Timer::FailureDomain(place));
+        self.set_timer_at(self.now + next_delay, Timer::FailureDomain(index));
     }
 
-    /// Crashes or restarts a worker, as its own state and that of its domains have it.
-    fn switch_unit(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    /// Crashes the worker if it or one of its failure domains has failed, and restarts it otherwise.
+    /*>>crash_or_restart_unit*/ fn switch_unit(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let units = self.units();
         let down = units.all[node.index()].broken.is_some()
-            || units.domains.iter().any(|it| it.down && it.units.contains(&node));
+            || units.domains.iter().any(|domain| domain.down && domain.units.contains(&node));
         self.on_input(&if down { Input::Crash } else { Input::Restart }(self.node_name(node)), cause, sink);
     }
 
@@ -230,33 +229,33 @@ impl World {
     pub(super) fn assign_units(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let (now, Some(units)) = (self.now, &mut state!(self).units) else { return };
         let spare = units.spare;
-        let mut wanted = if spare.serves { units.all.len() } else { units.spec.needed as usize };
+        let mut units_needed = if spare.serves { units.all.len() } else { units.spec.needed as usize };
         for (unit, worker) in units.all.iter_mut().zip(&self.workers).filter(|(unit, _)| unit.role != Role::Idle) {
-            if worker.is_healthy() && wanted > 0 {
-                wanted -= 1;
+            if worker.is_healthy() && units_needed > 0 {
+                units_needed -= 1;
             } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle) {
                 self.event_queue.cancel(timer);
             } else {
                 units.last_failure = now;
             }
         }
-        let lacks = spare.lacks(units.last_failure);
+        let lost_writes = spare.lacks(units.last_failure);
         let is_spare =
             |node: &NodeId| units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_healthy();
-        for node in units.idle().filter(is_spare).take(wanted).collect::<Vec<_>>() {
+        for node in units.idle().filter(is_spare).take(units_needed).collect::<Vec<_>>() {
             if spare.takeover.is_zero() {
-                self.promote(node, lacks, cause, sink);
+                self.promote(node, lost_writes, cause, sink);
             } else {
                 self.units().all[node.index()].role =
-                    Role::TakingOver(self.set_timer_at(now + spare.takeover, Timer::Takeover(node)), lacks);
+                    Role::TakingOver(self.set_timer_at(now + spare.takeover, Timer::Takeover(node)), lost_writes);
             }
         }
         self.note_outage(cause, sink);
     }
 
     pub(super) fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        if let Role::TakingOver(_, lacks) = self.units().all[node.index()].role {
-            let cause = self.promote(node, lacks, None, sink);
+        if let Role::TakingOver(_, lost_writes) = self.units().all[node.index()].role {
+            let cause = self.promote(node, lost_writes, None, sink);
             self.note_outage(cause, sink);
         }
     }

@@ -18,20 +18,20 @@ use switchyard_policies::guard::{Call, Ended, Permit};
 use switchyard_policies::retry::Turn;
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
-/// What a client asks for.
+/// The parameters of a client's request.
 #[derive(Clone, Copy)]
 pub(super) struct RequestSpec {
     pub client: ClientId,
-    /// Seeds its draws.
+    /// Seed of the request's random draws.
     pub key: u64,
     pub class: ClassId,
-    /// That of the first attempt. Later ones draw theirs anew, where the source draws.
+    /// The work of the first attempt. Later attempts draw theirs again if the source has a service-time distribution.
     pub work: Duration,
     pub attributes: TaskAttributes,
     pub listed_position: Option<(u16, u32)>,
-    /// The attempt of the layer before that waits for it.
+    /// The upstream attempt that waits for this request, if the request is a call.
     pub parent: Option<TaskId>,
-    /// Whether its client thinks afterwards, and asks again.
+    /// Whether the client sends another request after this one and a think time.
     pub is_closed_loop: bool,
 }
 
@@ -46,7 +46,7 @@ pub(super) struct Request {
     pub live_attempts: Vec<TaskId>,
     retrying: bool,
     last_delay: Option<f64>,
-    /// For the next attempt, or for the end of a wait at a guard.
+    /// Timer for the next attempt, or for the end of a wait at a guard.
     timer: TimerId,
     deadline_timer: TimerId,
     cause: Option<Seq>,
@@ -68,21 +68,21 @@ pub(super) struct Attempt {
     pub expiry_timer: TimerId,
     pub awaited: bool,
     pub stage: AttemptStage,
-    /// What the reply says.
+    /// The failure that the reply reports, if any.
     pub failure: Option<Failure>,
-    /// The work on it, with that on its successful calls.
+    /// The work spent on the attempt and on its successful calls.
     pub work_done: Duration,
     pub calls: CallProgress,
     pub cause: Option<Seq>,
 }
 
-/// How far the server is with an attempt.
+/// The server-side progress of an attempt.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum AttemptStage {
     Open,
-    /// The ledger has its end.
+    /// The ledger has recorded the attempt's end.
     Recorded,
-    /// The gateway knows of it.
+    /// The gateway has learned of the attempt's end.
     Replied,
 }
 
@@ -96,22 +96,22 @@ impl Resilience {
     fn count_retry(&mut self, id: RequestId) {
         if let Some(request) = self.requests.get_mut(id).filter(|request| !request.retrying) {
             request.retrying = true;
-            let who = request.spec.client;
-            self.caller(who).view.retrying += 1;
-            self.group(who).figures.retrying += 1;
+            let client_id = request.spec.client;
+            self.caller(client_id).view.retrying += 1;
+            self.group(client_id).figures.retrying += 1;
         }
     }
 }
 
 impl World {
-    /// `limit` is the deadline that the layer before has passed on.
-    pub(super) fn begin_request(&mut self, spec: RequestSpec, limit: Time, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    /// Starts a request and tries its first attempt. `upstream_deadline` is the deadline propagated by the calling tier.
+    pub(super) fn begin_request(&mut self, spec: RequestSpec, upstream_deadline: Time, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let id = RequestId(state.next_request);
         state.next_request += 1;
         state.count_request(&spec, self.now);
-        let own = self.active_policies.policies.client.and_then(|client| client.deadline);
-        let deadline = own.map_or(limit, |own| limit.min(self.now + own));
+        let time_limit = self.active_policies.policies.client.and_then(|client| client.deadline);
+        let deadline = time_limit.map_or(upstream_deadline, |time_limit| upstream_deadline.min(self.now + time_limit));
         let request = Request {
             spec,
             began: self.now,
@@ -135,14 +135,14 @@ impl World {
     }
 
     /// Replaces the timer of a request.
-    pub(super) fn set_request_timer(&mut self, id: RequestId, at: Time, due: Timer) {
-        let timer = self.set_timer_at(at, due);
+    pub(super) fn set_request_timer(&mut self, id: RequestId, at: Time, timer_kind: Timer) {
+        let timer = self.set_timer_at(at, timer_kind);
         if let Some(request) = state!(self).requests.get_mut(id) {
             self.event_queue.cancel(std::mem::replace(&mut request.timer, timer));
         }
     }
 
-    /// Asks the guards, and sends the next attempt if they permit it. A request that waits already keeps its place.
+    /// Sends the next attempt if the client's guards permit it. A request that is already waiting keeps its position.
     pub(super) fn try_attempt(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) = state.requests.get(id) else {
@@ -162,7 +162,7 @@ impl World {
             Permit::Send => self.send_attempt(id, &call, sink),
             _ if hedged => {}
             Permit::Refuse(reason) => self.end_request(id, Err((reason, Some(guard))), cause, sink),
-            Permit::Wait(longest) => {
+            Permit::Wait(max_wait) => {
                 state!(self).caller(spec.client).held_requests.insert(id);
                 if !waited {
                     self.emit_incident(
@@ -171,7 +171,7 @@ impl World {
                         cause,
                         Incident::RequestHeld { request: id, guard },
                     );
-                    self.set_request_timer(id, self.now + longest, Timer::GiveUp(id, Failure::ConcurrencyLimit));
+                    self.set_request_timer(id, self.now + max_wait, Timer::GiveUp(id, Failure::ConcurrencyLimit));
                 }
             }
         }
@@ -202,34 +202,34 @@ impl World {
             state!(self).caller(spec.client).guards.iter_mut().for_each(|guard| guard.1.on_ended(&ended));
             return self.on_attempt_failed(id, None, Failure::Unreachable, cause, sink);
         }
-        let next_copy = retry.hedge.filter(|_| number < retry.attempts);
-        self.set_request_timer(id, next_copy.map_or(Time::NEVER, |delay| now + delay), Timer::Attempt(id));
+        let hedge_delay = retry.hedge.filter(|_| number < retry.attempts);
+        self.set_request_timer(id, hedge_delay.map_or(Time::NEVER, |delay| now + delay), Timer::Attempt(id));
         self.open_attempt(id, cause);
         let service = state!(self).group(spec.client).spec.service.as_ref().filter(|_| call.retry);
         let work = service.map_or(spec.work, |service| service.sample(&mut DrawPurpose::Work.of(spec.key, number)));
         self.submit(spec.class, work, spec.attributes, spec.listed_position, cause, sink);
     }
 
-    /// Books the next task as an attempt. It has to come first: without latency a task is served while it is submitted.
+    /// Registers the next task as an attempt. Call it before submitting the task, because without latency a task is served during its submission.
     fn open_attempt(&mut self, id: RequestId, cause: Option<Seq>) {
         let state = state!(self);
         let task = self.tasks.next_id();
         let client = self.active_policies.policies.client.unwrap_or_default();
         let Some(request) = state.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
-        let Request { spec: RequestSpec { client: who, class, key, .. }, attempts: number, deadline, .. } = *request;
-        let load = &mut state.caller(who).load;
+        let Request { spec: RequestSpec { client: client_id, class, key, .. }, attempts: number, deadline, .. } = *request;
+        let load = &mut state.caller(client_id).load;
         load.in_flight += 1;
         load.unanswered += 1;
         load.retrying += u32::from(number > 1);
         let timeout =
-            state.group(who).spec.timeout.or(client.timeout).map_or(Time::NEVER, |timeout| self.now + timeout);
-        let patience = state.group(who).spec.patience.as_ref();
+            state.group(client_id).spec.timeout.or(client.timeout).map_or(Time::NEVER, |timeout| self.now + timeout);
+        let patience = state.group(client_id).spec.patience.as_ref();
         let patience =
-            patience.map_or(Time::NEVER, |it| self.now + it.sample(&mut DrawPurpose::Patience.of(key, number)));
+            patience.map_or(Time::NEVER, |sampler| self.now + sampler.sample(&mut DrawPurpose::Patience.of(key, number)));
         let attempt = Attempt {
             request: id,
-            client: who,
+            client: client_id,
             class,
             key,
             number,
@@ -248,7 +248,7 @@ impl World {
         state!(self).attempts.insert(task, attempt);
     }
 
-    /// The client stops waiting for an attempt. Without `ok` it has withdrawn it.
+    /// Stops the client's wait for an attempt. `ok` is whether the attempt succeeded, or `None` if the client withdrew it.
     fn stop_waiting(&mut self, task: TaskId, ok: Option<bool>) -> Option<Attempt> {
         let state = state!(self);
         let attempt = state.attempts.get_mut(task).filter(|attempt| attempt.awaited)?;
@@ -273,7 +273,7 @@ impl World {
         Some(attempt)
     }
 
-    /// The same without a reply: it is `late`, or not needed any more, which is always cancelled.
+    /// Stops waiting for an attempt that has no reply. A `late` attempt is cancelled only if the client policy requires it; one that is no longer needed is always cancelled.
     fn abandon(&mut self, task: TaskId, late: bool, sink: &mut AnySink<'_>) -> Option<Attempt> {
         let attempt = self.stop_waiting(task, late.then_some(false))?;
         if late && attempt.stage == AttemptStage::Open {
@@ -301,7 +301,7 @@ impl World {
         self.wake_held_requests(attempt.client, sink);
     }
 
-    /// A reply is at its client. It is read in a step of its own, as it may arrive in the midst of a dispatcher's decision.
+    /// Receives a reply at its client. The reply is handled in a separate step, since it may arrive in the middle of a dispatcher's decision.
     #[inline(never)]
     pub(in crate::world) fn on_client_message(&mut self, body: &MessageBody, cause: Option<Seq>) {
         if let MessageBody::Reply { task } = *body
@@ -358,11 +358,11 @@ impl World {
             previous: request.last_delay,
             draw: DrawPurpose::Jitter.of(spec.key, request.attempts).unit(),
         };
-        let left = request.deadline.since(self.now).0 as f64;
+        let time_left = request.deadline.since(self.now).0 as f64;
         request.last_delay = match &mut group.retry_script {
             _ if !reason.is_retried() => None,
-            Some(delays) => delays.delay(turn, left),
-            None => group.retry.delay(turn, left),
+            Some(delays) => delays.delay(turn, time_left),
+            None => group.retry.delay(turn, time_left),
         };
         request.cause = cause;
         match request.last_delay {
@@ -381,7 +381,7 @@ impl World {
         self.wake_held_requests(spec.client, sink);
     }
 
-    /// With the attempt that answered and its work, or with the reason and the guard that refused.
+    /// Ends a request. `outcome` holds the attempt that answered and its work, or the failure and the guard that refused.
     fn end_request(
         &mut self,
         id: RequestId,
@@ -390,7 +390,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(request) = state!(self).requests.remove(id) else { return };
-        let order = request.spec;
+        let spec = request.spec;
         let attempts = request.attempts;
         let latency = self.now.since(request.began);
         self.event_queue.cancel(request.timer);
@@ -399,17 +399,17 @@ impl World {
             Ok((task, _)) => Incident::RequestAnswered { request: id, task, attempts, latency },
             Err((reason, guard)) => Incident::RequestFailed { request: id, reason, attempts, guard },
         };
-        let cause = self.emit_incident(sink, Site::Client(order.class), cause, incident);
+        let cause = self.emit_incident(sink, Site::Client(spec.class), cause, incident);
         let outcome = outcome.map(|answer| answer.1).map_err(|refusal| refusal.0);
         for task in request.live_attempts {
             self.abandon(task, outcome == Err(Failure::Deadline), sink);
         }
-        self.emit_circuit(order.client, cause, sink);
+        self.emit_circuit(spec.client, cause, sink);
         let state = state!(self);
-        state.caller(order.client).held_requests.remove(&id);
-        state.count_end(order.client, request.retrying, outcome.is_ok());
+        state.caller(spec.client).held_requests.remove(&id);
+        state.count_end(spec.client, request.retrying, outcome.is_ok());
         state.tally.outages.stalled -= u64::from(request.is_stalled);
-        match order.parent {
+        match spec.parent {
             Some(parent) => self.on_call_ended(parent, outcome.ok(), cause, sink),
             None => {
                 state.tally.record_end(self.now, latency, outcome, cause);
@@ -418,16 +418,16 @@ impl World {
                 }
             }
         }
-        if order.is_closed_loop {
-            self.start_think_time(order.client, self.now);
+        if spec.is_closed_loop {
+            self.start_think_time(spec.client, self.now);
         }
     }
 
-    /// A place may have become free: the requests that wait at a client ask again, the oldest first.
-    fn wake_held_requests(&mut self, who: ClientId, sink: &mut AnySink<'_>) {
-        let mut asked = None;
-        while let Some(&first) = state!(self).caller(who).held_requests.first().filter(|first| asked != Some(**first)) {
-            asked = Some(first);
+    /// Tries a client's held requests again, oldest first, since capacity may have become free.
+    fn wake_held_requests(&mut self, client_id: ClientId, sink: &mut AnySink<'_>) {
+        let mut last_tried = None;
+        while let Some(&first) = state!(self).caller(client_id).held_requests.first().filter(|first| last_tried != Some(**first)) {
+            last_tried = Some(first);
             self.try_attempt(first, sink);
         }
     }

@@ -1,8 +1,6 @@
 //! The server's side of an attempt: admission at the gateway, the choice of workers, deadlines and errors at a worker, the reply.
 //!
-//! A task that is dropped gets a [`TaskFlags`], and the dispatcher rejects it the next time it has it in hand. So every task ends in
-//! the ledger, and its reply follows from that record. Marks are known everywhere at once; the messages that bring a task back
-//! and the reply cross the network.
+//! A dropped task is marked in its [`TaskFlags`], and the dispatcher rejects it the next time it handles it. So every task ends in the ledger, and its reply follows from that record. Flags are visible everywhere at once, whereas the messages that return a task and the reply cross the network.
 
 use super::callers::DrawPurpose;
 use super::requests::{Attempt, AttemptStage};
@@ -23,19 +21,19 @@ use switchyard_policies::queue::Item;
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, Incident, RejectReason, Rule, Site};
 
-/// Admission rules with their places in the table.
+/// Admission rules with their indices in the policy table.
 pub(super) type AdmissionRules = Vec<(u8, Box<dyn Admitter>)>;
 
-/// What is noted of a task beside the ledger.
+/// Per-task state that is kept outside the ledger.
 #[derive(Clone, Copy, Default)]
 pub(super) struct TaskFlags {
-    /// Why it is dropped, and the event that told so.
+    /// The reason why the task was dropped, and the event that reported it.
     pub dropped: Option<(Failure, Option<Seq>)>,
-    /// The worker that it migrates from.
+    /// The worker that the task is migrating from.
     pub avoids: Option<NodeId>,
-    /// How many workers were lost after it had begun.
+    /// Number of times that the task lost its worker after it had started.
     pub losses: u32,
-    /// Whether the balancer on trial placed it.
+    /// Whether the canary balancer placed the task.
     pub canary: bool,
 }
 
@@ -46,9 +44,9 @@ impl World {
         state.admission_rules = vec![self.active_policies.policies.admit.build(); layers];
     }
 
-    /// `None` for a task that has ended.
+    /// Returns the flags of `task`, or `None` if it has ended.
     pub(super) fn flags_mut(&mut self, task: TaskId) -> Option<&mut TaskFlags> {
-        self.tasks.get(task).filter(|known| known.ended_at.is_none())?;
+        self.tasks.get(task).filter(|task| task.ended_at.is_none())?;
         Some(state!(self).task_flags.entry(task).or_default())
     }
 
@@ -56,28 +54,28 @@ impl World {
         self.resilience.as_ref()?.task_flags.get(&task)?.dropped
     }
 
-    /// True for an attempt that its client has withdrawn.
+    /// Returns whether `task` is an attempt that its client has cancelled.
     pub(in crate::world) fn is_cancelled(&self, task: TaskId) -> bool {
         self.drop_reason(task).is_some_and(|(reason, _)| reason == Failure::Cancelled)
     }
 
-    /// How many attempts have not ended although their clients wait for them no more.
+    /// Returns the number of unfinished attempts that their clients no longer wait for.
     pub(in crate::world) fn abandoned_count(&self) -> u64 {
         let attempts = self.resilience.iter().flat_map(|state| state.attempts.values());
         attempts.filter(|attempt| !attempt.awaited && attempt.stage == AttemptStage::Open).count() as u64
     }
 
-    /// True when a worker is ejected, a spare, or not among those of the task's source.
+    /// Returns whether `node` is ejected, a spare, or not among the workers of the task's source.
     pub(in crate::world) fn is_excluded(&self, task: TaskId, node: NodeId) -> bool {
-        let own = self.own_workers(task);
-        (!own.is_empty() && !own.contains(&node)) || self.is_barred(node)
+        let source_workers = self.own_workers(task);
+        (!source_workers.is_empty() && !source_workers.contains(&node)) || self.is_barred(node)
     }
 
     pub(in crate::world) fn is_barred(&self, node: NodeId) -> bool {
         self.resilience.as_ref().is_some_and(|state| state.barred_workers().any(|barred| barred == node))
     }
 
-    /// `admit` is the admission rule that decided it, if one did. The first reason stands.
+    /// Marks `task` as dropped and returns the drop event. `admit` is the admission rule that decided it, if any. A task that is already dropped keeps its first reason.
     fn drop_task(
         &mut self,
         site: Site,
@@ -86,17 +84,17 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        if let Some((_, told)) = self.flags_mut(task)?.dropped {
-            return told;
+        if let Some((_, drop_seq)) = self.flags_mut(task)?.dropped {
+            return drop_seq;
         }
         let queue = self.backlog(task);
-        let told = self.emit_incident(sink, site, cause, Incident::TaskDropped { task, reason, admit, queue });
-        self.flags_mut(task)?.dropped = Some((reason, told));
-        told
+        let drop_seq = self.emit_incident(sink, site, cause, Incident::TaskDropped { task, reason, admit, queue });
+        self.flags_mut(task)?.dropped = Some((reason, drop_seq));
+        drop_seq
     }
 
-    /// The workers of a task's source; empty for all.
-    pub(in crate::world) fn own_workers(&self, task: TaskId) -> &[NodeId] {
+    /// Returns the workers that serve the task's source. An empty slice means all workers.
+    /*>>source_workers*/ pub(in crate::world) fn own_workers(&self, task: TaskId) -> &[NodeId] {
         let group = self
             .resilience
             .as_ref()
@@ -104,12 +102,12 @@ impl World {
         group.map_or(&[], |group| &group.spec.nodes)
     }
 
-    /// How many tasks wait for the servers that could run this one.
+    /// Returns the number of tasks that wait for the servers that could run `task`.
     fn backlog(&self, task: TaskId) -> u32 {
         self.backlog_of(self.class_of(task).unwrap_or_default(), self.own_workers(task))
     }
 
-    /// The same for a class on these workers; none stands for all.
+    /// Returns the backlog that a task of `class` finds on `workers`. An empty slice means all workers.
     pub(super) fn backlog_of(&self, class: ClassId, workers: &[NodeId]) -> u32 {
         let waiting =
             |node: &NodeId| self.workers[node.index()].own_server.queue.len() + self.workers[node.index()].inbox.len();
@@ -117,27 +115,27 @@ impl World {
             _ if self.endpoints_of(class).is_some() => self.waiting_requests(Some(class)),
             [] if self.flow.blocked() == 0 && !self.is_elastic() => self.tally().waiting as u32,
             [] => {
-                let in_io = self.workers.iter().flat_map(|it| it.blocked()).count() + self.dispatcher().blocked.len();
+                let in_io = self.workers.iter().flat_map(|worker| worker.blocked()).count() + self.dispatcher().blocked.len();
                 (self.tally().waiting as u32).saturating_sub(in_io as u32 + self.waiting_requests(None))
             }
             nodes => nodes.iter().map(waiting).sum::<usize>() as u32,
         }
     }
 
-    /// The gateway finds out at once that no worker would take a connection.
+    /// Returns a failure if no worker would accept a connection for `task`. The gateway detects this at once.
     fn connect_failure(&self, task: TaskId) -> Option<Failure> {
-        let own = self.own_workers(task);
+        let source_workers = self.own_workers(task);
         let state = self.resilience.as_ref()?;
-        let all = (0..if own.is_empty() { self.workers.len() as u16 } else { 0 }).map(NodeId);
+        let all = (0..if source_workers.is_empty() { self.workers.len() as u16 } else { 0 }).map(NodeId);
         let is_up = |node: &NodeId| self.workers[node.index()].is_reachable() && !self.ledger().node(*node).down;
-        let mut up = own.iter().copied().chain(all).filter(is_up).peekable();
+        let mut up = source_workers.iter().copied().chain(all).filter(is_up).peekable();
         match up.peek() {
             None => Some(Failure::Unreachable),
             Some(_) => up.all(|node| state.barred_workers().any(|barred| barred == node)).then_some(Failure::Ejected),
         }
     }
 
-    /// A client's message is at the gateway.
+    /// Handles a client's message at the gateway.
     #[inline(never)]
     pub(in crate::world) fn on_gateway_message(
         &mut self,
@@ -168,11 +166,11 @@ impl World {
         }
     }
 
-    /// For how many microseconds the gateway holds a task back, or why it refuses it.
+    /// Applies the admission rules. Returns the time in microseconds for which the gateway delays `task`, or the reason for refusing it.
     fn admission(&mut self, task: TaskId, cause: Option<Seq>) -> Result<f64, (Failure, Option<u8>)> {
         let Some(attempt) = state!(self).attempts.get_mut(task) else { return Ok(0.0) };
         attempt.cause = cause;
-        let who = attempt.client;
+        let client = attempt.client;
         let mut rng = attempt.rng_for(DrawPurpose::Admission);
         if let Some(reason) = self.connect_failure(task) {
             return Err((reason, None));
@@ -180,10 +178,10 @@ impl World {
         let queue = self.backlog(task);
         let priority = self.tasks.get(task).map_or(0, |task| task.attributes.priority);
         let state = state!(self);
-        let depth = state.group(who).spec.depth;
-        state.admission_rules[depth].iter_mut().try_fold(0.0, |delay: f64, (place, rule)| {
+        let depth = state.group(client).spec.depth;
+        state.admission_rules[depth].iter_mut().try_fold(0.0, |delay: f64, (rule_index, rule)| {
             let arrival = Arrival { now: self.now, queue, priority, draw: rng.unit() };
-            rule.admit(&arrival).map(|own| delay.max(own)).map_err(|reason| (reason, Some(*place)))
+            rule.admit(&arrival).map(|rule_delay| delay.max(rule_delay)).map_err(|reason| (reason, Some(*rule_index)))
         })
     }
 
@@ -192,7 +190,7 @@ impl World {
         self.on_submit(ReplicaId(0), task, cause, sink);
     }
 
-    /// Recalls a task from its worker, if it has one and a dispatcher is at work.
+    /// Recalls a task from its worker, if it has one and a dispatcher is active.
     pub(super) fn recall_task(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(control) = self.serving_control()
             && let Some(&record) = self.control_nodes[control.index()].ledger.get(task)
@@ -202,7 +200,7 @@ impl World {
         }
     }
 
-    /// The dispatcher has a task in hand; true when it rejects it.
+    /// Rejects a task that the dispatcher is handling if it is marked as dropped. Returns whether it was rejected.
     #[inline(never)]
     pub(in crate::world) fn reject_if_dropped(
         &mut self,
@@ -215,37 +213,38 @@ impl World {
         true
     }
 
-    /// Takes ejected workers and spares out of a dispatcher's choice. A new leader, or a worker's return, has put them in.
+    /// Excludes ejected workers and spares from a dispatcher's candidates, which a new leader or a worker's return may have added again.
     #[inline(never)]
-    pub(in crate::world) fn apply_bars(&mut self, control: ReplicaId) {
+    /*>>exclude_ejected_workers*/ pub(in crate::world) fn apply_bars(&mut self, control: ReplicaId) {
         for node in state!(self).barred_workers() {
-            if let Some(known) = self.control_nodes[control.index()].dispatcher.nodes.get_mut(node.index()) {
-                known.up = false;
+            if let Some(node_state) = self.control_nodes[control.index()].dispatcher.nodes.get_mut(node.index()) {
+                node_state.up = false;
             }
         }
     }
 
-    pub(super) fn lift_bar(&mut self, node: NodeId) {
+    /// Makes a worker that was ejected or a spare available to the dispatchers again.
+    /*>>readmit_worker*/ pub(super) fn lift_bar(&mut self, node: NodeId) {
         self.counts.last_change_at = self.now;
         for control in &mut self.control_nodes {
-            if let Some(known) = control.dispatcher.nodes.get_mut(node.index()) {
-                known.up = control.ledger.node(node).accepts();
+            if let Some(node_state) = control.dispatcher.nodes.get_mut(node.index()) {
+                node_state.up = control.ledger.node(node).accepts();
                 control.dispatcher.note_possible_capacity();
             }
         }
     }
 
-    /// As long as one eligible candidate stays, takes out those that have a copy of the task or that it migrates from.
+    /// Excludes the candidates that have a copy of `task` or that it is migrating from, as long as one eligible candidate remains.
     #[inline(never)]
     pub(in crate::world) fn avoid_copies(&mut self, control: ReplicaId, task: TaskId, mut route: Option<&mut Route>) {
         let state = state!(self);
         let control = &mut self.control_nodes[control.index()];
         let request = state.attempts.get(task).and_then(|attempt| state.requests.get(attempt.request));
         let copies = request.into_iter().flat_map(|request| &request.live_attempts).filter(|copy| **copy != task);
-        let taken =
+        let copy_hosts =
             copies.filter_map(|copy| Some((control.ledger.get(*copy)?.node?, self.tasks.get(*copy)?.container)));
-        let left = state.task_flags.get_mut(&task).and_then(|mark| Some((mark.avoids.take()?, None)));
-        for (node, container) in taken.chain(left) {
+        let migration_source = state.task_flags.get_mut(&task).and_then(|flags| Some((flags.avoids.take()?, None)));
+        for (node, container) in copy_hosts.chain(migration_source) {
             let (candidates, hosts): (_, &[Host]) = match &mut route {
                 Some(route) => (&mut route.candidates, &route.hosts),
                 None => (&mut *control.dispatcher.nodes, &[]),
@@ -260,10 +259,10 @@ impl World {
         }
     }
 
-    /// A server is about to run a task; true when it sends it back instead.
+    /// Checks a task that a server is about to run. Returns `true` if the server sends it back instead.
     #[inline(never)]
     pub(in crate::world) fn try_decline(&mut self, id: ServerId, item: &Item, sink: &mut AnySink<'_>) -> bool {
-        // What the queue compared belongs to the start, not to the events of a drop.
+        // The candidates that the queue compared belong to the task's start event, so keep them out of the events of a drop.
         let node = id.node;
         let task = item.task;
         let compared = std::mem::take(&mut self.candidates);
@@ -291,13 +290,13 @@ impl World {
         true
     }
 
-    /// Whether an attempt may run, and what is going to become of it.
+    /// Checks whether an attempt may run, draws whether it will fail or crash its worker, and sets its expiry timer.
     fn check_attempt(&mut self, id: ServerId, item: &Item, attempt: &Attempt) -> Result<(), (Failure, Option<u8>)> {
         if self.now >= attempt.deadline {
             return Err((Failure::Deadline, None));
         }
         let node = id.node;
-        // Workers and containers are both numbered from 0, so their queues take turns.
+        // Workers and containers are both numbered from 0, so workers' queues get even numbers and containers' queues odd ones.
         let number = self.replica_at(id).map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
         let (queue, behind, since) = if self.active_policies.is_late_binding() {
             (0, self.dispatcher().central_queue.len(), item.arrival)
@@ -308,19 +307,19 @@ impl World {
         let head = Head { now: self.now, queue, sojourn: self.now.since(since), behind };
         let spec = Arc::clone(&state.group(attempt.client).spec);
         let Attempt { mut failure, mut calls, .. } = *attempt;
-        // A task that resumes has been through this.
+        // A resumed task has already passed these checks.
         if item.done.is_zero() {
-            if let Some(place) = state.admission_rules[spec.depth]
+            if let Some(rule_index) = state.admission_rules[spec.depth]
                 .iter_mut()
-                .find_map(|(place, rule)| rule.drops(&head).then_some(*place))
+                .find_map(|(rule_index, rule)| rule.drops(&head).then_some(*rule_index))
             {
-                return Err((Failure::Shed, Some(place)));
+                return Err((Failure::Shed, Some(rule_index)));
             }
             let errors = &state.errors;
-            let common = if spec.calls.is_empty() { errors.rate } else { 0.0 };
-            let rate = errors.nodes.get(&*self.workers[node.index()].name).copied().unwrap_or(common);
+            let default_rate = if spec.calls.is_empty() { errors.rate } else { 0.0 };
+            let rate = errors.nodes.get(&*self.workers[node.index()].name).copied().unwrap_or(default_rate);
             let fails = attempt.rng_for(DrawPurpose::Error).unit() < rate
-                || errors.overload.is_some_and(|most| behind >= most as usize);
+                || errors.overload.is_some_and(|queue_limit| behind >= queue_limit as usize);
             if fails && errors.fast {
                 return Err((Failure::Error, None));
             }
@@ -328,29 +327,29 @@ impl World {
             calls.restart();
         }
         if DrawPurpose::Poison.of(attempt.key, 0).unit() < spec.poison {
-            // Half way through: a crash at once could repeat without the clock moving.
+            // Crash halfway through the task, because an immediate crash could repeat without the clock advancing.
             let after = Duration(self.workers[id].time_for(item.left.get()).0.div_ceil(2));
             self.defer(after, self.worker_action(node, Input::Crash), attempt.cause);
         }
         self.event_queue.cancel(attempt.expiry_timer);
         let expiry = self.set_timer_at(attempt.deadline, Timer::Expire(node, item.task));
-        state!(self).attempts.modify(item.task, |it| {
-            it.failure = failure;
-            it.calls = calls;
-            it.expiry_timer = expiry;
+        state!(self).attempts.modify(item.task, |attempt| {
+            attempt.failure = failure;
+            attempt.calls = calls;
+            attempt.expiry_timer = expiry;
         });
         Ok(())
     }
 
     pub(super) fn on_expiry(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
-        let found = self.find_in_servers(node, |server| server.running.iter().position(|it| it.item.task == task));
+        let found = self.find_in_servers(node, |server| server.running.iter().position(|running| running.item.task == task));
         let Some((id, index)) = found.filter(|(id, _)| !self.workers[*id].is_held) else { return };
         let started = self.workers[id].running[index].start_event;
         let cause = self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), started, sink);
         self.stop_task(id, index, None, Rule::Order, ReturnReason::Dropped, cause, sink);
     }
 
-    /// The ledger has a task as completed by a worker, or as rejected.
+    /// Reacts to the ledger recording `task` as completed by `worker`, or as rejected if `worker` is `None`.
     pub(super) fn on_task_ended(
         &mut self,
         task: TaskId,
@@ -381,7 +380,7 @@ impl World {
         state!(self).task_flags.remove(&task);
     }
 
-    /// The leader has rejected a task, and says so if a client waits for it.
+    /// Sends the reply for a task that the leader has rejected, if a client waits for it.
     #[inline(never)]
     pub(in crate::world) fn reply_rejected(
         &mut self,
@@ -398,7 +397,7 @@ impl World {
         }
     }
 
-    /// The gateway learns that a task has ended; false when it is no attempt.
+    /// Notifies the gateway that `task` has ended. Returns `false` if the task is not an attempt of a request.
     #[inline(never)]
     pub(in crate::world) fn pass_reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let state = state!(self);
@@ -411,7 +410,7 @@ impl World {
         true
     }
 
-    /// A new leader's announcement stands for the replies that its predecessor took with it.
+    /// Passes on the replies that were lost with the previous leader. It is called when a new leader announces itself.
     #[inline(never)]
     pub(in crate::world) fn pass_lost_replies(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let open: Vec<_> = state!(self).attempts.iter().map(|(task, _)| task).collect();

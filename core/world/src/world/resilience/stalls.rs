@@ -26,7 +26,7 @@ pub(super) enum Retries {
 pub(super) struct StallSurvey<'a> {
     world: &'a World,
     state: &'a Resilience,
-    /// Invariant: the servers are in ascending order.
+    /// The blocked servers. Invariant: sorted in ascending order.
     blocked_servers: Vec<ServerId>,
     /// Whether some node can still take a task from the central queue.
     has_working_node: bool,

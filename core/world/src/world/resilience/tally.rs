@@ -19,14 +19,14 @@ pub(super) enum TrendLine {
     Answered,
 }
 
-/// Counts of the outermost requests, which only grow.
+/// Monotonic counters of top-level requests, which exclude downstream calls.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Counters {
     pub requests: u64,
     pub attempts: u64,
     pub answered: u64,
     pub failed: u64,
-    /// The sum over the answered ones.
+    /// Total latency of the answered requests.
     pub latency: Duration,
 }
 
@@ -35,8 +35,9 @@ pub(super) struct ClientTally {
     pub counters: Counters,
     pub wasted: Duration,
     useful: Duration,
-    /// Of the requests that began after the warm-up: the answered ones, and the number of the failed ones.
+    /// Latencies of the answered requests that began after the warm-up.
     latencies: ClassStats,
+    /// Number of failed requests that began after the warm-up.
     unanswered: u64,
     failures: [FailureCount; Failure::ALL.len()],
     trend: TrendBuilder,
@@ -63,8 +64,8 @@ impl ClientTally {
         self.trend.add(now, line as usize, 1.0);
     }
 
-    /// An outermost request has ended, with the work on its answer or the reason of its failure.
-    pub fn record_end(&mut self, now: Time, latency: Duration, outcome: Result<Duration, Failure>, told: Option<Seq>) {
+    /// Records the end of a top-level request. `outcome` holds the work spent on its answer or the reason for its failure.
+    pub fn record_end(&mut self, now: Time, latency: Duration, outcome: Result<Duration, Failure>, event_seq: Option<Seq>) {
         match outcome {
             Ok(work) => {
                 self.counters.answered += 1;
@@ -78,12 +79,12 @@ impl ClientTally {
                 self.outages.failed += 1;
                 let count = &mut self.failures[reason as usize];
                 count.requests += 1;
-                count.last = told;
+                count.last = event_seq;
             }
         }
     }
 
-    /// `None` for a request that has failed.
+    /// Records a request's latency. `None` means that the request failed.
     pub fn record_latency(&mut self, latency: Option<Duration>) {
         match latency {
             Some(latency) => self.latencies.record_latency(latency),
@@ -93,12 +94,12 @@ impl ClientTally {
 }
 
 impl World {
-    /// A statistic of the latency of answered requests.
+    /// Returns a statistic of the latency of answered requests.
     pub(in crate::world) fn answered_latency(&self, statistic: &str) -> Option<f64> {
         self.resilience.as_ref()?.tally.latencies.latency(statistic, 0)
     }
 
-    /// The same of all requests: a failed one took for ever, and an open one as long as it has waited so far.
+    /// Returns a statistic of the latency of all requests. A failed request counts as infinitely slow, and an open one with its wait so far.
     pub(in crate::world) fn request_latency(&self, statistic: &str) -> Option<f64> {
         let state = self.resilience.as_ref()?;
         let mut latencies = state.tally.latencies.clone();
@@ -118,12 +119,12 @@ impl World {
         let (outages, newly_stalled) = self.outages_until(state, self.now);
         let successes = tally.latencies.tasks();
         let ended = successes + tally.unanswered;
-        let judged = ended + self.count_unserved(state, ended, &newly_stalled);
-        // Clients that have hung since the warm-up have begun no request that could be judged.
-        let success = if judged == 0 && outages.stalled > 0 { 0.0 } else { 1.0 - ratio(judged - successes, judged) };
-        let layer = |&ClientGroup { figures, .. }: &ClientGroup| LayerFigures {
-            amplification: ratio(figures.attempts, figures.requests),
-            ..figures
+        let counted = ended + self.count_unserved(state, ended, &newly_stalled);
+        // Clients that have hung since the warm-up have begun no request that could be counted.
+        let success = if counted == 0 && outages.stalled > 0 { 0.0 } else { 1.0 - ratio(counted - successes, counted) };
+        let layer = |&ClientGroup { figures: metrics, .. }: &ClientGroup| LayerFigures {
+            amplification: ratio(metrics.attempts, metrics.requests),
+            ..metrics
         };
         let client = |caller: &Caller| ClientView {
             limit: caller.guards.iter().filter_map(|guard| guard.1.limit()).min(),
@@ -151,36 +152,36 @@ impl World {
 }
 
 impl Resilience {
-    pub(super) fn count_request(&mut self, order: &RequestSpec, now: Time) {
-        self.group(order.client).figures.requests += 1;
-        self.caller(order.client).view.open += 1;
-        if order.parent.is_none() {
+    pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) {
+        self.group(spec.client).figures.requests += 1;
+        self.caller(spec.client).view.open += 1;
+        if spec.parent.is_none() {
             self.tally.counters.requests += 1;
             self.tally.count(now, TrendLine::Requests);
         }
     }
 
-    pub(super) fn count_attempt(&mut self, order: &RequestSpec, now: Time) {
-        self.group(order.client).figures.attempts += 1;
-        if order.parent.is_none() {
+    pub(super) fn count_attempt(&mut self, spec: &RequestSpec, now: Time) {
+        self.group(spec.client).figures.attempts += 1;
+        if spec.parent.is_none() {
             self.tally.counters.attempts += 1;
             self.tally.count(now, TrendLine::Attempts);
         }
     }
 
-    pub(super) fn count_end(&mut self, who: ClientId, retrying: bool, answered: bool) {
-        let figures = &mut self.group(who).figures;
-        figures.answered += u64::from(answered);
-        figures.failed += u64::from(!answered);
-        figures.retrying -= u64::from(retrying);
-        let view = &mut self.caller(who).view;
+    pub(super) fn count_end(&mut self, client: ClientId, retrying: bool, answered: bool) {
+        let metrics = &mut self.group(client).figures;
+        metrics.answered += u64::from(answered);
+        metrics.failed += u64::from(!answered);
+        metrics.retrying -= u64::from(retrying);
+        let view = &mut self.caller(client).view;
         view.open -= 1;
         view.retrying -= u32::from(retrying);
         view.gave_up = !answered;
     }
 }
 
-/// Zero of nothing.
-pub(super) fn ratio(part: u64, whole: u64) -> f64 {
-    if whole == 0 { 0.0 } else { part as f64 / whole as f64 }
+/// Returns `part / total`, or 0 if `total` is 0.
+pub(super) fn ratio(part: u64, total: u64) -> f64 {
+    if total == 0 { 0.0 } else { part as f64 / total as f64 }
 }

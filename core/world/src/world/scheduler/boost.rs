@@ -1,7 +1,7 @@
 //! Priority boosts: a multilevel feedback queue puts every task on its highest level from time to
 //! time.
 //!
-//! A boost is only waited for while there is a task that it would touch.
+//! A boost timer is set only while there is a task that the boost would affect.
 
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
@@ -10,7 +10,7 @@ use switchyard_base::pending::{Rank, TimerId};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
-    /// A task came to a server: the next boost of its queue will touch it.
+    /// Sets the timer for the next boost of a server's queue, after a task has arrived there.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn schedule_boost(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
@@ -22,7 +22,7 @@ impl World {
         }
     }
 
-    /// A task left a server: when it was the last, its boost is cancelled.
+    /// Cancels a server's boost timer if its last task has left.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn cancel_boost(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
@@ -31,7 +31,7 @@ impl World {
         }
     }
 
-    /// A task is done: when it was the last, the central queue's boost is cancelled.
+    /// Cancels the central queue's boost timer if the last task has ended.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn cancel_central_boost(&mut self, control: ReplicaId) {
         let node = &mut self.control_nodes[control.index()];
@@ -62,7 +62,7 @@ impl World {
         self.schedule_boost(id);
     }
 
-    /// A task came to the central queue: its next boost will touch it.
+    /// Sets the timer for the next boost of the central queue, after a task has arrived there.
     #[inline]
     pub(in crate::world) fn schedule_central_boost(&mut self, control: ReplicaId) {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
@@ -73,7 +73,7 @@ impl World {
         }
     }
 
-    /// The tasks that wait change their order at once, those that are given out feel it when they come back.
+    /// Boosts the central queue. Waiting tasks are reordered at once; dispatched tasks are affected when they return to the queue.
     #[inline(never)]
     pub(in crate::world) fn on_boost_central(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let node = &mut self.control_nodes[control.index()];
@@ -87,16 +87,16 @@ impl World {
             let Some(mut item) = self.queue_item(control, task) else { continue };
             let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
             dispatcher.central_queue.boosted(&mut item);
-            if let Some(given) = dispatcher.dispatched.iter_mut().find(|given| given.item.task == task) {
-                given.item.mark = item.mark;
+            if let Some(dispatched) = dispatcher.dispatched.iter_mut().find(|dispatched| dispatched.item.task == task) {
+                dispatched.item.mark = item.mark;
             }
             if let Some(task) = self.tasks.get_mut(task) {
                 task.queue_mark = item.mark;
                 task.unspent_slice = item.unspent;
             }
         }
-        let well = self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
-        self.control_nodes[control.index()].dispatcher.needs_decision |= well;
+        let is_healthy = self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
+        self.control_nodes[control.index()].dispatcher.needs_decision |= is_healthy;
         self.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
         self.schedule_central_boost(control);
     }

@@ -18,7 +18,7 @@ use switchyard_trace::trace::{AnySink, Displaced, RequeueReason, Site};
 impl Dispatcher {
     /// Adds a node to the table.
     pub fn join(&mut self, node: NodeId, worker: &Worker, record: &NodeRecord, now: Time) {
-        // Nodes may join in another order than they were made: those between are not there yet.
+        // Nodes may join out of ID order, so fill the gap with placeholders that are marked as removed.
         while self.nodes.len() < node.index() {
             let absent = NodeRecord { removed: true, ..NodeRecord::default() };
             self.join(NodeId(self.nodes.len() as u16), worker, &absent, now);
@@ -50,8 +50,8 @@ impl Dispatcher {
             monitor: None,
         };
         match self.nodes.get_mut(node.index()) {
-            Some(place) => {
-                *place = state;
+            Some(entry) => {
+                *entry = state;
                 self.liveness[node.index()] = member;
             }
             None => {
@@ -64,7 +64,7 @@ impl Dispatcher {
 }
 
 impl World {
-    /// Something was heard of a node: a heartbeat that left at `sent`, or that it was started.
+    /// Handles a sign of life from `node`: a heartbeat sent at `sent`, or the node's start if `sent` is `None`.
     pub(in crate::world) fn on_heard_from(
         &mut self,
         control: ReplicaId,
@@ -105,7 +105,7 @@ impl World {
         self.watch_node(control, node);
     }
 
-    /// When the silence of a node is too long; `None` where no heartbeats are watched.
+    /// Returns the time at which `node` will have been silent for too long, or `None` if heartbeats are not monitored.
     fn deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
         if self.active_policies.policies.detector.is_some() {
             return self.monitor_deadline(control, node);
@@ -116,7 +116,7 @@ impl World {
         )
     }
 
-    /// Looks at a node again when its silence would be too long.
+    /// Sets a timer to check `node` at its heartbeat deadline.
     pub(in crate::world) fn watch_node(&mut self, control: ReplicaId, node: NodeId) {
         if let Some(deadline) = self.deadline(control, node) {
             let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
@@ -184,7 +184,7 @@ impl World {
     ) {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         if dispatcher.liveness.len() <= node.index() {
-            return; // it left before its joining was recorded, so it was given nothing
+            return; // The node left before its join was recorded, so nothing was assigned to it.
         }
         dispatcher.liveness[node.index()].removed = true;
         dispatcher.nodes[node.index()].removed = true;
@@ -193,7 +193,7 @@ impl World {
         self.displace_all(control, node, Displaced::NodeRemoved, cause, sink);
     }
 
-    /// It is recorded that a node is there: a new one gets work, and what one had that came back empty goes elsewhere.
+    /// Follows a committed `Join`: a new node starts to get work, and the tasks and containers of a restarted one are rescheduled.
     pub(in crate::world) fn follow_join(
         &mut self,
         control: ReplicaId,
@@ -222,15 +222,15 @@ impl World {
         self.watch_node(control, node);
     }
 
-    /// True when the ledger has the real state of every node, or no failure detector runs.
+    /// Returns whether the ledger has the real state of every node, or no failure detector runs.
     pub(in crate::world) fn detector_is_accurate(&self) -> bool {
         let cut_off = |node| {
             self.replicated_plane.is_none() && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)))
         };
-        let knows = |(place, worker): (u16, &Worker)| {
-            let believed = self.ledger().node(NodeId(place));
-            believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(place)))
+        let is_accurate = |(index, worker): (u16, &Worker)| {
+            let believed = self.ledger().node(NodeId(index));
+            believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(index)))
         };
-        self.active_policies.detect_policy().is_none() || (0..).zip(&self.workers).all(knows)
+        self.active_policies.detect_policy().is_none() || (0..).zip(&self.workers).all(is_accurate)
     }
 }

@@ -1,8 +1,6 @@
 //! The dispatcher: reads the ledger and assigns tasks to workers.
 //!
-//! With early binding it gives a task to a node as soon as the task is recorded. With late binding it keeps recorded
-//! tasks in one central queue and gives the next one out when a node has room for it; a preemptive discipline may
-//! recall running tasks to make room. What it believes about a node comes from the ledger and from heartbeats only.
+//! Under early binding, the dispatcher assigns a task to a node as soon as the task is recorded. Under late binding, it keeps recorded tasks in one central queue and dispatches the next one when a node has capacity for it; a preemptive discipline may recall running tasks to free capacity. Its knowledge of a node comes only from the ledger and from heartbeats.
 
 use crate::ledger::{Command, Outcome};
 use crate::world::World;
@@ -33,7 +31,7 @@ use switchyard_trace::trace::{
 
 pub(in crate::world) struct Dispatcher {
     pub is_late_binding: bool,
-    /// The most tasks a queue holds.
+    /// Maximum number of tasks in a queue.
     pub queue_limit: Option<u32>,
     pub central_queue: Box<dyn QueueDiscipline>,
     pub balancer: Balancers,
@@ -41,43 +39,43 @@ pub(in crate::world) struct Dispatcher {
     pub rng: BalancerRngs,
     pub predictor: Box<dyn Predictor>,
     pub nodes: NodeTable,
-    /// Every node has at least this capacity.
+    /// A lower bound on the capacity of every node.
     pub min_capacity: Resources,
     pub routed: RoutedTasks,
-    /// By node.
+    /// The liveness of each node, indexed by node ID.
     pub liveness: Vec<NodeLiveness>,
-    /// Tasks that no node can be chosen for now, with early binding.
+    /// Tasks for which no node is currently eligible, under early binding.
     pub parked: VecDeque<TaskId>,
-    /// What is given out, kept with late binding for disciplines that look at it.
+    /// The dispatched tasks. They are tracked only under late binding, for disciplines that inspect them.
     pub dispatched: Vec<Held>,
-    /// Those of them that are recalled.
+    /// The tasks in `dispatched` that are being recalled.
     pub recalled: Vec<TaskId>,
-    /// True from a recall for the head of the central queue until the next task is given out.
+    /// Whether tasks were recalled for the head of the central queue and no task has been dispatched since.
     pub has_preempted: bool,
-    /// True when a recall waits until its task's order is recorded.
+    /// Whether a recall is waiting for its task's assignment to be recorded.
     pub awaits_record: bool,
-    /// True when there may be something to decide.
+    /// Whether there may be a scheduling decision to make.
     pub needs_decision: bool,
-    /// Tasks that do I/O and return to the central queue, with the end of it.
+    /// Tasks that are blocked on I/O and will return to the central queue, each with the end time of its I/O.
     pub blocked: Vec<(TaskId, Time)>,
-    /// When the central queue changes its order by itself.
+    /// Timer for the central queue's next priority boost.
     pub boost_timer: TimerId,
-    /// No node had room for this when it was last looked for, and none got more room since.
+    /// A demand that fitted on no node in the last search. It is cleared when any node may have gained capacity.
     pub no_capacity_for: Option<Resources>,
     pub orchestrator: Orchestrator,
 }
 
-/// What the dispatcher believes of a node.
+/// The dispatcher's view of whether a node is alive.
 #[derive(Clone)]
 pub(in crate::world) struct NodeLiveness {
     pub suspected: bool,
     pub removed: bool,
     pub last_heard: Time,
-    /// When it is looked at next.
+    /// Timer for the next check of the node's heartbeat deadline.
     pub watch_timer: TimerId,
     /// The containers that the node had when it was declared dead.
     pub lost_containers: Vec<(ContainerId, u32)>,
-    /// What a detector of the family has learnt from its heartbeats.
+    /// The state that the failure detector policy has built from the node's heartbeats.
     pub monitor: Option<Box<dyn Monitor>>,
 }
 
@@ -110,13 +108,13 @@ impl Clone for Dispatcher {
 }
 
 impl Dispatcher {
-    /// `rng` are the balancer's random streams, `chance` the queue's.
-    pub fn new(policies: &Policies, outline: Option<Outline>, rng: BalancerRngs, chance: Rng) -> Self {
+    /// Creates a dispatcher without nodes. `rng` holds the balancer's random streams.
+    pub fn new(policies: &Policies, graph_info: Option<Outline>, rng: BalancerRngs, queue_rng: Rng) -> Self {
         Self {
-            placer: new_placer(&policies.place, outline),
+            placer: new_placer(&policies.place, graph_info),
             is_late_binding: policies.binding == Binding::Late,
             queue_limit: policies.queue_limit,
-            central_queue: build_queue(&policies.queue, chance),
+            central_queue: build_queue(&policies.queue, queue_rng),
             balancer: Balancers::new(&policies.balance),
             predictor: policies.predict.build(),
             rng,
@@ -141,30 +139,30 @@ impl Dispatcher {
         self.balancer = Balancers::new(policy);
     }
 
-    pub fn set_placer(&mut self, policy: &PlacePolicy, outline: Option<Outline>) {
-        self.placer = new_placer(policy, outline);
+    pub fn set_placer(&mut self, policy: &PlacePolicy, graph_info: Option<Outline>) {
+        self.placer = new_placer(policy, graph_info);
         self.needs_decision = true;
     }
 
-    /// Puts another queue discipline in force: everything that waits moves over in the order in which it came.
-    pub fn set_queue(&mut self, policy: &QueuePolicy, chance: Rng, now: Time) {
+    /// Switches the queue discipline. Waiting tasks move to the new queue in the order in which they were enqueued.
+    pub fn set_queue(&mut self, policy: &QueuePolicy, queue_rng: Rng, now: Time) {
         if self.is_late_binding {
-            move_queue(&mut self.central_queue, build_queue(policy, chance), now);
+            move_queue(&mut self.central_queue, build_queue(policy, queue_rng), now);
             self.note_possible_capacity();
         }
     }
 
-    /// How many wait at the control plane because no node can be chosen for them.
+    /// Returns the tasks that wait at the control plane because no node is eligible for them.
     pub fn parked(&self) -> impl Iterator<Item = TaskId> {
         self.parked.iter().copied()
     }
 
-    /// What a task takes of a node in the books: no processor where they are shared.
-    pub fn need(&self, demand: &Resources) -> Resources {
+    /// Returns the resources to reserve for `demand`. CPU is excluded under processor sharing.
+    /*>>resources_to_reserve*/ pub fn need(&self, demand: &Resources) -> Resources {
         self.eligibility(demand).need
     }
 
-    /// What makes a node eligible for a task.
+    /// Returns the conditions that a node must meet to take a task with `demand`.
     #[inline]
     pub fn eligibility(&self, demand: &Resources) -> Eligibility {
         let shares_cpu = self.is_late_binding && self.central_queue.shares();
@@ -172,25 +170,25 @@ impl Dispatcher {
         Eligibility { need, limit: self.queue_limit.filter(|_| !self.is_late_binding), shares_cpu }
     }
 
-    /// Marks the nodes that can be chosen for a task; true when there is one.
+    /// Marks the nodes that are eligible for a task with `demand`. Returns whether there is any.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn mark_eligible(&mut self, demand: &Resources) -> bool {
         let rule = self.eligibility(demand);
-        if self.no_capacity_for.is_some_and(|less| rule.need.fits(&less)) {
+        if self.no_capacity_for.is_some_and(|unmet_demand| rule.need.fits(&unmet_demand)) {
             return false;
         }
-        let any = self.nodes.mark(rule);
-        self.no_capacity_for = (!any).then_some(rule.need);
-        any
+        let has_eligible = self.nodes.mark(rule);
+        self.no_capacity_for = (!has_eligible).then_some(rule.need);
+        has_eligible
     }
 
-    /// True when the central discipline looks at what is given out.
+    /// Returns whether the central queue's discipline inspects the dispatched tasks.
     #[inline]
     pub fn tracks_dispatched(&self) -> bool {
         self.central_queue.preemptive() || self.central_queue.watches()
     }
 
-    /// Shows the central queue the nodes and what is given to them, if it wants to see them.
+    /// Passes the nodes and the dispatched tasks to the central queue, if its discipline uses them.
     #[inline]
     pub fn show_nodes(&mut self, now: Time) {
         if !self.central_queue.watches() {
@@ -207,15 +205,15 @@ impl Dispatcher {
         self.central_queue.watch(now, &Cluster { machines: &machines, held: &self.dispatched });
     }
 
-    /// Narrows the choice to the node that the central queue wants its first task on, if it names one.
+    /// Restricts the eligible nodes to the one that the central queue has chosen for its first task, if any.
     #[inline]
-    fn narrow(&mut self) {
-        if let Some(place) = self.central_queue.place() {
-            self.nodes.iter_mut().for_each(|node| node.eligible &= node.id == place);
+    /*>>restrict_to_queue_choice*/ fn narrow(&mut self) {
+        if let Some(chosen) = self.central_queue.place() {
+            self.nodes.iter_mut().for_each(|node| node.eligible &= node.id == chosen);
         }
     }
 
-    /// A node may have more room than before.
+    /// Records that a node may have gained capacity, so that waiting work is considered again.
     #[inline]
     pub fn note_possible_capacity(&mut self) {
         self.needs_decision = true;
@@ -223,7 +221,7 @@ impl Dispatcher {
         self.orchestrator.is_due |= !self.orchestrator.unplaced.is_empty();
     }
 
-    /// Counts a task among those given to a node; returns what it takes of it.
+    /// Adds a task to the load of `node`. Returns the resources reserved for it.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn reserve(&mut self, item: &Item, node: NodeId, now: Time) -> Resources {
         let need = self.need(&item.demand);
@@ -242,7 +240,7 @@ impl Dispatcher {
 }
 
 impl World {
-    /// A task was recorded.
+    /// Handles a task whose submission was just recorded.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn dispatch_submitted(
         &mut self,
@@ -260,7 +258,7 @@ impl World {
         self.dispatch_ready(control, task, cause, sink);
     }
 
-    /// A task that is recorded may run.
+    /// Assigns, queues or rejects a recorded task that is ready to run.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn dispatch_ready(
         &mut self,
@@ -282,7 +280,7 @@ impl World {
         self.enqueue_central(control, task, EnqueueReason::Arrived, cause, sink);
     }
 
-    /// A task came back: it waits again, or goes to another node.
+    /// Queues a requeued task again, or assigns it to another node.
     pub(in crate::world) fn dispatch_returned(
         &mut self,
         control: ReplicaId,
@@ -294,7 +292,7 @@ impl World {
         if self.resilience.is_some() && self.reject_if_dropped(control, task, sink) {
             return;
         }
-        // A new leader finds it as the one before had it, but for a rejection that was not recorded yet.
+        // A new leader inherits the task's state from its predecessor, except for a rejection that was not recorded yet.
         if !self.dependencies.is_empty()
             && (self.reject_if_doomed(control, task, cause, sink) || self.unmet_dependencies(control, task) > 0)
         {
@@ -310,12 +308,12 @@ impl World {
         if in_io || reason == RequeueReason::Blocked {
             return self.await_io(control, task);
         }
-        let enqueued = match reason {
+        let enqueue_reason = match reason {
             RequeueReason::Preempted => EnqueueReason::Preempted,
             RequeueReason::SliceOver => EnqueueReason::Expired,
             _ => EnqueueReason::Arrived,
         };
-        self.enqueue_central(control, task, enqueued, cause, sink);
+        self.enqueue_central(control, task, enqueue_reason, cause, sink);
     }
 
     #[inline]
@@ -347,7 +345,7 @@ impl World {
         }
     }
 
-    /// Says what the work of a task is taken for, when it is dispatched for the first time.
+    /// Predicts the work of `task` the first time that it is dispatched.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn predict(&mut self, control: ReplicaId, task: TaskId) {
         let Some(task) = self.tasks.get_mut(task).filter(|task| !task.is_predicted) else { return };
@@ -356,7 +354,7 @@ impl World {
             self.control_nodes[control.index()].dispatcher.predictor.predict(&task.attributes.features(task.class));
     }
 
-    /// A task is done, and how much work it was is known.
+    /// Trains the predictor with the actual work of a finished task.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn train_predictor(&mut self, control: ReplicaId, task: TaskId) {
         let Some(task) = self.tasks.get(task) else { return };
@@ -366,7 +364,7 @@ impl World {
             .learn(&task.attributes.features(task.class), task.work);
     }
 
-    /// A task as the ledger and its client know it.
+    /// Builds the queue `Item` of a task from its attributes and its ledger record.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn queue_item(&self, control: ReplicaId, id: TaskId) -> Option<Item> {
         let task = self.tasks.get(id)?;
@@ -388,15 +386,15 @@ impl World {
         }
         let mut route = self.route_for(control, &item);
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        let any = match &route {
+        let has_eligible = match &route {
             Some(route) => route.eligible_nodes().next().is_some(),
             None => dispatcher.mark_eligible(&item.demand),
         };
-        if !any {
+        if !has_eligible {
             let fits = |node: &NodeState| node.up && node.free.fits(&item.demand);
-            let full = dispatcher.queue_limit.is_some()
-                && route.map_or_else(|| dispatcher.nodes.iter().any(fits), |it| it.is_open);
-            if full && item.attempt == 0 {
+            let queues_are_full = dispatcher.queue_limit.is_some()
+                && route.map_or_else(|| dispatcher.nodes.iter().any(fits), |route| route.is_open);
+            if queues_are_full && item.attempt == 0 {
                 return self.reject(control, task, RejectReason::QueueFull, cause, sink);
             }
             dispatcher.parked.push_back(task);
@@ -406,7 +404,7 @@ impl World {
         self.keep_route(route);
     }
 
-    /// Lets the balancer choose among the eligible nodes, reserves the place, and has the choice recorded.
+    /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the assignment to the ledger.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn assign(
         &mut self,
@@ -431,11 +429,12 @@ impl World {
             kilometres: &|a, b| setup.kilometres(a, b),
             why: if sink.on { Some(&mut self.candidates) } else { None },
         };
+        // During a canary trial, the new balancer places a share of the tasks.
         let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
         let is_canary = canary.is_some();
-        let (balancer, place) = canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
+        let (balancer, policy_index) = canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
         let balancer = balancer.of(set);
-        if place == switchyard_policies::script::INDEX {
+        if policy_index == switchyard_policies::script::INDEX {
             balancer.show(item);
         }
         let picked = nodes.show_to_balancer(|nodes, changed| match (&route, changed.filter(|_| !is_canary)) {
@@ -444,15 +443,15 @@ impl World {
             (None, None) => balancer.pick(&mut cx, &request, nodes),
         });
         if is_canary {
-            nodes.forget_changes(); // the other balancer has not seen them
+            nodes.forget_changes(); // The regular balancer has not seen these changes.
         }
         let Some(picked) = picked else { return };
         let node = route.map_or(picked, |route| self.follow_route(control, item, route, picked));
-        let rule = Rule::Balance(place as u8);
+        let rule = Rule::Balance(policy_index as u8);
         self.propose_assignment(control, item, node, rule, cause, sink);
     }
 
-    /// A node was chosen for a task: reserves the place, and has the choice recorded.
+    /// Reserves capacity for a task on the chosen `node`, and proposes the assignment to the ledger.
     #[inline]
     pub(in crate::world) fn propose_assignment(
         &mut self,
@@ -463,30 +462,30 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let held = self.control_nodes[control.index()].dispatcher.reserve(item, node, self.now);
+        let reserved = self.control_nodes[control.index()].dispatcher.reserve(item, node, self.now);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
         task.backlog_work = item.remaining;
         task.dispatched_at = self.now;
-        task.reserved = held;
+        task.reserved = reserved;
         task.queue_mark = item.mark;
         task.unspent_slice = item.unspent;
-        let mut proposal_contexts = ProposalContext::of(cause);
+        let mut context = ProposalContext::of(cause);
         if sink.on {
-            let among = self.explain_nodes(control, node, &item.demand);
-            proposal_contexts.why = Some(DecisionReason { rule, among });
+            let node_count = self.explain_nodes(control, node, &item.demand);
+            context.why = Some(DecisionReason { rule, among: node_count });
         }
         let command = Command::Assign { task: item.task, node };
         if self.replicated_plane.is_some() {
-            return self.add_draft(control, command, proposal_contexts);
+            return self.add_draft(control, command, context);
         }
-        // As a proposal that is recorded at once, but the task is at hand already.
+        // An unreplicated proposal is recorded at once. Applying it here avoids looking up `item` again.
         let outcome = self.control_nodes[control.index()].ledger.apply(&command);
         let Outcome::Applied { attempt } = outcome else { return };
-        let cause = self.note_command(control, &command, outcome, proposal_contexts, sink);
+        let cause = self.note_command(control, &command, outcome, context, sink);
         self.send_order(control, Item { attempt, ..*item }, node, cause, sink);
     }
 
-    /// It is recorded that a task is given to a node: gives the order.
+    /// Follows a committed `Assign`: sends the order to the worker.
     #[inline]
     pub(in crate::world) fn follow_assignment(
         &mut self,
@@ -511,14 +510,13 @@ impl World {
         self.send(Site::Control(control), Site::Worker(node), MessageBody::Order { term, item }, cause, sink);
     }
 
-    /// Completes what the balancer noted: marks the chosen node, which comes first, then the bound of a search, and adds
-    /// the nodes that were ruled out. Returns how many nodes there were.
+    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then the bound of a search, and the nodes that were ruled out are appended. Returns the number of nodes present.
     fn explain_nodes(&mut self, control: ReplicaId, chosen: NodeId, demand: &Resources) -> u32 {
-        let searched = self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
-        let bound = searched.then(|| self.candidates.remove(0));
+        let has_bound = self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
+        let bound = has_bound.then(|| self.candidates.remove(0));
         let is_chosen = |candidate: &Candidate| candidate.who == CandidateId::Node(chosen);
         match self.candidates.iter().position(is_chosen) {
-            Some(place) => self.candidates.swap(0, place),
+            Some(index) => self.candidates.swap(0, index),
             None => self.candidates.insert(0, Candidate::node(chosen, 0)),
         }
         self.candidates[0].verdict = Verdict::Chosen;
@@ -533,7 +531,7 @@ impl World {
         present as u32
     }
 
-    /// Notes why nodes are not eligible, of which there are at most `ruled_out`.
+    /// Adds at most `ruled_out` ineligible nodes to the list of candidates, each with the reason.
     fn explain_ruled_out(&mut self, control: ReplicaId, ruled_out: usize, demand: &Resources) {
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let nodes =
@@ -554,13 +552,13 @@ impl World {
         }
     }
 
-    /// How long ago a task was given to its node, as far as the dispatcher knows.
+    /// Returns the time since `task` was dispatched, as far as the dispatcher knows.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn response_time(&self, task: TaskId) -> Option<Duration> {
         self.tasks.get(task).map(|task| self.now.since(task.dispatched_at))
     }
 
-    /// A task left a node: it is done, after `response`, or was taken away.
+    /// Releases the reservation of a task that left `node`. `response` is its response time, or `None` if it did not finish there.
     #[inline]
     pub(in crate::world) fn release_assignment(
         &mut self,
@@ -569,14 +567,14 @@ impl World {
         task: TaskId,
         response: Option<Duration>,
     ) {
-        let Some((given, held)) = self.tasks.get(task).map(|task| (task.backlog_work, task.reserved)) else { return };
+        let Some((backlog_work, reserved)) = self.tasks.get(task).map(|task| (task.backlog_work, task.reserved)) else { return };
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let state = dispatcher.nodes.load_mut(node);
         state.active -= 1;
-        // A deposed leader may have counted with another number.
-        state.backlog = state.backlog.saturating_sub(given);
+        // Saturate, because a deposed leader may have added a different amount.
+        state.backlog = state.backlog.saturating_sub(backlog_work);
         if dispatcher.is_late_binding {
-            state.free.give(&held);
+            state.free.give(&reserved);
         }
         let mut set = 0;
         let mut candidate = node;
@@ -585,8 +583,8 @@ impl World {
             dispatcher.routed.release(task);
         }
         dispatcher.balancer.of(set).finished(self.now, candidate, task, response);
-        while let Some(place) = dispatcher.dispatched.iter().position(|given| given.item.task == task) {
-            dispatcher.dispatched.remove(place);
+        while let Some(index) = dispatcher.dispatched.iter().position(|dispatched| dispatched.item.task == task) {
+            dispatcher.dispatched.remove(index);
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
         dispatcher.note_possible_capacity();
@@ -595,55 +593,55 @@ impl World {
         }
     }
 
-    /// Late binding: gives out whatever can be given out. Early binding: tries again what found no node.
+    /// Dispatches as many tasks as possible under late binding, or retries the parked tasks under early binding.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let place = control.index();
+        let control_index = control.index();
         if self.resilience.is_some() {
             self.apply_bars(control);
         }
-        if self.control_nodes[place].dispatcher.orchestrator.is_due {
+        if self.control_nodes[control_index].dispatcher.orchestrator.is_due {
             self.orchestrate(control, sink);
         }
-        for _ in 0..self.control_nodes[place].dispatcher.parked.len() {
-            if let Some(task) = self.control_nodes[place].dispatcher.parked.pop_front() {
+        for _ in 0..self.control_nodes[control_index].dispatcher.parked.len() {
+            if let Some(task) = self.control_nodes[control_index].dispatcher.parked.pop_front() {
                 self.bind(control, task, None, sink);
             }
         }
         if !self.active_policies.is_late_binding() {
             return;
         }
-        if self.control_nodes[place].dispatcher.placer.defers() {
+        if self.control_nodes[control_index].dispatcher.placer.defers() {
             self.balance_all(control, sink)
         } else {
             self.place_all(control, sink)
         }
-        if self.control_nodes[place].dispatcher.queue_limit == Some(0) {
+        if self.control_nodes[control_index].dispatcher.queue_limit == Some(0) {
             self.reject_waiting(control, sink);
         }
     }
 
-    /// A central queue without a waiting room rejects the new tasks that found no node, unless room is being made.
+    /// Rejects the new tasks that found no node, unless a preemption is in progress. This implements a central queue with a limit of 0.
     #[cold]
     fn reject_waiting(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        let mut new = Vec::new();
+        let mut new_tasks = Vec::new();
         if dispatcher.recalled.is_empty() && !dispatcher.awaits_record {
-            dispatcher.central_queue.for_each(&mut |item| new.extend((item.attempt == 0).then_some(item.task)));
+            dispatcher.central_queue.for_each(&mut |item| new_tasks.extend((item.attempt == 0).then_some(item.task)));
         }
-        new.retain(|task| dispatcher.central_queue.remove(*task).is_some());
-        dispatcher.needs_decision |= !new.is_empty();
-        for task in new {
+        new_tasks.retain(|task| dispatcher.central_queue.remove(*task).is_some());
+        dispatcher.needs_decision |= !new_tasks.is_empty();
+        for task in new_tasks {
             self.reject(control, task, RejectReason::QueueFull, None, sink);
         }
     }
 
-    /// Gives out the head of the central queue to the balancer's choice, for as long as it has room.
+    /// Dispatches the head of the central queue to the node that the balancer chooses, for as long as the head fits on a node.
     #[inline]
     fn balance_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let place = control.index();
+        let control_index = control.index();
         let now = self.now;
         loop {
-            let dispatcher = &mut self.control_nodes[place].dispatcher;
+            let dispatcher = &mut self.control_nodes[control_index].dispatcher;
             dispatcher.show_nodes(now);
             let Some(head) = dispatcher.central_queue.peek(now) else { return self.reclaim(control, sink) };
             let demand = head.demand;
@@ -656,7 +654,7 @@ impl World {
         }
     }
 
-    /// A new leader finds a task given out: it keeps its place on its node.
+    /// Restores the reservation of a task that a new leader finds assigned to `node`.
     pub(in crate::world) fn restore_assignment(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
         let Some(item) = self.queue_item(control, task) else { return };
         let host = (node, self.tasks.get(task).and_then(|task| task.container));
@@ -666,25 +664,25 @@ impl World {
         {
             self.control_nodes[control.index()].dispatcher.routed.book(&item, &route, NodeId(index as u16));
         }
-        let mut before = Item { attempt: item.attempt - 1, ..item };
+        let mut previous_attempt = Item { attempt: item.attempt - 1, ..item };
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let free = dispatcher.nodes[node.index()].free;
         // A ledger that lost the end of a task to a corrupted entry has more on a node than fits.
         if dispatcher.is_late_binding && !free.fits(&dispatcher.need(&item.demand)) {
-            before.demand = Resources::default();
+            previous_attempt.demand = Resources::default();
         }
-        let held = dispatcher.reserve(&before, node, self.now);
+        let reserved = dispatcher.reserve(&previous_attempt, node, self.now);
         if let Some(task) = self.tasks.get_mut(task) {
             task.backlog_work = item.remaining;
             task.dispatched_at = self.now;
-            task.reserved = held;
+            task.reserved = reserved;
         }
         if self.batch.is_some() {
-            self.record_batch_assignment(control, task, node, held);
+            self.record_batch_assignment(control, task, node, reserved);
         }
     }
 
-    /// The ledger did not take it that a task is given to a node, which has gone meanwhile: it waits again.
+    /// Undoes an assignment that the ledger refused because `node` has gone meanwhile. The task waits again.
     pub(in crate::world) fn undo_assignment(
         &mut self,
         control: ReplicaId,
@@ -698,21 +696,21 @@ impl World {
     }
 }
 
-/// A placement rule that knows what waits for what.
-fn new_placer(policy: &PlacePolicy, outline: Option<Outline>) -> Box<dyn Placer> {
+/// Builds a placement policy and passes it the task dependency graph, if there is one.
+fn new_placer(policy: &PlacePolicy, graph_info: Option<Outline>) -> Box<dyn Placer> {
     let mut placer = policy.build();
-    if let Some(outline) = outline {
-        placer.prepare(&outline);
+    if let Some(graph_info) = graph_info {
+        placer.prepare(&graph_info);
     }
     placer
 }
 
-/// A node's resources in the world's units.
+/// Returns a node's resources in thousandths, the simulation's units.
 pub(in crate::world) fn capacity(spec: &switchyard_scenario::NodeSpec) -> Resources {
     Resources { cpu: milli(spec.cpu), memory: milli(spec.memory), disk: milli(spec.disk) }
 }
 
-/// Moves everything that waits into another queue, in the order in which it came.
+/// Replaces the queue `from` with `to`, moving all waiting tasks in the order in which they were enqueued.
 pub(in crate::world) fn move_queue(from: &mut Box<dyn QueueDiscipline>, to: Box<dyn QueueDiscipline>, now: Time) {
     let mut items: Vec<Item> = Vec::with_capacity(from.len());
     from.for_each(&mut |item| items.push(*item));

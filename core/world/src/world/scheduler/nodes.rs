@@ -1,56 +1,55 @@
 //! The dispatcher's table of nodes, and which of them are eligible for the next task.
 //!
-//! In a large cluster a few nodes change between two decisions, and only those are looked at again. Any other change goes through
-//! [`DerefMut`], after which all are.
+//! In a large cluster only a few nodes change between two decisions, and only those are checked again. Any other change goes through [`DerefMut`], after which all nodes are checked.
 
 use std::ops::{Deref, DerefMut};
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_policies::balance::NodeState;
 
-/// Once more than 1 node in so many has changed, a pass over all is as cheap as a list of the changes.
-const SPARSE: usize = 16;
+/// Changes are listed for at most 1 in this many nodes. Beyond that, a pass over all nodes is just as cheap.
+/*>>NODES_PER_LISTED_CHANGE*/ const SPARSE: usize = 16;
 
-/// So many changes are listed however few the nodes are: a task that starts and one that ends make 2.
-const LISTED_MIN: usize = 4;
+/// Number of changes that may be listed however few nodes there are. A task that starts and one that ends make 2.
+/*>>LISTED_CHANGES_MIN*/ const LISTED_MIN: usize = 4;
 
 pub(in crate::world) const UNLIMITED: Resources = Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
 
 /// Combines two amounts, resource by resource.
 #[inline]
-pub(in crate::world) fn combine(a: &Resources, b: &Resources, by: impl Fn(u32, u32) -> u32) -> Resources {
-    Resources { cpu: by(a.cpu, b.cpu), memory: by(a.memory, b.memory), disk: by(a.disk, b.disk) }
+pub(in crate::world) fn combine(a: &Resources, b: &Resources, operation: impl Fn(u32, u32) -> u32) -> Resources {
+    Resources { cpu: operation(a.cpu, b.cpu), memory: operation(a.memory, b.memory), disk: operation(a.disk, b.disk) }
 }
 
-/// What makes a node eligible for a task.
+/// The conditions that a node must meet to take a task.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::world) struct Eligibility {
     pub need: Resources,
-    /// The most tasks that wait in a node's own queue.
+    /// Maximum number of tasks that wait in a node's local queue.
     pub limit: Option<u32>,
-    /// True where tasks share the processors that containers leave: some have to be left.
+    /// Whether tasks share the CPU that containers leave free, in which case some CPU must be free.
     pub shares_cpu: bool,
 }
 
 impl Eligibility {
     #[inline]
     pub fn admits(&self, node: &NodeState) -> bool {
-        // A node takes those that wait, and one task for each processor.
-        let places = |limit: u32| limit.saturating_add((node.capacity.cpu / 1_000).max(1));
+        // A node takes `limit` waiting tasks plus one task for each processor.
+        let max_tasks = |limit: u32| limit.saturating_add((node.capacity.cpu / 1_000).max(1));
         node.up
             && node.free.fits(&self.need)
-            && self.limit.is_none_or(|limit| node.active < places(limit))
+            && self.limit.is_none_or(|limit| node.active < max_tasks(limit))
             && (!self.shares_cpu || node.free.cpu > 0)
     }
 }
 
-/// What a pass over all nodes found. Invariant: it holds for the nodes that are not listed as changed.
+/// The cached result of checking every node's eligibility. Invariant: it is valid for the nodes that are not listed as changed.
 #[derive(Clone, Copy)]
-struct Marks {
+/*>>EligibilityCache*/ struct Marks {
     rule: Eligibility,
-    /// Every eligible node has so much free.
-    floor: Resources,
+    /// A lower bound on the free resources of every eligible node.
+    /*>>min_free*/ floor: Resources,
     eligible: usize,
-    /// How many are not removed.
+    /// Number of nodes that are not removed.
     present: usize,
 }
 
@@ -64,8 +63,8 @@ impl Marks {
         }
     }
 
-    /// True when another rule marks the same nodes.
-    fn hold_for(&self, rule: &Eligibility) -> bool {
+    /// Returns whether `rule` is known to admit the same nodes as the cached rule.
+    /*>>is_valid_for*/ fn hold_for(&self, rule: &Eligibility) -> bool {
         let is_between = rule.need.fits(&self.rule.need) && self.floor.fits(&rule.need);
         is_between && *rule == Eligibility { need: rule.need, ..self.rule }
     }
@@ -73,13 +72,13 @@ impl Marks {
 
 #[derive(Clone, Default)]
 pub(in crate::world) struct NodeTable {
-    /// By node.
+    /// The state of each node, indexed by node ID.
     states: Vec<NodeState>,
-    marks: Option<Marks>,
+    /*>>cache*/ marks: Option<Marks>,
     /// The nodes whose load changed since the balancer last chose.
     changed: Vec<NodeId>,
-    /// True when nothing else has changed since.
-    is_listed: bool,
+    /// Whether `changed` covers every change since the balancer last chose.
+    /*>>is_change_list_complete*/ is_listed: bool,
 }
 
 impl Deref for NodeTable {
@@ -98,7 +97,7 @@ impl DerefMut for NodeTable {
 }
 
 impl NodeTable {
-    /// From here on any node may have changed.
+    /// Discards the cache and the list of changes, so that every node counts as changed.
     #[inline]
     pub fn forget_changes(&mut self) {
         self.marks = None;
@@ -106,7 +105,7 @@ impl NodeTable {
         self.changed.clear();
     }
 
-    /// A node whose load changes.
+    /// Returns `node` for updating its load, and records it as changed.
     #[inline]
     pub fn load_mut(&mut self, node: NodeId) -> &mut NodeState {
         if self.marks.is_some() && self.changed.len() < LISTED_MIN.max(self.states.len() / SPARSE) {
@@ -117,7 +116,7 @@ impl NodeTable {
         &mut self.states[node.index()]
     }
 
-    /// Marks the nodes that a rule admits; true when there is one.
+    /// Marks the nodes that `rule` admits as eligible. Returns whether there is any.
     #[inline]
     pub fn mark(&mut self, rule: Eligibility) -> bool {
         if self.states.len() >= SPARSE {
@@ -131,26 +130,26 @@ impl NodeTable {
 
     #[inline(never)]
     fn mark_many(&mut self, rule: Eligibility) -> bool {
-        if let Some(marks) = &mut self.marks {
+        if let Some(cache) = &mut self.marks {
             for node in &self.changed {
                 let node = &mut self.states[node.index()];
-                marks.eligible -= usize::from(node.eligible);
-                marks.mark(node);
+                cache.eligible -= usize::from(node.eligible);
+                cache.mark(node);
             }
-            if marks.hold_for(&rule) {
-                return marks.eligible > 0;
+            if cache.hold_for(&rule) {
+                return cache.eligible > 0;
             }
         }
         self.forget_changes();
-        let marks = self.marks.insert(Marks { rule, floor: UNLIMITED, eligible: 0, present: 0 });
+        let cache = self.marks.insert(Marks { rule, floor: UNLIMITED, eligible: 0, present: 0 });
         for node in &mut self.states {
-            marks.mark(node);
-            marks.present += usize::from(!node.removed);
+            cache.mark(node);
+            cache.present += usize::from(!node.removed);
         }
-        marks.eligible > 0
+        cache.eligible > 0
     }
 
-    /// Shows a balancer the marked nodes, and which have changed since it last saw them if that is known.
+    /// Calls the balancer's `pick` with the nodes and, if known, those that have changed since its last call.
     #[inline]
     pub fn show_to_balancer<T>(&mut self, pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T) -> T {
         let picked = pick(&self.states, self.is_listed.then_some(&self.changed));
@@ -159,7 +158,7 @@ impl NodeTable {
         picked
     }
 
-    /// How many are not removed, and at most how many of those are not eligible.
+    /// Returns the number of nodes that are not removed, and an upper bound on how many of those are ineligible.
     #[inline]
     pub fn eligibility_counts(&self) -> [usize; 2] {
         match self.marks {

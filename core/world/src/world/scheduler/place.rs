@@ -1,5 +1,4 @@
-//! Placement from the central queue: the rule in force sees the tasks that wait, in the queue's order, and the nodes
-//! with what they have free, and says which goes where, one after the other.
+//! Placement from the central queue. The active placement policy receives the waiting tasks in queue order and the nodes with their free resources, and assigns one task at a time.
 
 use crate::world::World;
 use crate::world::clients::keys::KeyTable;
@@ -12,7 +11,7 @@ use switchyard_policies::balance::{Context, Key, NodeState, Request};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, Rule};
 
-/// A task that needs a node, as policies see it.
+/// Builds the `Request` that describes a task to balancing and placement policies.
 #[inline(always)]
 pub(in crate::world) fn policy_request<'a>(
     keys: &'a KeyTable,
@@ -33,14 +32,14 @@ pub(in crate::world) fn policy_request<'a>(
 }
 
 impl World {
-    /// Gives out what the placement rule wants given out.
+    /// Dispatches tasks until the placement policy places no more.
     pub(in crate::world) fn place_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         loop {
             let waiting = self.first_waiting(control);
             if waiting.is_empty() {
                 return self.reclaim(control, sink);
             }
-            // A discipline with reservations knows the node already.
+            // A discipline with reservations has already chosen the node.
             if let Some(node) = self.control_nodes[control.index()].dispatcher.central_queue.place() {
                 let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
                 if !dispatcher.mark_eligible(&waiting[0].demand) {
@@ -71,12 +70,12 @@ impl World {
                 return self.preempt_for_head(control, sink);
             };
             let chosen = waiting[placement.task].task;
-            // `first_waiting` puts the head of the queue first.
             if let Some(profile) = profile {
                 let demand = requests[placement.task].demand;
-                let moment = PlacementSnapshot { profile, demand, nodes: node_snapshots(&dispatcher.nodes) };
-                self.decision = Some(PlacementDecision::Task(Arc::new(moment)));
+                let snapshot = PlacementSnapshot { profile, demand, nodes: node_snapshots(&dispatcher.nodes) };
+                self.decision = Some(PlacementDecision::Task(Arc::new(snapshot)));
             }
+            // `first_waiting` puts the head of the queue first.
             let item = match placement.task {
                 0 => dispatcher.central_queue.dequeue(self.now),
                 _ => dispatcher.central_queue.remove(chosen),
@@ -90,7 +89,7 @@ impl World {
         }
     }
 
-    /// What a rule that can say why would make of a task that waits in the central queue, were it to place that now.
+    /// Returns the inputs for placing `task` now, if it is in the central queue and the placement policy can explain its decisions.
     pub(in crate::world) fn placement_snapshot(&self, task: TaskId) -> Option<PlacementSnapshot> {
         let dispatcher = self.dispatcher();
         let profile = dispatcher.placer.profile()?;
@@ -103,24 +102,24 @@ impl World {
         Some(PlacementSnapshot { profile, demand: demand?, nodes: node_snapshots(&dispatcher.nodes) })
     }
 
-    /// The first that wait in the central queue, as many as the placement rule looks at.
+    /// Returns the first tasks of the central queue, up to the placement policy's window size.
     fn first_waiting(&mut self, control: ReplicaId) -> Vec<Item> {
         let now = self.now;
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let window = dispatcher.placer.window();
         dispatcher.show_nodes(now);
         let head = dispatcher.central_queue.peek(now).copied();
-        // A queue that looks at the nodes shows the one task that should run.
+        // A queue that inspects the nodes offers only the task that should run next.
         if window == 1 || dispatcher.central_queue.watches() || dispatcher.central_queue.len() < 2 {
             return head.into_iter().collect();
         }
         let mut waiting = dispatcher.central_queue.first(now, window);
-        // A discipline may know better than its keys say who is first.
+        // The head that a discipline chooses may differ from the first task by key.
         if let Some(head) = head {
             waiting.retain(|item| item.task != head.task);
             waiting.insert(0, head);
             waiting.truncate(window);
-            // A task that the head would preempt again must not get the room that was made for the head.
+            // A task that the head would preempt again must not get the capacity that was freed for the head.
             if dispatcher.has_preempted {
                 let key = |item: &Item| dispatcher.central_queue.key(now, item);
                 waiting.retain(|item| key(item) <= key(&head));
@@ -130,8 +129,8 @@ impl World {
     }
 }
 
-/// The nodes as the dispatcher knows them.
+/// Returns snapshots of the dispatcher's nodes, without the removed ones.
 fn node_snapshots(nodes: &[NodeState]) -> Vec<NodeSnapshot> {
-    let there = nodes.iter().filter(|state| !state.removed);
-    there.map(|&NodeState { id: node, capacity, free, up, .. }| NodeSnapshot { node, capacity, free, up }).collect()
+    let present = nodes.iter().filter(|state| !state.removed);
+    present.map(|&NodeState { id: node, capacity, free, up, .. }| NodeSnapshot { node, capacity, free, up }).collect()
 }

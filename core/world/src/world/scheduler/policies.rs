@@ -1,7 +1,6 @@
 //! The active policies, as workers and dispatchers query them.
 //!
-//! Which tasks wait is known to queues alone; what a discipline says of slices and switches depends on nothing that
-//! waits, so all callers may share the one empty copy here.
+//! Only the queues hold waiting tasks. A discipline's time slices and context-switch cost do not depend on those tasks, so all callers can share the one empty instance here.
 
 use crate::ledger::Command;
 use crate::world::World;
@@ -20,11 +19,11 @@ use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 
 pub(in crate::world) struct ActivePolicies {
     pub policies: Policies,
-    /// How often workers send heartbeats, if they do.
+    /// The interval between a worker's heartbeats, if workers send any.
     pub heartbeat: Option<Duration>,
-    /// The queue discipline in force. Invariant: nothing waits in it.
+    /// An instance of the active queue discipline. Invariant: it is empty.
     pub discipline: Box<dyn QueueDiscipline>,
-    /// Whether it goes by CPU bursts; asked at every enqueue.
+    /// Whether the discipline schedules by CPU bursts. It is cached because every enqueue needs it.
     pub notes_bursts: bool,
     /// The scenario's cost of a context switch.
     default_switch: Duration,
@@ -54,10 +53,10 @@ impl ActivePolicies {
         self.policies.binding == Binding::Late
     }
 
-    /// The cost of a context switch: the discipline's own, or else the scenario's.
+    /// Returns the cost of a context switch: the discipline's own, or else the scenario's.
     #[inline]
     pub fn context_switch(&self) -> Duration {
-        Some(self.discipline.context_switch()).filter(|own| !own.is_zero()).unwrap_or(self.default_switch)
+        Some(self.discipline.context_switch()).filter(|cost| !cost.is_zero()).unwrap_or(self.default_switch)
     }
 
     pub fn detect_policy(&self) -> Option<&Detect> {
@@ -72,13 +71,13 @@ impl ActivePolicies {
 }
 
 /// Makes a queue with its own random stream.
-pub(in crate::world) fn build_queue(policy: &QueuePolicy, chance: Rng) -> Box<dyn QueueDiscipline> {
+pub(in crate::world) fn build_queue(policy: &QueuePolicy, rng: Rng) -> Box<dyn QueueDiscipline> {
     let mut queue = policy.build();
-    queue.set_chance(chance);
+    queue.set_chance(rng);
     queue
 }
 
-/// A policy that an input chose during the run. The ledger knows it by its number.
+/// A policy that an input chose during the run. The ledger refers to it by its index in `World::policy_choices`.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::world) enum PolicyChoice {
     Queue(QueuePolicy),
@@ -99,7 +98,7 @@ impl PolicyChoice {
 }
 
 impl World {
-    /// The queue of a server: the discipline in force, or a plain one where tasks wait at the control plane.
+    /// Builds a server's queue: the active discipline, or FCFS under late binding, where tasks wait at the control plane.
     pub(in crate::world) fn local_queue(
         &self,
         ServerId { node, slot }: ServerId,
@@ -109,7 +108,7 @@ impl World {
         if self.active_policies.is_late_binding() {
             return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
         }
-        // A replica that is alone on its node draws what the node would.
+        // The first replica on a node uses the same random stream as the node itself.
         let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
         let name = format!("queue/{node}/{boot}/{stream}{replica}");
         let mut queue = build_queue(&self.active_policies.policies.queue, Rng::stream(self.setup.seed, &name));
@@ -126,7 +125,7 @@ impl World {
         self.propose_for_input(Command::SetPolicy { family, choice: number }, None, sink);
     }
 
-    /// It is recorded that another policy is in force: the workers are told.
+    /// Applies a recorded policy change to the active policies and the workers. Returns the emitted event.
     pub(in crate::world) fn note_policy(
         &mut self,
         control: ReplicaId,
@@ -152,20 +151,20 @@ impl World {
         cause
     }
 
-    /// Another discipline is in force. Between one that shares processors and one that does not, whatever runs waits again.
+    /// Switches all servers to a new queue discipline. A switch to or from processor sharing preempts all running tasks.
     fn note_queue(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
-        let shared = self.active_policies.discipline.shares();
+        let was_sharing = self.active_policies.discipline.shares();
         let rule = Rule::Queue(policy.index() as u8);
         self.active_policies.set_queue(policy);
-        let shares = self.active_policies.discipline.shares();
+        let is_sharing = self.active_policies.discipline.shares();
         self.tasks.forget_marks();
         let stream = self.policy_choices.len();
         self.workers.iter_mut().for_each(|worker| worker.queue_stream = stream);
         let servers: Vec<_> = (0..self.workers.len() as u16).flat_map(|node| self.server_ids(NodeId(node))).collect();
         for id in servers {
-            if shares != shared {
+            if is_sharing != was_sharing {
                 self.preempt_all(id, rule, sink);
-                self.workers[id].set_sharing(shares, self.now);
+                self.workers[id].set_sharing(is_sharing, self.now);
             }
             if !self.active_policies.is_late_binding() {
                 let queue = self.local_queue(id, self.workers[id.node.index()].boot_count, stream);
@@ -179,18 +178,18 @@ impl World {
         }
     }
 
-    /// It is recorded that another policy is in force: the dispatcher goes by it.
+    /// Applies a recorded policy change to the dispatcher of `control`.
     pub(in crate::world) fn follow_policy(&mut self, control: ReplicaId, family: PolicyFamily, choice: u16) {
-        let outline = self.setup.task_graph_info();
+        let graph_info = self.setup.task_graph_info();
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         match self.policy_choices.get(choice as usize) {
-            Some(PolicyChoice::Place(policy)) => dispatcher.set_placer(policy, outline),
+            Some(PolicyChoice::Place(policy)) => dispatcher.set_placer(policy, graph_info),
             Some(PolicyChoice::Balance(policy)) => dispatcher.set_balancer(policy),
             Some(PolicyChoice::Queue(policy)) => {
                 let name = format!("queue/{}/{choice}", self.replicated_plane.is_some());
-                let chance = Rng::stream(self.setup.seed, &name);
+                let rng = Rng::stream(self.setup.seed, &name);
                 self.event_queue.cancel(std::mem::replace(&mut dispatcher.boost_timer, TimerId::NONE));
-                dispatcher.set_queue(policy, chance, self.now);
+                dispatcher.set_queue(policy, rng, self.now);
                 self.schedule_central_boost(control);
             }
             Some(PolicyChoice::Predict(policy)) => dispatcher.predictor = policy.build(),
@@ -201,7 +200,7 @@ impl World {
         }
     }
 
-    /// What rules the tasks that run on a server: its own queue, or with late binding the discipline in force.
+    /// Returns the discipline that governs a server's running tasks: its local queue, or the active discipline under late binding.
     #[inline]
     pub(in crate::world) fn discipline_of(&self, id: ServerId) -> &dyn QueueDiscipline {
         if self.active_policies.is_late_binding() {

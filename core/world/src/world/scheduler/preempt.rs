@@ -1,4 +1,4 @@
-//! Preemption from the central queue: running tasks are called back to make room for one that goes before them.
+//! Preemption from the central queue: running tasks are recalled to free capacity for one that ranks before them.
 
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -12,7 +12,7 @@ use switchyard_policies::queue::{Held, Item};
 use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
-    /// Recalls running tasks that the head of the central queue goes before, unless some are being recalled already.
+    /// Recalls running tasks that rank behind the head of the central queue, unless some are being recalled already.
     pub(in crate::world) fn preempt_for_head(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         if !dispatcher.central_queue.preemptive() || dispatcher.dispatched.is_empty() || !dispatcher.recalled.is_empty()
@@ -21,12 +21,12 @@ impl World {
         }
         let Some(head) = dispatcher.central_queue.peek(self.now).copied() else { return };
         let victims = dispatcher.victims(&head, self.now);
-        let victims: Vec<_> = victims.iter().map(|place| dispatcher.dispatched[*place]).collect();
+        let victims: Vec<_> = victims.iter().map(|index| dispatcher.dispatched[*index]).collect();
         dispatcher.has_preempted |= !victims.is_empty();
         self.recall_all(control, &victims, sink);
     }
 
-    /// Recalls the running tasks whose room the central queue claims for a tenant, each once.
+    /// Recalls the running tasks whose capacity the central queue reclaims for a tenant, each once.
     #[inline]
     pub(in crate::world) fn reclaim(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         if !self.control_nodes[control.index()].dispatcher.dispatched.is_empty() {
@@ -37,11 +37,11 @@ impl World {
     #[inline(never)]
     fn recall_reclaimed(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let Dispatcher { central_queue, recalled, .. } = &self.control_nodes[control.index()].dispatcher;
-        let new = central_queue.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
-        self.recall_all(control, &new.copied().collect::<Vec<_>>(), sink);
+        let victims = central_queue.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
+        self.recall_all(control, &victims.copied().collect::<Vec<_>>(), sink);
     }
 
-    /// Recalls tasks that make room together: all of them, or none until all orders are recorded.
+    /// Recalls all `victims` together, or none of them until all their assignments are recorded.
     fn recall_all(&mut self, control: ReplicaId, victims: &[Held], sink: &mut AnySink<'_>) {
         let node = &mut self.control_nodes[control.index()];
         if !victims.iter().all(|held| node.recallable(held.item.task, held.node).is_some()) {
@@ -53,7 +53,7 @@ impl World {
         }
     }
 
-    /// Calls back what a node was running when it was declared dead: others have it by now.
+    /// Recalls the attempts that a node was running when it was declared dead, since those tasks have been requeued.
     pub(in crate::world) fn recall_orphans(
         &mut self,
         control: ReplicaId,
@@ -61,8 +61,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let strays: Vec<_> = self.control_nodes[control.index()].ledger.strays(node).collect();
-        for (task, attempt) in strays {
+        let orphans: Vec<_> = self.control_nodes[control.index()].ledger.strays(node).collect();
+        for (task, attempt) in orphans {
             self.recall(control, node, task, attempt, cause, sink);
         }
     }
@@ -82,19 +82,17 @@ impl World {
 }
 
 impl ControlNode {
-    /// The attempt under which a task can be recalled from a node. `None` until its order is recorded, since a recall that
-    /// left before the order would find nothing; the dispatcher then looks again at the next record of an order.
+    /// Returns the attempt number with which `task` can be recalled from `node`. Returns `None` until its assignment is recorded, since a recall sent before the order would find nothing. The dispatcher then tries again when the next assignment is recorded.
     pub(in crate::world) fn recallable(&mut self, task: TaskId, node: NodeId) -> Option<u32> {
         let record =
-            self.ledger.get(task).filter(|it| it.status == Some(TaskStatus::Assigned) && it.node == Some(node));
+            self.ledger.get(task).filter(|record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node));
         self.dispatcher.awaits_record |= record.is_none();
         record.map(|record| record.attempt)
     }
 }
 
 impl Dispatcher {
-    /// The tasks to recall so that `head` fits on one node: those with the largest keys, on the node where the
-    /// smallest key among them is the largest.
+    /// Returns the indices in `dispatched` of the tasks to recall so that `head` fits on one node: those with the largest queue keys, on the node where the smallest key among them is the largest.
     fn victims(&self, head: &Item, now: Time) -> Vec<usize> {
         let Self { central_queue, dispatched, nodes, .. } = self;
         let key = |dispatched: &Held| {
@@ -109,30 +107,30 @@ impl Dispatcher {
         };
         let head_key = central_queue.key(now, head);
         let mut running: Vec<_> =
-            dispatched.iter().enumerate().map(|(place, dispatched)| (key(dispatched), place)).collect();
+            dispatched.iter().enumerate().map(|(index, dispatched)| (key(dispatched), index)).collect();
         running.retain(|((key, ..), _)| *key > head_key);
         let running = sort_last_first(running);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.up) {
             let mut free = node.free;
-            let mut taken = Vec::new();
-            for (key, place) in running.iter().filter(|(_, place)| dispatched[*place].node == node.id) {
-                free.give(&dispatched[*place].item.demand);
-                taken.push(*place);
+            let mut victims = Vec::new();
+            for (key, index) in running.iter().filter(|(_, index)| dispatched[*index].node == node.id) {
+                free.give(&dispatched[*index].item.demand);
+                victims.push(*index);
                 if free.fits(&head.demand) {
                     if best.as_ref().is_none_or(|(other, _)| key > other) {
-                        best = Some((*key, taken));
+                        best = Some((*key, victims));
                     }
                     break;
                 }
             }
         }
-        best.map_or_else(Vec::new, |(_, taken)| taken)
+        best.map_or_else(Vec::new, |(_, victims)| victims)
     }
 }
 
 impl World {
-    /// A discipline that looks at running tasks was put in force while some run: what is left of them is counted anew.
+    /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the new one inspects running tasks.
     pub(in crate::world) fn track_dispatched(&mut self, control: ReplicaId) {
         self.control_nodes[control.index()].dispatcher.dispatched.clear();
         self.control_nodes[control.index()].dispatcher.recalled.clear();
@@ -144,8 +142,8 @@ impl World {
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let held = self.control_nodes[control.index()].ledger.assigned_to(node);
             let held = held.filter_map(|(task, _)| self.queue_item(control, task));
-            let given: Vec<_> = held.map(|item| Held { item, node, since: self.now }).collect();
-            self.control_nodes[control.index()].dispatcher.dispatched.extend(given);
+            let dispatched: Vec<_> = held.map(|item| Held { item, node, since: self.now }).collect();
+            self.control_nodes[control.index()].dispatcher.dispatched.extend(dispatched);
         }
     }
 }

@@ -1,8 +1,6 @@
 //! Routes: the candidates for a task that not every node may run, with early binding.
 //!
-//! The candidates are the replicas of the task's service, or else nodes; among those, only the ones on its source's `nodes` that
-//! hold its shard and are large enough. The balancer sees either kind as a table of nodes. It keeps its state for each set of
-//! candidates, since one turn for all would starve some.
+//! The candidates are the replicas of the task's service, or else nodes. They are limited to those in the task's tier (its source's `nodes`) that hold its shard and are large enough. The balancer receives either kind as a table of nodes. It keeps separate state for each set of candidates, since a single round-robin position would starve some.
 
 use crate::world::World;
 use crate::world::scheduler::dispatch::Dispatcher;
@@ -15,13 +13,13 @@ use switchyard_policies::balance::{BalancePolicy, Balancer, NodeState};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{Candidate, CandidateId};
 
-/// Beyond so many sets, shards and sizes get no state of their own: a balancer's may be a table of 100 kB.
+/// Number of candidate sets beyond which sets that differ only by shard or task size share a balancer, whose state may be a table of 100 kB.
 const SETS_MAX: usize = 64;
 
-/// Where a task runs: a node, and for a request a container on it.
+/// The location of a task: a node and, for a request to a service, a container on it.
 pub(in crate::world) type Host = (NodeId, Option<ContainerId>);
 
-/// A set of candidates. An empty list stands for all nodes.
+/// A set of candidates. An empty list means all nodes.
 #[derive(Clone, Default, PartialEq)]
 pub(in crate::world) struct CandidateSet {
     service: Option<ServiceId>,
@@ -32,13 +30,13 @@ pub(in crate::world) struct CandidateSet {
 /// The candidates for one task.
 #[derive(Clone)]
 pub(in crate::world) struct Route {
-    /// The number of their set; 0 for all nodes.
+    /// Index of the candidate set; 0 is the set of all nodes.
     pub candidate_set: usize,
-    /// Invariant: each has its index as its id, and stands for that entry of `hosts`.
+    /// The candidates. Invariant: each one's ID is its index, both here and in `hosts`.
     pub candidates: Vec<NodeState>,
     pub hosts: Vec<Host>,
-    /// True when a candidate would be eligible with a shorter queue.
-    pub is_open: bool,
+    /// Whether some candidate would be eligible if there were no queue limit.
+    /*>>fits_without_queue_limit*/ pub is_open: bool,
     /// The candidates that were filled in from the dispatcher's nodes; empty for all. The others count as removed.
     tier: Vec<NodeId>,
 }
@@ -48,18 +46,17 @@ impl Route {
         Box::new(Self { candidate_set: 0, candidates, hosts, is_open: false, tier: Vec::new() })
     }
 
-    /// The nodes of the eligible candidates.
+    /// Returns the nodes of the eligible candidates.
     pub fn eligible_nodes(&self) -> impl Iterator<Item = NodeId> {
         let eligible = members(&self.tier, self.candidates.len()).filter(|index| self.candidates[*index].eligible);
         eligible.map(|index| self.hosts[index].0)
     }
 }
 
-/// The indexes of a tier in a table of so many candidates; all of them for an empty one. A new worker is in its tier at once,
-/// and in the table only when its joining is committed.
-fn members(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
-    let known = tier.iter().map(|node| node.index()).filter(move |index| *index < count);
-    known.chain(0..if tier.is_empty() { count } else { 0 })
+/// Returns the indices of `tier` in a table of `count` candidates, or all indices if `tier` is empty. A new worker is in its tier at once, but in the table only when its join is committed.
+/*>>tier_indices*/ fn members(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
+    let in_table = tier.iter().map(|node| node.index()).filter(move |index| *index < count);
+    in_table.chain(0..if tier.is_empty() { count } else { 0 })
 }
 
 /// One balancer for each set of candidates.
@@ -70,7 +67,7 @@ pub(in crate::world) struct Balancers {
 
 impl Clone for Balancers {
     fn clone(&self) -> Self {
-        Self { policy: self.policy.clone(), by_set: self.by_set.iter().map(|it| it.boxed_clone()).collect() }
+        Self { policy: self.policy.clone(), by_set: self.by_set.iter().map(|balancer| balancer.boxed_clone()).collect() }
     }
 }
 
@@ -80,7 +77,7 @@ impl Balancers {
     }
 
     #[inline]
-    pub fn of(&mut self, set: usize) -> &mut dyn Balancer {
+    /*>>for_set*/ pub fn of(&mut self, set: usize) -> &mut dyn Balancer {
         if set >= self.by_set.len() {
             self.grow(set);
         }
@@ -96,7 +93,7 @@ impl Balancers {
 /// The balancer's random streams. A class with candidates of its own has its own, so that tiers do not disturb each other.
 #[derive(Clone)]
 pub(in crate::world) struct BalancerRngs {
-    /// Also that of the first class.
+    /// The shared stream, which the first class also uses.
     pub common: Rng,
     pub by_class: Vec<Rng>,
 }
@@ -108,13 +105,13 @@ impl BalancerRngs {
     }
 
     #[inline]
-    pub fn of(&mut self, set: usize, class: ClassId) -> &mut Rng {
-        let own = class.index().checked_sub(1).filter(|_| set > 0);
-        own.and_then(|index| self.by_class.get_mut(index)).unwrap_or(&mut self.common)
+    /*>>get_mut*/ pub fn of(&mut self, set: usize, class: ClassId) -> &mut Rng {
+        let stream_index = class.index().checked_sub(1).filter(|_| set > 0);
+        stream_index.and_then(|index| self.by_class.get_mut(index)).unwrap_or(&mut self.common)
     }
 }
 
-/// The tasks that a dispatcher has given out by a route.
+/// The tasks that a dispatcher has assigned through a [`Route`].
 #[derive(Clone, Default)]
 pub(in crate::world) struct RoutedTasks {
     tasks: BTreeMap<TaskId, Booking>,
@@ -136,7 +133,7 @@ impl RoutedTasks {
         self.tasks.is_empty()
     }
 
-    /// The set of a task on a node, and the id by which that set's balancer knows its host.
+    /// Returns the candidate set of a task on `node`, and the ID of its host within that set.
     pub fn choice(&self, task: TaskId, node: NodeId) -> (usize, NodeId) {
         self.tasks.get(&task).map_or((0, node), |booking| (booking.set, booking.candidate))
     }
@@ -146,15 +143,16 @@ impl RoutedTasks {
         let host = route.hosts[candidate.index()];
         self.tasks.insert(item.task, Booking { set: route.candidate_set, candidate, host, work: item.remaining });
         if host.1.is_some() {
-            let load = self.loads.entry(host).or_default();
-            *load = (load.0 + 1, load.1 + item.remaining);
+            let (count, total_work) = self.loads.entry(host).or_default();
+*count += 1;
+*total_work += item.remaining;
         }
     }
 
     pub fn release(&mut self, task: TaskId) {
         let Some(Booking { host, work, .. }) = self.tasks.remove(&task) else { return };
-        if let Some((count @ 2.., all)) = self.loads.remove(&host) {
-            self.loads.insert(host, (count - 1, all.saturating_sub(work)));
+        if let Some((count @ 2.., total_work)) = self.loads.remove(&host) {
+            self.loads.insert(host, (count - 1, total_work.saturating_sub(work)));
         }
     }
 
@@ -164,7 +162,7 @@ impl RoutedTasks {
 }
 
 impl World {
-    /// The candidates for a task, with the eligible ones marked; `None` when they are all nodes, as the dispatcher has them.
+    /// Returns the candidates for a task with the eligible ones marked, or `None` if the dispatcher's node table can be used as it is.
     #[inline]
     pub(in crate::world) fn route_for(&mut self, control: ReplicaId, item: &Item) -> Option<Box<Route>> {
         let fits_all = self.control_nodes[control.index()].dispatcher.min_capacity.fits(&item.demand);
@@ -178,9 +176,9 @@ impl World {
         let endpoints = self.endpoints_for(item.task);
         let tier = self.own_workers(item.task);
         let holders = self.readable_replicas(control, item.task);
-        let is_plain =
+        let is_unrestricted =
             endpoints.is_none() && tier.is_empty() && holders.is_none() && dispatcher.routed.loads.is_empty();
-        if is_plain && (fits_all || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand))) {
+        if is_unrestricted && (fits_all || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand))) {
             return None;
         }
         let mut route = match endpoints {
@@ -190,7 +188,7 @@ impl World {
         let rule = dispatcher.eligibility(&item.demand);
         let mut suitable = Vec::new();
         let mut is_narrowed = false;
-        let mut is_open = false;
+        let mut fits_without_queue_limit = false;
         let Route { candidates, hosts, tier: filled, .. } = &mut *route;
         for index in members(filled, candidates.len()) {
             let candidate = &mut candidates[index];
@@ -199,30 +197,29 @@ impl World {
                 candidate.removed = true;
                 candidate.up = false;
             }
-            let suits = candidate.capacity.fits(&item.demand) && holders.as_ref().is_none_or(|it| it.contains(node));
-            suitable.extend((suits && !candidate.removed).then_some(*node));
-            is_narrowed |= !suits && !candidate.removed;
-            is_open |= suits && Eligibility { limit: None, ..rule }.admits(candidate);
-            candidate.eligible = suits && rule.admits(candidate);
+            let is_suitable = candidate.capacity.fits(&item.demand) && holders.as_ref().is_none_or(|holders| holders.contains(node));
+            suitable.extend((is_suitable && !candidate.removed).then_some(*node));
+            is_narrowed |= !is_suitable && !candidate.removed;
+            fits_without_queue_limit |= is_suitable && Eligibility { limit: None, ..rule }.admits(candidate);
+            candidate.eligible = is_suitable && rule.admits(candidate);
         }
         if !is_narrowed {
             suitable.clear();
         }
         let tier = if tier.len() < self.workers.len() { tier.to_vec() } else { Vec::new() };
         route.candidate_set =
-            self.intern_candidate_set(CandidateSet { service: endpoints.map(|it| it.service), tier, suitable });
-        route.is_open = is_open;
+            self.intern_candidate_set(CandidateSet { service: endpoints.map(|endpoints| endpoints.service), tier, suitable });
+        route.is_open = fits_without_queue_limit;
         Some(route)
     }
 
-    /// The nodes of a tier, or all, without the requests at their replicas, which wait in other queues.
+    /// Builds a route over the nodes of `tier`, or all nodes if it is empty. Their load excludes requests to their replicas, which wait in other queues.
     ///
-    /// Balancers know nodes by their ids, so the table has every node. The last tier's table is used again, so that a task does not
-    /// pay for copying the nodes of all other tiers.
+    /// Balancers identify nodes by ID, so the table has every node. The previous table, `spare`, is reused to avoid copying the nodes of all other tiers for each task.
     fn node_route(&self, control: ReplicaId, tier: &[NodeId], spare: Option<Box<Route>>) -> Box<Route> {
         let Dispatcher { nodes, routed, .. } = &self.control_nodes[control.index()].dispatcher;
         let fresh = || Route::new((nodes.to_vec(), nodes.iter().map(|node| (node.id, None)).collect()));
-        let mut route = spare.filter(|it| !tier.is_empty() && it.candidates.len() == nodes.len()).unwrap_or_else(fresh);
+        let mut route = spare.filter(|route| !tier.is_empty() && route.candidates.len() == nodes.len()).unwrap_or_else(fresh);
         if !tier.is_empty() {
             let Route { candidates, tier: filled, .. } = &mut *route;
             for index in members(filled, candidates.len()) {
@@ -251,7 +248,7 @@ impl World {
     }
 
     fn intern_candidate_set(&mut self, set: CandidateSet) -> usize {
-        match self.candidate_sets.iter().position(|known| *known == set) {
+        match self.candidate_sets.iter().position(|existing| *existing == set) {
             Some(number) => number,
             None if self.candidate_sets.len() >= SETS_MAX && !set.suitable.is_empty() => {
                 self.intern_candidate_set(CandidateSet { suitable: Vec::new(), ..set })
@@ -263,7 +260,7 @@ impl World {
         }
     }
 
-    /// Books a task with the chosen candidate, and returns its node. The decision is explained by nodes, each by one candidate.
+    /// Records a task's assignment to the `chosen` candidate and returns its node. It also converts the decision's explanation from candidates to nodes, keeping one candidate per node.
     #[inline(never)]
     pub(in crate::world) fn follow_route(
         &mut self,
@@ -285,8 +282,8 @@ impl World {
         if container.is_some() {
             let mut is_listed = vec![false; dispatcher.nodes.len()];
             is_listed[node.index()] = true;
-            self.candidates.retain_mut(|Candidate { who, .. }| {
-                let CandidateId::Node(id) = who else { return true };
+            self.candidates.retain_mut(|Candidate { who: candidate_id, .. }| {
+                let CandidateId::Node(id) = candidate_id else { return true };
                 let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
                 is_chosen || is_listed.get_mut(id.index()).is_some_and(|listed| !std::mem::replace(listed, true))
             });

@@ -11,38 +11,38 @@ use switchyard_base::order::sort_by_key;
 use switchyard_consensus::{Alarm, Protocol as _, Term};
 
 impl World {
-    /// Every message on its way. In no particular order, but one that is on its way keeps its place behind those before it.
+    /// Returns all messages in flight. The order is unspecified, but messages keep their relative order while they are in flight.
     pub fn messages(&self) -> impl Iterator<Item = MessageView> {
         let on_the_wire = self.network.in_flight().filter(|flight| !flight.awaits_resend);
         on_the_wire.map(|flight| self.message_view(flight)).chain(self.packet_views())
     }
 
-    /// The share of its work that was done of a task that runs on this node, from 0 to 1; `None` when it does not.
+    /// Returns the completed fraction of a task's work, from 0 to 1, or `None` if it is not running on `node`.
     pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
         let (server, running) = self.running_on(node, task)?;
         let left = server.remaining(running, self.now);
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
     }
 
-    /// The timer that makes a control node campaign, while it is set; or else the lease that it holds or has given.
+    /// Returns a control node's election timer if it is set, or else the lease that the node holds or has granted.
     pub fn election_timer(&self, id: ReplicaId) -> Option<TimerView> {
         let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
         timer(replica, Alarm::Election).or_else(|| lease(replica))
     }
 
-    /// The term of a control node, up or down; 0 where there is none.
+    /// Returns the term of a control node, whether up or down, or 0 if it has none.
     pub fn current_term(&self, id: ReplicaId) -> u64 {
         let replica = self.control_nodes.get(id.index()).and_then(|node| node.replica.as_deref());
         let on_disk = replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
         on_disk.max(self.control_nodes.get(id.index()).map_or(0, |_| self.term_of(id).0))
     }
 
-    /// Which period a control node is in, counted from 1. The ballots of one round count as one.
+    /// Returns the ordinal of a control node's leadership period (term, view or ballot round), counted from 1. The ballots of one round count as one period.
     pub fn period_ordinal(&self, id: ReplicaId) -> u64 {
         self.replicated_plane.as_ref().map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
     }
 
-    /// The oldest messages on their way, as many as a view shows.
+    /// Returns the oldest messages in flight, as many as a view shows.
     pub(in crate::world) fn first_messages(&self) -> Vec<MessageView> {
         let mut views: Vec<_> = self.messages().collect();
         sort_by_key(&mut views, |message| (message.id.0, 0));

@@ -11,8 +11,8 @@ use switchyard_base::ids::{ContainerId, ServiceId};
 
 impl World {
     pub(in crate::world) fn container_views(&self) -> Vec<ContainerView> {
-        let all = self.ledger().containers().iter();
-        all.map(|(container, record)| self.container_view(container, record)).collect()
+        let containers = self.ledger().containers().iter();
+        containers.map(|(container, record)| self.container_view(container, record)).collect()
     }
 
     fn container_view(&self, id: ContainerId, record: &ContainerRecord) -> ContainerView {
@@ -20,7 +20,7 @@ impl World {
             let hosted = self.workers[node.index()].agent.hosted.iter();
             hosted.clone().find(|hosted| hosted.id == id && hosted.attempt == record.attempt)
         });
-        let waits = |hosted: &&HostedContainer| {
+        let is_waiting = |hosted: &&HostedContainer| {
             matches!(hosted.phase, Phase::Pulling | Phase::BackingOff | Phase::Terminating(_))
         };
         let orchestrator = &self.dispatcher().orchestrator;
@@ -34,8 +34,8 @@ impl World {
             node: record.node,
             attempt: record.attempt,
             restarts: record.restarts,
-            since: self.services.container_info.get(id.index()).map_or(Time::ZERO, |known| known.since),
-            due: hosted.filter(waits).map(|hosted| hosted.due).filter(|due| *due != Time::NEVER),
+            since: self.services.container_info.get(id.index()).map_or(Time::ZERO, |info| info.since),
+            due: hosted.filter(is_waiting).map(|hosted| hosted.due).filter(|due| *due != Time::NEVER),
             failed_checks: hosted.map_or(0, |hosted| hosted.run.failed_checks()),
             stop: record.stop,
             ruled_out: match record.status {
@@ -52,12 +52,12 @@ impl World {
 
     pub(in crate::world) fn service_views(&self) -> Vec<ServiceView> {
         let census = ContainerCensus::of(self.ledger().containers(), &self.setup.services);
-        let count = |place: usize, is: fn(&ContainerRecord) -> bool| census.count(place, is);
-        let view = |place: usize| {
-            let setup = &self.setup.services[place];
-            let record = census.containers.services()[place];
-            let measured = &self.services.metrics[place];
-            let id = ServiceId(place as u16);
+        let count = |index: usize, predicate: fn(&ContainerRecord) -> bool| census.count(index, predicate);
+        let view = |index: usize| {
+            let setup = &self.setup.services[index];
+            let record = census.containers.services()[index];
+            let metrics = &self.services.metrics[index];
+            let id = ServiceId(index as u16);
             let dependency = |(service, condition): &(ServiceId, _)| DependencyView {
                 service: *service,
                 condition: *condition,
@@ -71,14 +71,14 @@ impl World {
                 image: self.image_name(id, record.version),
                 version: record.version,
                 desired: record.replicas,
-                containers: count(place, |_| true),
-                started: count(place, |record| record.started),
-                ready: count(place, ContainerRecord::is_ready),
-                completed: count(place, |record| record.status == ContainerStatus::Completed),
-                failed: count(place, |record| record.status == ContainerStatus::Failed),
-                updated: census.count(place, |container| container.version == record.version),
-                restarts: measured.restarts,
-                time_to_ready: measured.ready_at.map(Time::as_secs_f64),
+                containers: count(index, |_| true),
+                started: count(index, |record| record.started),
+                ready: count(index, ContainerRecord::is_ready),
+                completed: count(index, |record| record.status == ContainerStatus::Completed),
+                failed: count(index, |record| record.status == ContainerStatus::Failed),
+                updated: census.count(index, |container| container.version == record.version),
+                restarts: metrics.restarts,
+                time_to_ready: metrics.ready_at.map(Time::as_secs_f64),
                 opened: record.opened,
                 gave_up: record.failed,
                 depends_on: setup.depends_on.iter().map(dependency).collect(),
@@ -90,7 +90,7 @@ impl World {
     pub(in crate::world) fn container_tally(&self) -> ContainerTally {
         let containers = self.ledger().containers();
         let count =
-            |is: fn(&ContainerRecord) -> bool| containers.iter().filter(|(_, record)| is(record)).count() as u64;
+            |predicate: fn(&ContainerRecord) -> bool| containers.iter().filter(|(_, record)| predicate(record)).count() as u64;
         ContainerTally {
             desired: containers.services().iter().map(|service| u64::from(service.replicas)).sum(),
             present: count(|_| true),
@@ -98,7 +98,7 @@ impl World {
             completed: count(|record| record.status == ContainerStatus::Completed),
             failed: count(|record| record.status == ContainerStatus::Failed),
             pending: count(|record| record.status == ContainerStatus::Pending),
-            restarts: self.services.metrics.iter().map(|measured| measured.restarts).sum(),
+            restarts: self.services.metrics.iter().map(|metrics| metrics.restarts).sum(),
             displaced: self.services.displaced,
             evicted: self.services.evicted,
             blocked: self.dispatcher().orchestrator.drain_blockers.len() as u64,

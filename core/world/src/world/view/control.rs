@@ -17,7 +17,7 @@ impl World {
     }
 
     pub(in crate::world) fn control_tally(&self) -> ControlTally {
-        let terms = (0..self.control_nodes.len() as u8).map(|place| self.term_of(ReplicaId(place)).0);
+        let terms = (0..self.control_nodes.len() as u8).map(|index| self.term_of(ReplicaId(index)).0);
         ControlTally {
             term: terms.max().unwrap_or(0),
             offices: self.counts.leaderships,
@@ -35,14 +35,14 @@ impl World {
     fn control_view(&self, id: ReplicaId, node: &ControlNode) -> Option<ControlView> {
         let replica = node.replica.as_deref()?;
         let plane = self.replicated_plane.as_ref()?;
-        // Of a node that is down, what a restart would find.
-        let asleep = replica.process.is_none().then(|| {
+        // Show a node that is down with the state that a restart would recover.
+        let restarted = replica.process.is_none().then(|| {
             let storage = replica.disk.storage.clone();
             let boot = Boot { id, params: plane.params, membership: plane.initial_membership, storage };
             Process::start(boot, &mut Outbox::without_notes())
         });
-        let process = replica.process.as_ref().or(asleep.as_ref())?;
-        let leads = replica.is_up() && process.status().role == Role::Leader;
+        let process = replica.process.as_ref().or(restarted.as_ref())?;
+        let is_leader = replica.is_up() && process.status().role == Role::Leader;
         Some(ControlView {
             id,
             name: replica.name.to_string(),
@@ -61,7 +61,7 @@ impl World {
             details: process.details(),
             lease: lease(replica),
             serving: node.serving,
-            stale: leads && self.leader() != Some(id),
+            stale: is_leader && self.leader() != Some(id),
             election: timer(replica, Alarm::Election),
             heartbeat: timer(replica, Alarm::Heartbeat),
             log: entries(process),
@@ -82,7 +82,7 @@ impl World {
         })
     }
 
-    /// What control nodes have on the way to each other.
+    /// Returns the messages in flight between control nodes, except those for reads.
     pub(in crate::world) fn packet_views(&self) -> impl Iterator<Item = MessageView> {
         let view = move |packet: &datagram::Packet| {
             let from = Site::Control(packet.from);
@@ -108,8 +108,8 @@ impl World {
 }
 
 pub(in crate::world) fn timer(replica: &Replica, wanted: Alarm) -> Option<TimerView> {
-    let set = replica.timers.iter().flatten().find(|set| set.timer.alarm() == wanted)?;
-    Some(TimerView { set: set.set_at, due: set.due })
+    let armed = replica.timers.iter().flatten().find(|armed| armed.timer.alarm() == wanted)?;
+    Some(TimerView { set: armed.set_at, due: armed.due })
 }
 
 pub(in crate::world) fn lease(replica: &Replica) -> Option<TimerView> {
@@ -118,11 +118,11 @@ pub(in crate::world) fn lease(replica: &Replica) -> Option<TimerView> {
         .timers
         .iter()
         .flatten()
-        .find(|set| set.timer == timer)
-        .map(|set| TimerView { set: set.set_at, due: set.due })
+        .find(|armed| armed.timer == timer)
+        .map(|armed| TimerView { set: armed.set_at, due: armed.due })
 }
 
-/// The last entries of a log.
+/// Returns the last [`LOG_SHOWN`] entries of a log.
 fn entries(process: &Process) -> Vec<EntryView> {
     let status = process.status();
     let first = status.base.0.max(status.last.0.saturating_sub(LOG_SHOWN as u64));
@@ -131,39 +131,39 @@ fn entries(process: &Process) -> Vec<EntryView> {
 }
 
 fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryView {
-    let plain = |what| EntryView {
+    let view_of = |kind| EntryView {
         index,
         term: entry.term,
-        what,
+        what: kind,
         task: None,
         node: None,
         container: None,
         service: None,
         letter: None,
     };
-    let about = |what, task| EntryView { task: Some(task), ..plain(what) };
+    let view_with_task = |kind, task| EntryView { task: Some(task), ..view_of(kind) };
     match entry.payload {
-        Payload::Noop => plain(EntryKind::Noop),
-        Payload::Membership(_) => plain(EntryKind::Membership),
+        Payload::Noop => view_of(EntryKind::Noop),
+        Payload::Membership(_) => view_of(EntryKind::Membership),
         Payload::Command { command, .. } => match command {
-            Command::Submit { task, .. } => about(EntryKind::Submit, task),
-            Command::Reject { task } => about(EntryKind::Reject, task),
-            Command::Assign { task, node } => EntryView { node: Some(node), ..about(EntryKind::Assign, task) },
-            Command::Finish { task, node, .. } => EntryView { node: Some(node), ..about(EntryKind::Finish, task) },
-            Command::Return { task, node, .. } => EntryView { node: Some(node), ..about(EntryKind::Return, task) },
-            Command::Requeue { task, .. } => about(EntryKind::Requeue, task),
-            Command::Join { node, .. } => EntryView { node: Some(node), ..plain(EntryKind::Join) },
-            Command::NodeDown { node, .. } => EntryView { node: Some(node), ..plain(EntryKind::NodeDown) },
-            Command::NodeUp { node } => EntryView { node: Some(node), ..plain(EntryKind::NodeUp) },
-            Command::RemoveNode { node } => EntryView { node: Some(node), ..plain(EntryKind::RemoveNode) },
-            Command::Write { letter, .. } => EntryView { letter, ..plain(EntryKind::Write) },
-            Command::Register { .. } => plain(EntryKind::Register),
-            Command::SetPolicy { .. } => plain(EntryKind::SetPolicy),
+            Command::Submit { task, .. } => view_with_task(EntryKind::Submit, task),
+            Command::Reject { task } => view_with_task(EntryKind::Reject, task),
+            Command::Assign { task, node } => EntryView { node: Some(node), ..view_with_task(EntryKind::Assign, task) },
+            Command::Finish { task, node, .. } => EntryView { node: Some(node), ..view_with_task(EntryKind::Finish, task) },
+            Command::Return { task, node, .. } => EntryView { node: Some(node), ..view_with_task(EntryKind::Return, task) },
+            Command::Requeue { task, .. } => view_with_task(EntryKind::Requeue, task),
+            Command::Join { node, .. } => EntryView { node: Some(node), ..view_of(EntryKind::Join) },
+            Command::NodeDown { node, .. } => EntryView { node: Some(node), ..view_of(EntryKind::NodeDown) },
+            Command::NodeUp { node } => EntryView { node: Some(node), ..view_of(EntryKind::NodeUp) },
+            Command::RemoveNode { node } => EntryView { node: Some(node), ..view_of(EntryKind::RemoveNode) },
+            Command::Write { letter: ch, .. } => EntryView { letter: ch, ..view_of(EntryKind::Write) },
+            Command::Register { .. } => view_of(EntryKind::Register),
+            Command::SetPolicy { .. } => view_of(EntryKind::SetPolicy),
             Command::Container(ref change) => EntryView {
                 container: change.container(),
                 service: change.service(),
                 node: change.node(),
-                ..plain(match change {
+                ..view_of(match change {
                     ContainerCommand::Create { .. } => EntryKind::CreateContainer,
                     ContainerCommand::Place { .. } => EntryKind::PlaceContainer,
                     ContainerCommand::Report { .. } => EntryKind::ReportContainer,

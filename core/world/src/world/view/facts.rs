@@ -22,19 +22,19 @@ impl Facts for World {
         (self.dispatcher().central_queue.len() + self.dispatcher().parked().count()) as u64
     }
 
-    fn count(&self, who: NodeGroup, state: Option<NodeState>) -> u64 {
-        let is = |found: Option<bool>| found.unwrap_or(false);
-        let count = match who {
+    fn count(&self, group: NodeGroup, state: Option<NodeState>) -> u64 {
+        let is_true = |found: Option<bool>| found.unwrap_or(false);
+        let count = match group {
             NodeGroup::Workers => {
-                let here = |(place, worker): &(u16, &Worker)| match state {
+                let is_match = |(index, worker): &(u16, &Worker)| match state {
                     None => !worker.removed,
-                    Some(state) => is(self.worker_is(*place, worker, state)),
+                    Some(state) => is_true(self.worker_is(*index, worker, state)),
                 };
-                (0..).zip(&self.workers).filter(here).count()
+                (0..).zip(&self.workers).filter(is_match).count()
             }
             NodeGroup::Control => {
                 let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
-                replicas.filter(|replica| state.is_none_or(|state| is(control_is(replica, state)))).count()
+                replicas.filter(|replica| state.is_none_or(|state| is_true(control_is(replica, state)))).count()
             }
         };
         count as u64
@@ -42,7 +42,7 @@ impl Facts for World {
 
     fn node(&self, name: &str, state: NodeState) -> Option<bool> {
         match self.worker_named(name) {
-            Some((place, worker)) => self.worker_is(place, worker, state),
+            Some((index, worker)) => self.worker_is(index, worker, state),
             None => control_is(self.control_named(name)?, state),
         }
     }
@@ -68,7 +68,7 @@ impl Facts for World {
     fn task(&self, name: &str, state: TaskState) -> Option<bool> {
         let id = self.task_named(name)?;
         let Some(task) = self.tasks.get(id) else {
-            // It ended long ago.
+            // The task ended so long ago that it is no longer stored.
             return Some(matches!(state, TaskState::Arrived | TaskState::Finished));
         };
         let status = self.ledger().get(id).and_then(|record| record.status);
@@ -96,7 +96,7 @@ impl Facts for World {
             "control.failovers" => self.failovers().map(|failovers| failovers.count() as f64),
             "control.reads" => self.replicated_plane.as_ref().map(|plane| plane.read_indices.len() as f64),
             _ if let Some(service) =
-                name.strip_prefix("autoscalers.").and_then(|it| it.strip_suffix(".mean_replicas")) =>
+                name.strip_prefix("autoscalers.").and_then(|rest| rest.strip_suffix(".mean_replicas")) =>
             {
                 self.mean_replicas(service)
             }
@@ -107,7 +107,7 @@ impl Facts for World {
 }
 
 impl World {
-    /// The value of a statistic that views lack; `None` for any other metric.
+    /// Returns the value of a statistic that views lack. The outer `Option` is `None` for any other metric.
     fn statistic(&self, name: &str) -> Option<Option<f64>> {
         let (group, statistic) = name.rsplit_once('.')?;
         Some(match group.rsplit_once('.')? {
@@ -135,19 +135,19 @@ impl World {
         replicas.find(|replica| *replica.name == *name)
     }
 
-    /// The task with this name, when it has arrived.
+    /// Returns the task called `name`, if it has arrived.
     fn task_named(&self, name: &str) -> Option<TaskId> {
         let numbered = name.strip_prefix('T').and_then(|number| number.parse::<u32>().ok()?.checked_sub(1));
         let arrived = |id: &u32| u64::from(*id) < self.counts.arrived;
         match numbered.filter(arrived).map(TaskId) {
-            // A task that was given a name does not go by its number.
+            // A task with an explicit name cannot be referred to by its number.
             Some(id) if self.tasks.get(id).is_none() || self.name_of_task(id) == name => Some(id),
             _ => self.tasks.find_id(|id| self.name_of_task(id) == name),
         }
     }
 
-    fn worker_is(&self, place: u16, worker: &Worker, state: NodeState) -> Option<bool> {
-        let record = || self.ledger().node(NodeId(place));
+    /*>>is_worker_in_state*/ fn worker_is(&self, index: u16, worker: &Worker, state: NodeState) -> Option<bool> {
+        let record = || self.ledger().node(NodeId(index));
         Some(match state {
             NodeState::Up => worker.is_healthy(),
             NodeState::Down => !worker.up && !worker.removed,
@@ -163,7 +163,7 @@ impl World {
     }
 }
 
-fn control_is(replica: &Replica, state: NodeState) -> Option<bool> {
+/*>>is_replica_in_state*/ fn control_is(replica: &Replica, state: NodeState) -> Option<bool> {
     let role = replica.process.as_ref().map(|process| process.status().role);
     Some(match state {
         NodeState::Up => replica.is_healthy(),

@@ -10,12 +10,12 @@ use switchyard_consensus::{Boot, Index, Outbox, Protocol as _, Term};
 #[non_exhaustive]
 pub struct ReplicaLog<'a> {
     replica: &'a Replica,
-    /// What a restart would find, while that is not what the node has in memory.
+    /// The state that a restart would recover. It is present only if the node is down or has unsynced writes.
     restarted: Option<Process>,
 }
 
 impl World {
-    /// The log of a node of a replicated control plane.
+    /// Returns the log of node `id` of a replicated control plane.
     pub fn replica_log(&self, id: ReplicaId) -> Option<ReplicaLog<'_>> {
         let plane = self.replicated_plane.as_ref()?;
         let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
@@ -29,22 +29,22 @@ impl World {
 }
 
 impl ReplicaLog<'_> {
-    /// The last entry that the disk has reported as durable.
+    /// Returns the index of the last entry that the disk has reported as durable.
     pub fn confirmed(&self) -> Index {
         Process::stored(&self.replica.disk.storage).last
     }
 
-    /// The last entry that a crash would leave: before [`Self::confirmed`] only while the disk lies.
+    /// Returns the index of the last entry that would survive a crash. It is below [`Self::confirmed`] only while the disk confirms writes that it has not persisted.
     pub fn durable(&self) -> Index {
         Process::stored(self.replica.disk.durable()).last
     }
 
-    /// The term of an entry in memory; none while the node is down.
+    /// Returns the term of an entry in memory, or `None` while the node is down.
     pub fn term_in_memory(&self, index: Index) -> Option<Term> {
         self.replica.process.as_ref()?.term_at(index)
     }
 
-    /// The term of an entry that the disk has reported as durable.
+    /// Returns the term of an entry that the disk has reported as durable.
     pub fn term_on_disk(&self, index: Index) -> Option<Term> {
         let process = self.restarted.as_ref().or(self.replica.process.as_ref())?;
         process.term_at(index).filter(|_| index <= self.confirmed())

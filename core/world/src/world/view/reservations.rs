@@ -7,18 +7,17 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 
 impl World {
-    /// By tenant: its name, and the processors, memory and disk that its running tasks hold. The first has no name, and has the
-    /// tasks that name no tenant.
+    /// Returns each tenant's name and the processors, memory and disk that its running tasks hold. The first entry has an empty name and covers the tasks without a tenant.
     pub fn tenant_holdings(&self) -> Vec<(&str, [f64; 3])> {
-        let mut all: Vec<_> = self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
+        let mut holdings: Vec<_> = self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
         for (_, running) in self.workers.iter().flat_map(|worker| worker.running()) {
-            let Some((_, held)) = all.get_mut(running.item.tenant.index()) else { continue };
-            held.iter_mut().zip(amounts(&running.item.demand)).for_each(|(held, more)| *held += more);
+            let Some((_, held)) = holdings.get_mut(running.item.tenant.index()) else { continue };
+            held.iter_mut().zip(amounts(&running.item.demand)).for_each(|(held, amount)| *held += amount);
         }
-        all
+        holdings
     }
 
-    /// The first reservations of a central queue that backfills, the earliest first.
+    /// Returns the first reservations of a backfilling central queue, earliest first.
     pub fn reservations(&self) -> Vec<(TaskId, Time)> {
         if !["easy", "conservative"].contains(&self.active_policies.policies.queue.key()) {
             return Vec::new();
@@ -29,7 +28,7 @@ impl World {
         starts.filter(|(_, key)| *key < i64::MAX).map(|(task, key)| (task, Time(key as u64))).collect()
     }
 
-    /// The processors that a task needs, and its tenant's place; `None` when it ended long ago.
+    /// Returns the number of processors that a task needs and its tenant's index, or `None` if the task ended long ago.
     pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
         self.tasks.get(task).map(|task| (amounts(&task.attributes.demand)[0], task.attributes.tenant.index()))
     }

@@ -16,7 +16,7 @@ use switchyard_base::order::{sort_by_key, unsigned_key};
 use switchyard_policies::queue::{Item, QueueDiscipline};
 
 impl World {
-    /// This moment, as a reader sees it.
+    /// Returns a snapshot of the world's current state.
     pub fn view(&self) -> View {
         View {
             now: self.now,
@@ -37,7 +37,7 @@ impl World {
             control_tally: self.control_tally(),
             cuts: self.network.cuts().to_vec(),
             central: Self::with_view_budget(|| self.central_view()),
-            workers: Self::with_view_budget(|| (0..self.workers.len()).map(|place| self.worker_view(place)).collect()),
+            workers: Self::with_view_budget(|| (0..self.workers.len()).map(|index| self.worker_view(index)).collect()),
             services: self.service_views(),
             containers: self.container_views(),
             container_tally: self.container_tally(),
@@ -48,19 +48,19 @@ impl World {
         }
     }
 
-    /// True when nothing is left to happen before the end of the run.
+    /// Returns whether nothing is left to happen before the end of the run.
     pub fn is_over(&self) -> bool {
         self.now >= self.setup.until || self.script_fault().is_some() || (!self.must_decide() && self.is_quiet())
     }
 
-    /// Where tasks stand, in numbers.
+    /// Returns the task counts by state and outcome.
     pub fn tally(&self) -> Tally {
         let counts = &self.counts;
         let submitting = counts.arrived - counts.submits_applied;
         Tally {
             arrived: counts.arrived,
             submitting,
-            // Where a disk lied, a task may run whose record is lost.
+            // Saturate, because a task may be running whose record a faulty disk has lost.
             waiting: (self.flow.waiting() + self.flow.blocked()).saturating_sub(submitting),
             running: self.flow.running(),
             completed: counts.completed,
@@ -80,17 +80,17 @@ impl World {
         self.workers[worker.index()].cpu_meters(self.now).map(|units| units as f64 / UNITS_PER_CPU_SECOND)
     }
 
-    /// Figures so far.
+    /// Returns the metrics of the run so far.
     pub fn metrics(&self) -> Metrics {
         let all = self.all_stats();
         let overdue = self.overdue();
         let [mean_waiting, mean_running, mean_blocked] = self.mean_counts();
-        let service = |worker: &Worker| worker.utilisation(self.now);
+        let utilisation = |worker: &Worker| worker.utilisation(self.now);
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
         let Meters { used, owned } = self.meters(self.now);
         let seconds = self.now.since(self.setup.warm_up_end).as_secs_f64();
         let all = all.summary_with(overdue.iter().map(|(_, lateness)| *lateness));
-        let costs = || self.workers.iter().map(|worker| (worker.cost(self.now), service(worker)));
+        let costs = || self.workers.iter().map(|worker| (worker.cost(self.now), utilisation(worker)));
         Metrics {
             makespan: self.last_completion.since(self.first_arrival.unwrap_or_default()).as_secs_f64(),
             throughput: if seconds > 0.0 { all.tasks as f64 / seconds } else { 0.0 },
@@ -98,7 +98,7 @@ impl World {
             mean_in_system: mean_waiting + mean_running + mean_blocked,
             mean_waiting,
             prediction_error: self.prediction_error.mean(),
-            balance: jain(in_service().map(service)),
+            balance: jain(in_service().map(utilisation)),
             fairness: self.fairness(all.fairness),
             missed: self.counts.deadlines_missed + overdue.len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
@@ -123,7 +123,7 @@ impl World {
         all
     }
 
-    /// The mean numbers of tasks that wait, run and do I/O, since the end of the warm-up.
+    /// Returns the mean numbers of tasks that wait, run and do I/O, since the end of the warm-up.
     fn mean_counts(&self) -> [f64; 3] {
         let from = self.setup.warm_up_end;
         let length = self.now.since(self.setup.warm_up_end);
@@ -138,7 +138,7 @@ impl World {
         }
     }
 
-    /// The microseconds that tasks have waited, run and done I/O in all until `at`, when nothing changes before.
+    /// Returns the total microseconds that tasks have waited, run and done I/O until `at`, assuming no state change before then.
     fn task_times(&self, at: Time) -> [f64; 3] {
         self.flow.all_means(at).map(|mean| mean * at.0 as f64)
     }
@@ -151,7 +151,7 @@ impl World {
         }
     }
 
-    /// Takes down what the processors did and the clients saw until `now`, before anything changes there.
+    /// Records processor usage and client outages up to `now`. It must be called before any state changes at `now`.
     #[cold]
     pub(in crate::world) fn read_meters(&mut self, now: Time) {
         let mut usage = std::mem::take(&mut self.usage);
@@ -165,7 +165,7 @@ impl World {
         }
     }
 
-    /// What the workers' processors have done until `at`, when nothing changes before.
+    /// Returns the used and available processor time of all workers until `at`, assuming no state change before then.
     fn meters(&self, at: Time) -> Meters {
         let add = |sum: Meters, worker: &Worker| {
             let [used, owned] = worker.cpu_meters(at);
@@ -174,14 +174,14 @@ impl World {
         self.workers.iter().fold(Meters::default(), add)
     }
 
-    /// Jain's index between tenants; that between tasks when no two tenants can be compared.
-    fn fairness(&self, of_tasks: f64) -> f64 {
+    /// Returns Jain's fairness index between tenants, or `task_fairness` if fewer than two tenants can be compared.
+    fn fairness(&self, task_fairness: f64) -> f64 {
         let means =
             self.tenant_slowdowns.iter().filter(|share| share.0 > 0).map(|(tasks, sum)| *sum as f64 / *tasks as f64);
-        if means.clone().count() < 2 { of_tasks } else { jain(means) }
+        if means.clone().count() < 2 { task_fairness } else { jain(means) }
     }
 
-    /// The open tasks that can no longer meet their deadlines: the class of each, and the least lateness that it will have.
+    /// Returns the class and the minimum lateness of each open task that can no longer meet its deadline.
     fn overdue(&self) -> Vec<(ClassId, Duration)> {
         let late = |(id, task): (TaskId, &Task)| {
             let due = task.arrival + task.attributes.deadline?;
@@ -192,15 +192,15 @@ impl World {
         self.tasks.open().filter_map(late).collect()
     }
 
-    /// Everything known of one task; `None` when it does not exist or ended long ago.
+    /// Returns the details of a task, or `None` if it does not exist or ended long ago.
     pub fn task_detail(&self, id: TaskId) -> Option<TaskDetail> {
         let task = self.tasks.get(id)?;
         let record = self.ledger().get(id);
         let status = record.and_then(|record| record.status).unwrap_or(TaskStatus::Waiting);
         let attempt = record.map_or(0, |record| record.attempt);
-        let same = |item: &Item| item.task == id && item.attempt == attempt;
+        let is_current_attempt = |item: &Item| item.task == id && item.attempt == attempt;
         let begun = self.workers.iter().find_map(|worker| {
-            worker.current_items(self.now).chain(worker.blocked().map(|blocked| blocked.item)).find(same)
+            worker.current_items(self.now).chain(worker.blocked().map(|blocked| blocked.item)).find(is_current_attempt)
         });
         let remaining = record.map_or(task.work, |record| record.remaining);
         let item = begun.unwrap_or_else(|| task.item(id, remaining, attempt));
@@ -215,22 +215,22 @@ impl World {
         })
     }
 
-    /// A task's name.
+    /// Returns a task's name.
     pub fn task_name(&self, task: TaskId) -> String {
         self.name_of_task(task)
     }
 
-    /// A node's name.
+    /// Returns a node's name.
     pub fn node_name(&self, node: NodeId) -> String {
         self.workers.get(node.index()).map_or_else(|| node.to_string(), |worker| worker.name.to_string())
     }
 
-    /// A class's name.
+    /// Returns a class's name.
     pub fn class_name(&self, class: ClassId) -> String {
         self.setup.classes.get(class.index()).map_or_else(|| class.to_string(), Clone::clone)
     }
 
-    /// A task's class.
+    /// Returns a task's class.
     pub fn class_of(&self, task: TaskId) -> Option<ClassId> {
         self.tasks.get(task).map(|task| task.class)
     }
@@ -239,10 +239,10 @@ impl World {
         let overdue = self.overdue();
         let views = self.setup.classes.iter().zip(&self.class_stats).enumerate();
         views
-            .map(|(place, (name, stats))| ClassView {
-                id: ClassId(place as u16),
+            .map(|(index, (name, stats))| ClassView {
+                id: ClassId(index as u16),
                 name: name.clone(),
-                metrics: stats.summary_with(overdue.iter().filter(|it| it.0.index() == place).map(|it| it.1)),
+                metrics: stats.summary_with(overdue.iter().filter(|(class, _)| class.index() == index).map(|(_, lateness)| *lateness)),
             })
             .collect()
     }
@@ -265,18 +265,18 @@ impl World {
         view
     }
 
-    /// When the I/O of a task is done, while it does one.
+    /// Returns the end time of a task's current I/O, if any.
     fn blocked_until(&self, task: TaskId) -> Option<Time> {
         let on_workers = self.workers.iter().flat_map(Worker::blocked);
-        let bound = on_workers.filter(|blocked| blocked.item.task == task).map(|blocked| blocked.until);
+        let local = on_workers.filter(|blocked| blocked.item.task == task).map(|blocked| blocked.until);
         let central = self.dispatcher().blocked.iter().filter(|(other, _)| *other == task).map(|(_, until)| *until);
-        bound.chain(central).next()
+        local.chain(central).next()
     }
 
     fn queue_view(&self, queue: &dyn QueueDiscipline) -> QueueView {
         let mut items = Vec::new();
         if self.active_policies.policies.queue.script().is_some() {
-            // A script's keys are dear, and finer than scores.
+            // A script's keys are expensive to compute and more precise than integer scores, so use the queue's own order.
             items.extend(queue.first(self.now, usize::MAX).into_iter().map(|item| (0, item)));
         } else {
             queue.for_each(&mut |item| items.push((queue.key(self.now, item), *item)));
@@ -286,8 +286,8 @@ impl World {
         QueueView { length: items.len(), limit: None, tasks, blocked: Vec::new() }
     }
 
-    fn worker_view(&self, place: usize) -> WorkerView {
-        let worker = &self.workers[place];
+    fn worker_view(&self, index: usize) -> WorkerView {
+        let worker = &self.workers[index];
         let running = worker.current_items(self.now).filter_map(|item| self.task_view(&item));
         let mut running: Vec<_> = running.take(SHOWN).collect();
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
@@ -296,8 +296,8 @@ impl World {
         used.cpu = worker.own_server.cpu_in_use() + worker.own_server.reserved_busy;
         let mut queue = self.queue_view(&*worker.own_server.queue);
         for replica in &worker.replicas {
-            let room = SHOWN - queue.tasks.len();
-            queue.tasks.extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(room));
+            let free_slots = SHOWN - queue.tasks.len();
+            queue.tasks.extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(free_slots));
         }
         queue.length = worker.waiting_count();
         let unread = worker.unread_orders().filter_map(|item| self.task_view(item));
@@ -310,10 +310,10 @@ impl World {
         let blocked = worker.blocked();
         queue.blocked =
             blocked_views(blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))));
-        let post = self.replicated_plane.as_ref().map(|plane| &plane.outboxes[place]);
-        let results = self.results_of(NodeId(place as u16));
+        let outbox = self.replicated_plane.as_ref().map(|plane| &plane.outboxes[index]);
+        let results = self.results_of(NodeId(index as u16));
         WorkerView {
-            id: NodeId(place as u16),
+            id: NodeId(index as u16),
             name: worker.name.to_string(),
             region: worker.region,
             region_name: self.setup.regions[worker.region.index()].clone(),
@@ -328,13 +328,13 @@ impl World {
             } else {
                 Health::Up
             },
-            leader: post.map(|post| post.leader),
-            term: post.map_or(0, |post| post.term),
-            unacknowledged: post.map_or(0, |post| post.unacked.len() as u32),
+            leader: outbox.map(|outbox| outbox.leader),
+            term: outbox.map_or(0, |outbox| outbox.term),
+            unacknowledged: outbox.map_or(0, |outbox| outbox.unacked.len() as u32),
             results: results.len() as u32,
-            results_corrupted: results.iter().filter(|kept| kept.corrupted).count() as u32,
-            suspected: self.ledger().node(NodeId(place as u16)).down,
-            cordoned: self.ledger().node(NodeId(place as u16)).cordoned,
+            results_corrupted: results.iter().filter(|result| result.corrupted).count() as u32,
+            suspected: self.ledger().node(NodeId(index as u16)).down,
+            cordoned: self.ledger().node(NodeId(index as u16)).cordoned,
             taints: worker.attributes.taints.iter().map(ToString::to_string).collect(),
             speed: f64::from(worker.speed.0) / 1_000.0,
             nominal_speed: f64::from(worker.nominal_speed.0) / 1_000.0,
@@ -370,7 +370,7 @@ impl World {
     }
 }
 
-/// Tasks that do I/O, the soonest to come back first.
+/// Returns the views of tasks that are blocked on I/O, in order of completion.
 fn blocked_views(blocked: impl Iterator<Item = (TaskView, Time)>) -> Vec<BlockedView> {
     let mut views: Vec<_> = blocked.map(|(task, until)| BlockedView { task, until }).collect();
     sort_by_key(&mut views, |view| (view.until.0, view.task.id.0));

@@ -1,8 +1,6 @@
 //! The container agent of a worker: pulls images, starts, checks, restarts with backoff, and stops containers.
 //!
-//! A worker keeps its containers running by itself: whether the control plane is there or not,
-//! a container that fails is started again after its wait. It tells the control plane how far each container is, and
-//! that is all that is known of it elsewhere. Each container has at most one timer, to whatever happens to it next.
+//! A worker keeps its containers running by itself: a failed container is restarted after its backoff even if the control plane is unavailable. The control plane knows only the container states that the worker reports. Each container has at most one timer, set to its next event.
 
 mod freeze;
 mod health;
@@ -19,13 +17,13 @@ use switchyard_base::ids::{ContainerId, NodeId, Resources, Seq, ServiceId};
 use switchyard_base::pending::{Rank, TimerId};
 use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 
-/// What a worker has of containers.
+/// A worker's containers and images.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Agent {
     pub hosted: Vec<HostedContainer>,
-    /// The images that it has, or will have then.
+    /// The worker's images, each with the time at which its pull completes.
     pub images: Vec<(u16, Time)>,
-    /// Since when it is frozen.
+    /// The time at which the containers were suspended, if they are.
     frozen_since: Option<Time>,
 }
 
@@ -38,32 +36,30 @@ pub(in crate::world) struct HostedContainer {
     pub replica: u16,
     pub version: u16,
     pub phase: Phase,
-    /// When its timer is due; [`Time::NEVER`] without one.
+    /// The time at which the container's timer is due, or [`Time::NEVER`] without a timer.
     pub due: Time,
     timer: TimerId,
-    /// What was told of it last.
+    /// The last state reported to the control plane.
     reported: ContainerReport,
     pub restarts: u32,
-    /// Failures in a row.
     consecutive_failures: u32,
-    /// Failures in all.
     total_failures: u32,
     pub run: ContainerRun,
 }
 
-/// Where a container is on its worker.
+/// The lifecycle phase of a container on its worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::world) enum Phase {
-    /// There is no room for it yet.
+    /// The container waits for free capacity.
     Waiting,
-    /// Its image is on the way.
+    /// The container's image is being pulled.
     Pulling,
     Running,
-    /// It was told to end, or has to because it is unhealthy.
+    /// The container is shutting down, on request or because it is unhealthy.
     Terminating(Exit),
-    /// It waits for its next start.
+    /// The container waits for its next restart.
     BackingOff,
-    /// It has ended for good, and the control plane does not know that yet.
+    /// The container has ended permanently, and the control plane has not acknowledged that yet.
     Terminated,
 }
 
@@ -71,22 +67,22 @@ pub(in crate::world) enum Phase {
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::world) struct ContainerRun {
     pub started: Time,
-    /// From when on it serves.
+    /// The time from which the container serves requests.
     serves_at: Time,
-    /// When it fails by itself; [`Time::NEVER`] when it does not.
+    /// The time at which the container fails by itself, or [`Time::NEVER`].
     fails_at: Time,
     pub hung: bool,
-    /// True until `serves`, where no check decides when it is ready.
+    /// Whether the container is waiting for `serves_at` to become ready. Set only if no health check decides readiness.
     is_starting: bool,
-    /// How far its checks are, by their kinds.
+    /// The state of each health check, indexed by [`health::Kind`].
     checks: [health::Check; 4],
-    /// What is left of a job's work as of `since`.
+    /// The remaining work of a job as of `since`.
     remaining: Duration,
     since: Time,
 }
 
 impl HostedContainer {
-    /// True while it takes requests.
+    /// Returns whether the container accepts requests.
     pub fn is_listening(&self, now: Time) -> bool {
         self.phase == Phase::Running && self.run.serves_at <= now
     }
@@ -123,7 +119,7 @@ impl World {
         self.setup.services[service.index()].demand
     }
 
-    /// The control plane wants a container to run here.
+    /// Handles the control plane's order to run a container on `node`.
     pub(in crate::world) fn on_run_container(
         &mut self,
         node: NodeId,
@@ -132,7 +128,7 @@ impl World {
     ) {
         if let Some(hosted) = self.hosted_container(node, id) {
             if hosted.attempt >= attempt {
-                return; // said again by the next leader
+                return; // A new leader repeated the order.
             }
             self.drop_hosted(node, id);
         }
@@ -141,7 +137,7 @@ impl World {
         self.request_scheduling(node);
     }
 
-    /// A container is here, ready, when the run begins. There is room for it.
+    /// Adds a container that is already running and ready when the simulation begins. It must fit on `node`.
     pub(in crate::world) fn host_initial(
         &mut self,
         node: NodeId,
@@ -160,18 +156,18 @@ impl World {
         let worker = &mut self.workers[node.index()];
         worker.own_server.accrue_busy_time(now);
         worker.own_server.free.take(&demand);
-        if !worker.agent.images.iter().any(|(known, _)| *known == image) {
+        if !worker.agent.images.iter().any(|(cached, _)| *cached == image) {
             worker.agent.images.push((image, now));
         }
         worker.agent.hosted.push(hosted);
         self.arm_container(node, id);
     }
 
-    /// Lets containers in that wait for room; true when some still do.
+    /// Admits the containers that wait for capacity. Returns whether any are still waiting.
     pub(in crate::world) fn admit_containers(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> bool {
         loop {
-            let waits = |hosted: &&HostedContainer| hosted.phase == Phase::Waiting;
-            let Some(hosted) = self.workers[node.index()].agent.hosted.iter().find(waits) else { return false };
+            let is_waiting = |hosted: &&HostedContainer| hosted.phase == Phase::Waiting;
+            let Some(hosted) = self.workers[node.index()].agent.hosted.iter().find(is_waiting) else { return false };
             let id = hosted.id;
             let demand = self.service_demand(hosted.service);
             let now = self.now;
@@ -195,19 +191,19 @@ impl World {
         let &crate::world::containers::services::Version { image, pull_time, .. } = self.services.get(service, version);
         let now = self.now;
         let images = &mut self.workers[node.index()].agent.images;
-        let there = match images.iter().find(|(known, _)| *known == image) {
-            Some((_, there)) => *there,
+        let pulled_at = match images.iter().find(|(cached, _)| *cached == image) {
+            Some((_, pulled_at)) => *pulled_at,
             None => {
                 images.push((image, now + pull_time));
                 now + pull_time
             }
         };
-        if there <= now {
+        if pulled_at <= now {
             return self.launch(node, container, None, sink);
         }
         let cause =
-            self.emit(sink, Site::Worker(node), None, EventKind::ContainerPulling { container, node, due: there });
-        self.set_phase(node, container, Phase::Pulling, there);
+            self.emit(sink, Site::Worker(node), None, EventKind::ContainerPulling { container, node, due: pulled_at });
+        self.set_phase(node, container, Phase::Pulling, pulled_at);
         self.report_state(node, container, ContainerStatus::Pulling, cause, sink);
     }
 
@@ -226,7 +222,7 @@ impl World {
         };
     }
 
-    /// Something happens to a container.
+    /// Advances a container whose timer has fired.
     #[inline(never)]
     pub(in crate::world) fn on_container_due(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
@@ -244,7 +240,7 @@ impl World {
         }
     }
 
-    /// The control plane wants a container to end.
+    /// Handles the control plane's order to stop a container.
     pub(in crate::world) fn on_stop_container(
         &mut self,
         node: NodeId,
@@ -260,11 +256,11 @@ impl World {
         match hosted.phase {
             Phase::Running => {
                 self.stop_serving(node, container, ServingState::Draining);
-                let stop = self.setup.services[service.index()].spec.stop;
-                if stop.is_zero() {
+                let stop_delay = self.setup.services[service.index()].spec.stop;
+                if stop_delay.is_zero() {
                     self.on_container_exit(node, container, Exit::Told, sink)
                 } else {
-                    self.set_phase(node, container, Phase::Terminating(Exit::Told), self.now + stop)
+                    self.set_phase(node, container, Phase::Terminating(Exit::Told), self.now + stop_delay)
                 }
             }
             Phase::Terminating(_) => hosted.phase = Phase::Terminating(Exit::Told),
@@ -275,7 +271,7 @@ impl World {
         }
     }
 
-    /// A container is over: the worker forgets it once that is recorded.
+    /// Terminates a container permanently. The worker forgets it once its final status is recorded.
     fn finish_container(
         &mut self,
         node: NodeId,
@@ -286,9 +282,9 @@ impl World {
     ) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         let service = hosted.service;
-        let held = hosted.phase != Phase::Waiting;
+        let holds_resources = hosted.phase != Phase::Waiting;
         self.set_phase(node, container, Phase::Terminated, Time::NEVER);
-        if held {
+        if holds_resources {
             let now = self.now;
             let demand = self.service_demand(service);
             let worker = &mut self.workers[node.index()];
@@ -300,7 +296,7 @@ impl World {
         self.report_state(node, container, status, cause, sink);
     }
 
-    /// Tells the control plane how far a container is.
+    /// Reports a container's new `status` to the control plane.
     fn report_state(
         &mut self,
         node: NodeId,
@@ -314,29 +310,29 @@ impl World {
         hosted.reported = ContainerReport { status, restarts: hosted.restarts, serial };
         let attempt = hosted.attempt;
         let state = hosted.reported;
-        let over = hosted.phase == Phase::Terminated;
-        if over && self.replicated_plane.is_none() {
+        let is_terminated = hosted.phase == Phase::Terminated;
+        if is_terminated && self.replicated_plane.is_none() {
             self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);
         }
         self.send_report(node, MessageBody::ContainerState { container, attempt, state }, cause, sink);
     }
 
-    /// Tells again how far a container is.
+    /// Sends a container's last report again.
     fn repeat_state(&mut self, node: NodeId, container: ContainerId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         let body = MessageBody::ContainerState { container, attempt: hosted.attempt, state: hosted.reported };
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
     }
 
-    /// Tells a new leader how far every container is: it calls back what should not be here.
+    /// Sends the last report of every container to a new leader, which recalls those that should not be on `node`.
     pub(in crate::world) fn repeat_states(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let all: Vec<_> = self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
-        for container in all {
+        let containers: Vec<_> = self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
+        for container in containers {
             self.repeat_state(node, container, cause, sink);
         }
     }
 
-    /// The control plane has recorded what was told of a container.
+    /// Handles the acknowledgement of a container's report, and forgets the container if that report was its final one.
     pub(in crate::world) fn on_state_acked(&mut self, node: NodeId, container: ContainerId, serial: u32) {
         let done = |hosted: &HostedContainer| {
             hosted.id == container && hosted.phase == Phase::Terminated && hosted.reported.serial <= serial
@@ -344,7 +340,7 @@ impl World {
         self.workers[node.index()].agent.hosted.retain(|hosted| !done(hosted));
     }
 
-    /// A worker lets go of a container and says nothing of it.
+    /// Removes a container from its worker without reporting it.
     fn drop_hosted(&mut self, node: NodeId, container: ContainerId) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         let service = hosted.service;

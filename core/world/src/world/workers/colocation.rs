@@ -1,6 +1,6 @@
 //! Colocation of tasks and containers on one worker.
 //!
-//! A container holds its room for good, so a task for which the containers leave no room goes back to the dispatcher.
+//! A container holds its resources indefinitely, so a task that does not fit alongside the containers goes back to the dispatcher.
 
 use crate::world::World;
 use crate::world::workers::agent::Phase;
@@ -20,25 +20,25 @@ impl World {
         self.workers[id].queue.enqueue(self.now, item, reason);
     }
 
-    /// True when containers leave a task no room: its order was on the way while one of them was placed.
+    /// Returns whether the worker's containers leave too little capacity for `item`. That happens if a container was placed while the task's order was in flight.
     #[inline]
     pub(in crate::world) fn lacks_capacity(&self, worker: &Worker, item: &Item) -> bool {
         !worker.agent.hosted.is_empty() && !self.fits_beside_containers(worker, &item.demand)
     }
 
-    /// Whether a task can run on a worker once its other tasks have ended, and the containers that were told to.
+    /// Returns whether `demand` fits on `worker` once its other tasks, and the containers that were ordered to stop, have ended.
     #[inline(never)]
     pub(in crate::world) fn fits_beside_containers(&self, worker: &Worker, demand: &Resources) -> bool {
-        let mut room = worker.own_server.capacity;
+        let mut available = worker.own_server.capacity;
         for hosted in &worker.agent.hosted {
             if !matches!(hosted.phase, Phase::Waiting | Phase::Terminating(Exit::Told) | Phase::Terminated) {
-                room.take(&self.setup.services[hosted.service.index()].demand);
+                available.take(&self.setup.services[hosted.service.index()].demand);
             }
         }
-        room.fits(&worker.own_server.effective_demand(demand)) && (room.cpu > 0 || demand.cpu == 0)
+        available.fits(&worker.own_server.effective_demand(demand)) && (available.cpu > 0 || demand.cpu == 0)
     }
 
-    /// Lets a worker sift at its next decision.
+    /// Makes the worker run [`Self::recheck_fit`] in its next scheduling pass.
     pub(in crate::world) fn request_fit_check(&mut self, node: NodeId) {
         self.workers[node.index()].must_recheck_fit = true;
         self.request_scheduling(node);
@@ -51,9 +51,9 @@ impl World {
         self.return_refused(node, sink);
         let worker = &self.workers[node.index()];
         let fits = |item: &Item| self.fits_beside_containers(worker, &item.demand);
-        // Where processors are shared, a container may take the last of them from tasks that run.
+        // Under processor sharing, a container may take the last free CPU from running tasks.
         let mut not_fitting: Vec<_> =
-            worker.own_server.running.iter().map(|running| running.item).filter(|it| !fits(it)).collect();
+            worker.own_server.running.iter().map(|running| running.item).filter(|item| !fits(item)).collect();
         worker.own_server.queue.for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
         for Item { task, attempt, .. } in not_fitting {
             self.on_recall(node, task, attempt, None, sink);

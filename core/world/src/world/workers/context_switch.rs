@@ -8,7 +8,7 @@ use switchyard_base::ids::{Seq, TaskId};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, Candidate, DecisionReason};
 
-/// The decision for an attempt, kept for the event of its start.
+/// A context switch in progress. It keeps the scheduling decision for the attempt's start event.
 #[derive(Clone)]
 pub(in crate::world) struct ContextSwitch {
     to: (TaskId, u32),
@@ -18,7 +18,7 @@ pub(in crate::world) struct ContextSwitch {
 }
 
 impl Server {
-    /// The index of the switch to a task, while that lasts.
+    /// Returns the index of the context switch to `item`, if one is in progress.
     #[inline]
     pub fn switch_index(&self, item: &Item) -> Option<usize> {
         self.switches.iter().position(|switch| switch.to == (item.task, item.attempt))

@@ -1,4 +1,4 @@
-//! Interruptions of a worker's servers: a crash, a pause, another speed, another discipline.
+//! Interruptions of a worker's servers: a crash, a pause, or a change of speed or queue discipline.
 
 use crate::world::World;
 use crate::world::workers::replica::ServingState;
@@ -9,7 +9,7 @@ use switchyard_policies::queue::Item;
 use switchyard_trace::trace::AnySink;
 
 impl World {
-    /// A worker loses everything it had. Returns how many tasks and containers that were.
+    /// Discards all tasks and containers of a worker. Returns their number.
     pub(in crate::world) fn lose_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> u32 {
         if self.batch.is_some() {
             self.roll_back_all(node, sink);
@@ -20,25 +20,25 @@ impl World {
         worker.replicas.clear();
         worker.inbox.clear();
         worker.refused_requests.clear();
-        let own = &mut worker.own_server;
-        own.free = own.capacity;
-        own.reserved_busy = 0;
-        own.last_task = None;
-        own.is_held = true;
+        let server = &mut worker.own_server;
+        server.free = server.capacity;
+        server.reserved_busy = 0;
+        server.last_task = None;
+        server.is_held = true;
         if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes[node.index()].clear_volatile();
         }
         (tasks + self.lose_containers(node)) as u32
     }
 
-    /// Stops every clock of a worker: it freezes, or its speed is about to change.
+    /// Suspends a worker's tasks and containers, because it freezes or its speed is about to change.
     pub(in crate::world) fn hold_worker(&mut self, node: NodeId) {
         self.server_ids(node).for_each(|id| self.hold_server(id));
         self.hold_containers(node);
         self.share_cpu(node);
     }
 
-    /// Starts them again.
+    /// Resumes the tasks and containers that [`Self::hold_worker`] suspended.
     pub(in crate::world) fn resume_worker(&mut self, node: NodeId) {
         self.server_ids(node).for_each(|id| self.resume_server(id));
         self.resume_containers(node);
@@ -59,7 +59,7 @@ impl World {
         self.disarm_shared(id);
     }
 
-    /// Starts a server's clocks at its present speed, unless its worker is not well or its container hangs.
+    /// Resumes a server at its current speed, unless its worker is unhealthy or its container hangs.
     pub(in crate::world) fn resume_server(&mut self, id: ServerId) {
         let worker = &self.workers[id.node.index()];
         let replica = self.replica_at(id);
@@ -78,7 +78,7 @@ impl World {
         }
     }
 
-    /// Another discipline is in force: the slices of running tasks begin anew.
+    /// Gives the running tasks new time slices after a change of discipline.
     pub(in crate::world) fn restart_slices(&mut self, id: ServerId) {
         self.hold_server(id);
         for index in 0..self.workers[id].running.len() {

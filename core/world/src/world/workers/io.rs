@@ -1,12 +1,8 @@
 //! I/O: a running task leaves its processor for a while, and then waits for one again.
 //!
-//! With early binding it comes back to the queue of its worker. With late binding the worker sends it back at once, as
-//! it does when a slice is over, so that another task can be given the processor; when the I/O is done the dispatcher
-//! puts it into the central queue. Meanwhile it holds nothing of the worker. An I/O takes its time whatever happens to
-//! the worker.
+//! Under early binding, the task returns to its worker's queue. Under late binding, the worker sends it back at once, as at the end of a time slice, so that another task can use the processor; the dispatcher puts it into the central queue when the I/O is done. Meanwhile the task holds no resources on the worker. The duration of an I/O does not depend on what happens to the worker.
 //!
-//! A burst may name a device, which the whole cluster shares. A device serves in the order of the requests, so the end of a burst
-//! is known when it is asked for, and the time in the device's queue counts as I/O. A request is never taken back.
+//! A burst may name a device, which the whole cluster shares. A device serves requests in FIFO order, so a burst's end is known when it is requested, and time in the device's queue counts as I/O. A request is never cancelled.
 
 use crate::world::clients::source::Task;
 use crate::world::network::message::ReturnReason;
@@ -20,20 +16,20 @@ use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_scenario::{Io, IoBurst};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
-/// How long a frozen node leaves a task that is back from its I/O.
+/// The interval at which the end of an I/O is retried while the node that must handle it is frozen.
 const FROZEN_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// A task that does I/O.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct BlockedTask {
-    /// `queued` is when it left its processor.
+    /// The task's queue item. Its `queued` is the time at which the task left its processor.
     pub item: Item,
     pub until: Time,
-    /// The event that told that it left.
+    /// The task's `TaskBlocked` event.
     cause: Option<Seq>,
 }
 
-/// When a task leaves for I/O.
+/// The points in a task's work at which it blocks for I/O.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) enum IoPlan {
     Never,
@@ -43,8 +39,7 @@ pub(in crate::world) enum IoPlan {
 }
 
 impl IoPlan {
-    /// What will be left of a task when it leaves for its next I/O, now that so much is left of its work; zero when it goes
-    /// on to its end.
+    /// Returns the work that will remain at the next I/O of a task that now has `left` of its `work` remaining, or zero if it runs to its end first.
     #[inline]
     pub fn left_at_io(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
         let done = work.saturating_sub(left);
@@ -58,8 +53,8 @@ impl IoPlan {
         next.map_or(Duration::ZERO, |next| work.saturating_sub(Duration(next)))
     }
 
-    /// The length and the device of the I/O that begins when so much work is done, if one does.
-    fn at(self, setup: &Setup, done: Duration) -> Option<(Duration, &str)> {
+    /// Returns the duration and the device of the I/O that begins after `done` work, if any.
+    /*>>burst_at*/ fn at(self, setup: &Setup, done: Duration) -> Option<(Duration, &str)> {
         match self {
             Self::Never => None,
             Self::Periodic(io) => Some((io.length, "")),
@@ -71,22 +66,22 @@ impl IoPlan {
     }
 }
 
-/// The bursts that have begun when so much work is done, and the others.
+/// Splits `bursts` into those that have begun after `done` work and the rest.
 fn split(bursts: &[IoBurst], done: Duration) -> (&[IoBurst], &[IoBurst]) {
     bursts.split_at(bursts.partition_point(|burst| burst.after <= done))
 }
 
 impl World {
-    /// True when a task has a listed burst with so much of its work left: before its first work, or after its last.
+    /// Returns whether a task with `left` work remaining is at a listed I/O burst that precedes or follows all of its work.
     #[inline]
-    pub(in crate::world) fn has_outer_io(&self, item: &Item, left: Duration) -> bool {
+    /*>>has_leading_or_trailing_io*/ pub(in crate::world) fn has_outer_io(&self, item: &Item, left: Duration) -> bool {
         let is_listed = |task: &&Task| matches!(task.attributes.io, IoPlan::Bursts(_));
         let task = (!self.setup.bursts.is_empty()).then(|| self.tasks.get(item.task).filter(is_listed)).flatten();
         let task = task.filter(|task| left.is_zero() || left == task.work);
         task.is_some_and(|task| task.attributes.io.at(&self.setup, task.work.saturating_sub(left)).is_some())
     }
 
-    /// Tells the discipline in force where the CPU burst of a task ends.
+    /// Passes the end of the task's current CPU burst to the active discipline, if it uses bursts.
     #[inline]
     pub(in crate::world) fn note_burst(&self, item: &mut Item) {
         if self.active_policies.notes_bursts {
@@ -106,55 +101,55 @@ impl World {
         }
     }
 
-    /// A running task has come to its next I/O.
-    pub(in crate::world) fn block_on_io(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
-        let (mut item, started) = self.deschedule(id, place);
-        if let Some(known) = self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding()) {
-            item.mark = known.queue_mark;
+    /// Takes the running task at `index` off its processor and begins its next I/O.
+    pub(in crate::world) fn block_on_io(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+        let (mut item, start_event) = self.deschedule(id, index);
+        if let Some(task_state) = self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding()) {
+            item.mark = task_state.queue_mark;
         }
         self.discipline_of(id).block(&mut item);
-        self.begin_io(id, item, started, sink);
+        self.begin_io(id, item, start_event, sink);
     }
 
-    /// When the I/O that a task asks for now will be over. Its device is taken until then.
+    /// Reserves the device for the I/O that a task requests now. Returns the time at which the I/O ends.
     fn reserve_io(&mut self, item: &Item) -> Time {
         let burst = |task: &Task| task.attributes.io.at(&self.setup, task.work.saturating_sub(item.left.get()));
         let (length, device) = self.tasks.get(item.task).and_then(burst).unwrap_or_default();
         if device.is_empty() {
             return self.now + length;
         }
-        let free = match self.device_busy_until.get_mut(device) {
-            Some(free) => free,
+        let busy_until = match self.device_busy_until.get_mut(device) {
+            Some(busy_until) => busy_until,
             None => self.device_busy_until.entry(device.to_owned()).or_default(),
         };
-        *free = self.now.max(*free) + length;
-        *free
+        *busy_until = self.now.max(*busy_until) + length;
+        *busy_until
     }
 
-    /// A task that holds no processor begins an I/O.
+    /// Begins the I/O of a task that holds no processor.
     pub(in crate::world) fn begin_io(
         &mut self,
         id: ServerId,
         mut item: Item,
-        started: Option<Seq>,
+        start_event: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let Item { task, attempt, .. } = item;
         let remaining = item.left.get();
-        let late = self.active_policies.is_late_binding();
+        let is_late_binding = self.active_policies.is_late_binding();
         let until = self.reserve_io(&item);
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
-        let cause = self.emit(sink, Site::Worker(id.node), started, kind);
+        let cause = self.emit(sink, Site::Worker(id.node), start_event, kind);
         self.event_queue.push(until, Rank::Unblock, Timer::Unblock { node: id.node, task });
-        if let Some(known) = self.tasks.get_mut(task) {
-            known.begin_io(&mut self.flow, self.now, until);
-            if late && known.attempt == attempt {
-                known.queue_mark = item.mark;
-                known.unspent_slice = item.unspent;
-                known.io_until = until;
+        if let Some(task_state) = self.tasks.get_mut(task) {
+            task_state.begin_io(&mut self.flow, self.now, until);
+            if is_late_binding && task_state.attempt == attempt {
+                task_state.queue_mark = item.mark;
+                task_state.unspent_slice = item.unspent;
+                task_state.io_until = until;
             }
         }
-        if late {
+        if is_late_binding {
             self.send_back(id, &item, ReturnReason::Blocked, cause, sink);
         } else {
             item.queued = self.now;
@@ -163,16 +158,16 @@ impl World {
         self.request_scheduling(id.node);
     }
 
-    /// The I/O of a task is done: with early binding it waits in the queue of its server.
+    /// Handles the end of a task's I/O. Under early binding, the task returns to its server's queue, or finishes if no work is left.
     #[inline(never)]
     pub(in crate::world) fn on_unblock(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
         let now = self.now;
         // A later attempt may be in an I/O of its own.
-        let is_over = |known: &&mut Task| known.io_ends <= now;
-        if let Some(known) = self.tasks.get_mut(task).filter(is_over) {
-            known.end_io(&mut self.flow, now);
+        let is_over = |task_state: &&mut Task| task_state.io_ends <= now;
+        if let Some(task_state) = self.tasks.get_mut(task).filter(is_over) {
+            task_state.end_io(&mut self.flow, now);
         }
-        let due = |it: &BlockedTask| it.item.task == task && it.until <= now;
+        let due = |blocked: &BlockedTask| blocked.item.task == task && blocked.until <= now;
         let Some((id, index)) = self.find_in_servers(node, |server| server.blocked.iter().position(due)) else {
             return;
         };
@@ -185,22 +180,21 @@ impl World {
         if left.is_zero() {
             return self.report_finished(id, task, item.attempt, cause, sink);
         }
-        // After an I/O with which it began, a task is new to the queue.
+        // A task that began with an I/O is new to the queue.
         let reason = if item.done.is_zero() { EnqueueReason::Arrived } else { EnqueueReason::Unblocked };
         self.enqueue_local(id, Item { queued: now, ..item }, reason);
         self.schedule_boost(id);
         self.request_scheduling(node);
     }
 
-    /// A task came back to the dispatcher that does I/O; with latency it may be done already.
+    /// Makes the dispatcher wait for the I/O of a returned task. With network latency, the I/O may be done already.
     pub(in crate::world) fn await_io(&mut self, control: ReplicaId, task: TaskId) {
         let Some(until) = self.tasks.get(task).map(|task| task.io_until) else { return };
         self.control_nodes[control.index()].dispatcher.blocked.push((task, until));
         self.event_queue.push(until.max(self.now), Rank::Unblock, Timer::CentralUnblock { control, task });
     }
 
-    /// The I/O of a task is done: it waits in the central queue. A dispatcher that does not await it has lost leadership
-    /// meanwhile, and the current leader awaits it too.
+    /// Puts a task whose I/O is done into the central queue. A dispatcher that no longer awaits the task has lost leadership meanwhile, and the current leader awaits it instead.
     #[inline(never)]
     pub(in crate::world) fn on_central_unblock(&mut self, control: ReplicaId, task: TaskId, sink: &mut AnySink<'_>) {
         let node = &mut self.control_nodes[control.index()];
@@ -211,9 +205,9 @@ impl World {
                 Timer::CentralUnblock { control, task },
             );
         }
-        let waited = node.dispatcher.blocked.iter().position(|(other, until)| *other == task && *until <= self.now);
-        let Some(place) = waited else { return };
-        node.dispatcher.blocked.swap_remove(place);
+        let position = node.dispatcher.blocked.iter().position(|(other, until)| *other == task && *until <= self.now);
+        let Some(index) = position else { return };
+        node.dispatcher.blocked.swap_remove(index);
         let cause = self.emit(sink, Site::Control(control), None, EventKind::TaskUnblocked { task });
         self.enqueue_central(control, task, EnqueueReason::Unblocked, cause, sink);
     }

@@ -1,10 +1,6 @@
 //! Processor sharing: all tasks of a server run at once, each at the same fraction of full speed.
 //!
-//! One number stands for all tasks: the work that each has been served since the server began. A task is done when that
-//! number has grown by its work, so an arrival or an end changes how fast the number grows and touches no task. It is
-//! kept in fractions of a microsecond far below what any run adds up. The clock only knows whole microseconds: a task
-//! whose end lies between two is noticed at the second, and what it was served too much is the others', as if it had
-//! left on time.
+//! A single virtual clock tracks all tasks: the service per task since the server began. A task is done when that value has grown by its work, so an arrival or departure changes only the clock's rate and touches no task. The value is in fixed point, fine enough that rounding errors stay negligible over any run. Simulated time has only whole microseconds, so a task that ends between two is noticed at the later one. Its excess service is credited to the other tasks, as if it had left on time.
 
 use crate::world::Timer;
 use crate::world::World;
@@ -15,10 +11,10 @@ use switchyard_base::ids::TaskId;
 use switchyard_base::pending::{Rank, TimerId};
 use switchyard_trace::trace::{AnySink, Rule};
 
-/// The bits below a microsecond.
+/// Number of fractional bits in a fixed-point number of microseconds.
 const FRACTION_BITS: u32 = 32;
 
-/// Less than this is left of a task that is done: what rounding down may add up to, a 65536th of a microsecond.
+/// The remaining work below which a task counts as done. It is 1/65536 of a microsecond and absorbs accumulated rounding errors.
 const SLACK: u128 = 1 << (FRACTION_BITS - 16);
 
 #[derive(Clone, Debug)]
@@ -26,36 +22,36 @@ pub(in crate::world) struct SharingState {
     /// Work that every task has been served until `at`, in 2^-[`FRACTION_BITS`] microseconds.
     served: u128,
     at: Time,
-    /// When the next task stops.
+    /// Timer for the next task to stop.
     timer: TimerId,
-    /// Processors that its tasks ask for, in thousandths.
+    /// Total CPU demand of the sharing tasks, in thousandths of a processor.
     load: u64,
-    /// What must have been served when each of its tasks stops: the next is the first.
+    /// The value of `served` at which each task stops, earliest first.
     stops: BTreeSet<(u128, RunKey)>,
-    /// Where each of its tasks stands among those that run.
+    /// The index of each sharing task in `Server::running`.
     positions: BTreeMap<RunKey, usize>,
 }
 
-/// A task and its attempt: after a false alarm one worker may run two attempts of a task at once.
+/// A task and its attempt number. A worker that was wrongly declared dead may run two attempts of a task at once.
 type RunKey = (TaskId, u32);
 
 fn key(running: &Running) -> RunKey {
     (running.item.task, running.item.attempt)
 }
 
-/// What must have been served when a task stops.
+/// Returns the value of [`SharingState::served`] at which a task ends or blocks for I/O.
 fn stop_point(running: &Running) -> u128 {
     running.service_goal.saturating_sub(to_fixed_point(running.io_at))
 }
 
-/// Some work in the unit of [`Share::served`].
+/// Converts `work` to the unit of [`SharingState::served`].
 fn to_fixed_point(work: Duration) -> u128 {
     u128::from(work.0) << FRACTION_BITS
 }
 
 impl Server {
-    /// Whether its processors are shared from now on. Nothing runs.
-    pub fn set_sharing(&mut self, shares: bool, now: Time) {
+    /// Turns processor sharing on or off. No task may be running.
+    pub fn set_sharing(&mut self, is_enabled: bool, now: Time) {
         let share = || SharingState {
             served: 0,
             at: now,
@@ -64,17 +60,17 @@ impl Server {
             stops: BTreeSet::new(),
             positions: BTreeMap::new(),
         };
-        self.processor_share = shares.then(share);
+        self.processor_share = is_enabled.then(share);
     }
 
-    /// True when one of its tasks has a time at which it ends or stops, or at which its I/O does.
+    /// Returns whether the server is not suspended and has a task whose end, stop or I/O completion is scheduled.
     pub fn has_pending_stop(&self) -> bool {
         let shared = self.processor_share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
         !self.is_held && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
     }
 
-    /// Processors that its tasks ask for where they share them, in thousandths.
+    /// Returns the total CPU demand under processor sharing, in thousandths of a processor.
     fn load(&self) -> u64 {
         self.processor_share.as_ref().map_or(0, |share| share.load)
     }
@@ -84,7 +80,7 @@ impl Server {
         self.load() > u64::from(self.capacity.cpu)
     }
 
-    /// Processors in use, in thousandths.
+    /// Returns the CPU in use, in thousandths of a processor.
     pub fn cpu_in_use(&self) -> u32 {
         let held = self.capacity.cpu - self.free.cpu;
         match self.processor_share {
@@ -93,43 +89,42 @@ impl Server {
         }
     }
 
-    /// The part of full speed at which each task runs: the processors that containers leave over those that tasks ask
-    /// for, at most 1.
+    /// Returns the fraction of full speed at which each task runs, as `(numerator, denominator)`: the CPU that containers leave free divided by the tasks' demand, at most 1.
     fn speed_ratio(&self) -> (u128, u128) {
         let load = self.load().max(1);
         (load.min(self.free.cpu.into()).into(), load.into())
     }
 
-    /// That part, as a number; 1 where processors are not shared.
+    /// Returns [`Self::speed_ratio`] as a float, or 1 without processor sharing.
     pub fn speed_fraction(&self) -> f64 {
-        let (part, whole) = if self.load() > 0 { self.speed_ratio() } else { (1, 1) };
-        part as f64 / whole as f64
+        let (numerator, denominator) = if self.load() > 0 { self.speed_ratio() } else { (1, 1) };
+        numerator as f64 / denominator as f64
     }
 
     fn served(&self, share: &SharingState, now: Time) -> u128 {
         if self.is_held {
             return share.served;
         }
-        let (part, whole) = self.speed_ratio();
-        let times = part * u128::from(self.speed);
-        let over = whole * u128::from(FULL_SPEED);
-        let passed = to_fixed_point(now.since(share.at));
-        share.served + passed / over * times + passed % over * times / over
+        let (numerator, denominator) = self.speed_ratio();
+        let multiplier = numerator * u128::from(self.speed);
+        let divisor = denominator * u128::from(FULL_SPEED);
+        let elapsed = to_fixed_point(now.since(share.at));
+        share.served + elapsed / divisor * multiplier + elapsed % divisor * multiplier / divisor
     }
 
-    /// Where the served work must come to until this much is left of a task that begins to run now.
+    /// Returns the value of [`SharingState::served`] at which a task is done that starts `now` with `left` work remaining.
     pub fn served_target(&self, left: Duration, now: Time) -> u128 {
         self.processor_share.as_ref().map_or(0, |share| self.served(share, now) + to_fixed_point(left))
     }
 
-    /// What is left of a task.
+    /// Returns the remaining work of a task under processor sharing.
     pub fn shared_remaining(&self, share: &SharingState, running: &Running, now: Time) -> Duration {
         let left = running.service_goal.saturating_sub(self.served(share, now) + SLACK);
-        // A task that is not yet there, but on its way to its processor, has more before it than its work.
+        // Clamp, because the goal of a task that is still fetching its input exceeds its remaining work.
         Duration(left.div_ceil(1 << FRACTION_BITS) as u64).clamp(running.io_at, running.item.left.get())
     }
 
-    /// Counts what was served until now, before something changes how fast that grows.
+    /// Brings [`SharingState::served`] up to `now`. Call it before anything changes the rate of service.
     #[inline]
     pub fn update_served(&mut self, now: Time) {
         if let Some(share) = &self.processor_share {
@@ -141,7 +136,7 @@ impl Server {
         }
     }
 
-    /// A task runs from now on.
+    /// Adds a task to the running tasks.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn add_running(&mut self, running: Running) {
         self.running.push(running);
@@ -152,7 +147,7 @@ impl Server {
 
     fn add_last_sharer(&mut self) {
         if let Some((share, running)) =
-            self.processor_share.as_mut().zip(self.running.last().filter(|it| it.is_sharing()))
+            self.processor_share.as_mut().zip(self.running.last().filter(|running| running.is_sharing()))
         {
             share.load += u64::from(running.item.demand.cpu);
             share.stops.insert((stop_point(running), key(running)));
@@ -160,7 +155,7 @@ impl Server {
         }
     }
 
-    /// Where the attempt whose timer is due stands among those that run.
+    /// Returns the index in `running` of the attempt whose timer is due.
     #[inline]
     pub fn index_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
         let is_due = |run: RunKey| run.0 == task && run.1 as u8 == attempt;
@@ -173,52 +168,52 @@ impl Server {
             .or_else(|| self.running.iter().position(|running| is_due(key(running))))
     }
 
-    /// Takes out a task that stops.
+    /// Removes and returns the running task at `index`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn remove_running(&mut self, place: usize, now: Time) -> Running {
-        if self.processor_share.is_none() { self.running.swap_remove(place) } else { self.remove_shared(place, now) }
+    pub fn remove_running(&mut self, index: usize, now: Time) -> Running {
+        if self.processor_share.is_none() { self.running.swap_remove(index) } else { self.remove_shared(index, now) }
     }
 
-    /// One that came to its goal has been served a little too much.
-    fn remove_shared(&mut self, place: usize, now: Time) -> Running {
+    /// Removes a task under processor sharing, and credits any service beyond its goal to the remaining tasks.
+    fn remove_shared(&mut self, index: usize, now: Time) -> Running {
         self.update_served(now);
-        let (part, whole) = self.speed_ratio();
-        let running = self.running.swap_remove(place);
+        let (numerator, denominator) = self.speed_ratio();
+        let running = self.running.swap_remove(index);
         if let Some(share) = &mut self.processor_share {
             share.load -= u64::from(running.item.demand.cpu);
             share.stops.remove(&(stop_point(&running), key(&running)));
             share.positions.remove(&key(&running));
             share
                 .positions
-                .extend(self.running.get(place).filter(|it| it.is_sharing()).map(|moved| (key(moved), place)));
+                .extend(self.running.get(index).filter(|running| running.is_sharing()).map(|moved| (key(moved), index)));
         }
-        let (new_part, new_whole) = self.speed_ratio();
+        let (new_numerator, new_denominator) = self.speed_ratio();
         if let Some(share) = self.processor_share.as_mut().filter(|_| running.is_sharing()) {
-            let over = share.served.saturating_sub(stop_point(&running));
-            // At least `over`, since no task goes slower for it.
-            let due = (over * new_part * whole).checked_div(new_whole * part).unwrap_or(0);
-            share.served += due.saturating_sub(over);
+            let excess = share.served.saturating_sub(stop_point(&running));
+            // The credit is at least `excess`, since a departure slows no task down.
+            let credit = (excess * new_numerator * denominator).checked_div(new_denominator * numerator).unwrap_or(0);
+            share.served += credit.saturating_sub(excess);
         }
         running
     }
 
-    /// The task that stops next, and how long until then.
+    /// Returns the task that stops next and the time until then.
     fn next_stop(&self, now: Time) -> Option<(RunKey, Duration)> {
         let share = self.processor_share.as_ref()?;
         let &(stop, run) = share.stops.first()?;
-        let (part, whole) = self.speed_ratio();
+        let (numerator, denominator) = self.speed_ratio();
         let left = stop.saturating_sub(self.served(share, now) + SLACK);
-        let speed = (part * u128::from(self.speed)) << FRACTION_BITS;
+        let speed = (numerator * u128::from(self.speed)) << FRACTION_BITS;
         if speed == 0 {
             return None; // containers hold all processors
         }
-        let time = left.saturating_mul(whole * u128::from(FULL_SPEED)).div_ceil(speed);
+        let time = left.saturating_mul(denominator * u128::from(FULL_SPEED)).div_ceil(speed);
         Some((run, Duration(u64::try_from(time).unwrap_or(u64::MAX))))
     }
 }
 
 impl World {
-    /// Sets the one timer of a server that shares: to when the next of its tasks stops.
+    /// Sets the single timer of a processor-sharing server to the time at which its next task stops.
     #[inline]
     pub(in crate::world) fn arm_shared(&mut self, id: ServerId) {
         if self.workers[id].processor_share.is_some() {
@@ -241,14 +236,14 @@ impl World {
         }
     }
 
-    /// Stops a server's clock for all its tasks.
+    /// Cancels the timer of a processor-sharing server.
     pub(in crate::world) fn disarm_shared(&mut self, id: ServerId) {
         if let Some(share) = &mut self.workers[id].processor_share {
             self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         }
     }
 
-    /// Everything that runs on a server waits again.
+    /// Preempts all running tasks of a server.
     pub(in crate::world) fn preempt_all(&mut self, id: ServerId, rule: Rule, sink: &mut AnySink<'_>) {
         while !self.workers[id].running.is_empty() {
             self.stop_task(id, 0, None, rule, crate::world::network::message::ReturnReason::Recalled, None, sink);

@@ -1,8 +1,6 @@
 //! Replicas: the servers of containers, and their shares of a worker's processors.
 //!
-//! A replica gets what its running requests ask for, up to its CPU limit. Where the worker has less than its replicas ask for, they
-//! share it in proportion to their CPU requests (weighted max-min fairness, as under Linux's control groups). Plain tasks and jobs
-//! keep what they hold. All requests of a replica slow down alike.
+//! A replica gets the CPU that its running requests demand, up to its limit. If the worker has less than its replicas demand, they share it in proportion to their CPU requests (weighted max-min fairness, as under Linux's control groups). Plain tasks and jobs keep the CPU that they hold. All requests of a replica slow down equally.
 
 use crate::stats::Gauge;
 use crate::world::network::message::ReturnReason;
@@ -16,8 +14,7 @@ use switchyard_base::order::sort_by_key;
 use switchyard_base::pending::Rank;
 use switchyard_trace::trace::AnySink;
 
-/// The least time between a worker's refusals. A dispatcher that has not heard of a container's end sends the requests again, and
-/// on a network without latency time would never pass.
+/// Minimum time between a worker's refusals. A dispatcher that has not learned of a container's end sends the requests again, and on a network without latency time would never pass.
 const REFUSAL_GAP: Duration = Duration::from_millis(1);
 
 #[derive(Clone)]
@@ -26,21 +23,22 @@ pub(in crate::world) struct ContainerServer {
     pub service: ServiceId,
     pub state: ServingState,
     pub server: Server,
-    /// Millionths of the processors that its running requests ask for which it gets.
+    /// The granted fraction of the CPU that the running requests demand, in millionths.
     pub cpu_share: u64,
-    /// For the autoscaler: the requests that it runs, and the thousandths of processors that it uses.
+    /// Number of running requests, for the autoscaler.
     pub busy: Gauge,
+    /// CPU usage in thousandths of a processor, for the autoscaler.
     pub cpu: Gauge,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::world) enum ServingState {
     Serving,
-    /// It takes requests and answers none.
+    /// The container accepts requests and answers none.
     Hung,
-    /// It was told to end: requests that run go on, and the others go back to the dispatcher.
+    /// The container was ordered to stop. Running requests continue, and the others go back to the dispatcher.
     Draining,
-    /// All of its requests go back, and begin anew.
+    /// The container is gone. All its requests go back to the dispatcher and start again.
     Killed,
 }
 
@@ -55,25 +53,25 @@ impl ContainerServer {
 }
 
 impl World {
-    /// `None` for a worker's own server.
+    /// Returns the replica that owns server `id`, or `None` for a worker's own server.
     pub(in crate::world) fn replica_at(&self, id: ServerId) -> Option<&ContainerServer> {
         self.workers[id.node.index()].replicas.get(usize::from(id.slot.checked_sub(1)?))
     }
 
-    /// The server of a container that runs, once it has had a request.
+    /// Returns the server of a running container. It exists once the container has had a request.
     pub(in crate::world) fn server_of(&self, node: NodeId, container: ContainerId) -> Option<ServerId> {
         self.server_ids(node)
-            .find(|id| self.replica_at(*id).is_some_and(|it| it.container == container && it.is_open()))
+            .find(|id| self.replica_at(*id).is_some_and(|replica| replica.container == container && replica.is_open()))
     }
 
-    /// The server for a request: of the container that the dispatcher chose or, if that has ended, of another of its service.
+    /// Returns the server for a request, creating it if needed. It belongs to the container that the dispatcher chose or, if that has ended, to another of the same service.
     #[inline(never)]
     pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
         let endpoints = self.endpoints_for(task)?;
         let chosen = self.tasks.get(task)?.container;
         let worker = &self.workers[node.index()];
         let service = endpoints.service;
-        let serving = worker.agent.hosted.iter().filter(|it| it.service == service && it.is_listening(self.now));
+        let serving = worker.agent.hosted.iter().filter(|hosted| hosted.service == service && hosted.is_listening(self.now));
         let hosted = serving.min_by_key(|hosted| Some(hosted.id) != chosen)?;
         if let Some(id) = self.server_of(node, hosted.id) {
             return Some(id);
@@ -115,7 +113,7 @@ impl World {
         }
     }
 
-    /// A container hangs or ends. Its requests move at the worker's next decision, so the dispatcher hears of the end first.
+    /// Marks a container's server as hung or ending. Its requests move in the worker's next scheduling pass, so the dispatcher learns of the end first.
     pub(super) fn stop_serving(&mut self, node: NodeId, container: ContainerId, state: ServingState) {
         let Some(id) = self.server_of(node, container) else { return };
         let replica = &mut self.workers[node.index()].replicas[usize::from(id.slot) - 1];
@@ -139,7 +137,7 @@ impl World {
             let server = &replica.server;
             let mut leaving = Vec::new();
             if replica.is_killed() {
-                leaving.extend(server.running.iter().map(|it| it.item).chain(server.blocked.iter().map(|it| it.item)));
+                leaving.extend(server.running.iter().map(|task| task.item).chain(server.blocked.iter().map(|task| task.item)));
             }
             server.queue.for_each(&mut |item| leaving.push(*item));
             for item in leaving {
@@ -173,22 +171,22 @@ impl World {
             replica.cpu.set(now, used);
             let request = if replica.is_open() { self.setup.services[replica.service.index()].demand.cpu } else { 0 };
             reserved_busy += used.saturating_sub(request);
-            let part = (granted * 1_000).checked_div(replica.server.cpu_in_use().into());
-            if let Some(part) = part.filter(|part| *part != replica.cpu_share && !replica.server.is_held) {
-                replica.cpu_share = part;
+            let cpu_share = (granted * 1_000).checked_div(replica.server.cpu_in_use().into());
+            if let Some(cpu_share) = cpu_share.filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_held) {
+                replica.cpu_share = cpu_share;
                 self.hold_server(ServerId { node, slot });
                 self.resume_server(ServerId { node, slot });
             }
         }
-        let own = &mut self.workers[node.index()].own_server;
-        if own.reserved_busy != reserved_busy.min(idle) {
-            own.accrue_busy_time(now);
-            own.reserved_busy = reserved_busy.min(idle);
+        let server = &mut self.workers[node.index()].own_server;
+        if server.reserved_busy != reserved_busy.min(idle) {
+            server.accrue_busy_time(now);
+            server.reserved_busy = reserved_busy.min(idle);
         }
     }
 }
 
-/// The weighted max-min fair shares of `total` for claims of a demand and a weight.
+/// Returns the weighted max-min fair shares of `total`. Each claim is `(demand, weight)`.
 fn fair_shares(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
     let mut shares: Vec<_> = claims.iter().map(|claim| claim.0).collect();
     if shares.iter().sum::<u64>() > total {

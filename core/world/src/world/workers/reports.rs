@@ -1,14 +1,8 @@
 //! A worker's reports to a replicated control plane, and their retransmission.
 //!
-//! A worker remembers the highest term it has heard of: an order of an earlier one comes from a leader that was
-//! deposed and does not know, and is refused. What it has to report it keeps until a leader says that it is recorded,
-//! and repeats to the next leader. An order that it has already, under the same attempt number, it does not take
-//! twice. A crash takes all of this but the term and the `results`, which are on its disk.
+//! A worker remembers the highest term that it has seen, and refuses orders of earlier terms, which come from a deposed leader. It keeps each report until a leader acknowledges it, and repeats it to the next leader. It ignores a duplicate order with the same attempt number. A crash loses all of this except the term and the `results`, which are on its disk.
 //!
-//! While something is not acknowledged, a worker asks another control node every [`TIMEOUT`]. One that does not lead
-//! names the leader, so that costs a round trip. One that is down names no leader and loses what it is told: the worker goes
-//! back to the leader that it had, asks that node no more, and from then on leaves a leader only when a report has waited
-//! [`TIMEOUT`] since it was said, not since the worker last looked.
+//! While a report is unacknowledged, the worker tries another control node every [`TIMEOUT`]. A follower redirects it to the leader, which costs a round trip. A node that is down does not answer and loses the reports. The worker then returns to its previous leader and stops trying that node. From then on it leaves a leader only when a report has waited [`TIMEOUT`] since it was sent, rather than since the worker's last check.
 
 use crate::world::control::leader_search::LeaderSearch;
 use crate::world::network::link::Envelope;
@@ -23,19 +17,19 @@ use switchyard_consensus::ReplicaSet;
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
 
-/// How long a worker waits for an answer to what it reported.
+/// The time that a worker waits for the acknowledgement of a report.
 const TIMEOUT: Duration = Duration::from_millis(500);
 
-/// After so many heartbeats without a word it turns to the next control node.
+/// Number of unanswered heartbeats after which a worker tries the next control node.
 const SILENT_BEATS_MAX: u8 = 3;
 
-/// How often it follows redirects before it waits.
+/// Maximum number of redirects that a worker follows before it waits for a timeout.
 const REDIRECTS_MAX: u8 = 3;
 
-/// How many reports that were acknowledged it remembers.
+/// Number of ended attempts that a worker remembers, to recognise duplicate orders after their reports are acknowledged.
 const ACKED_MAX: usize = 64;
 
-/// A report that is not acknowledged: which control nodes were told, and when the last of them was.
+/// An unacknowledged report, with the control nodes that it was sent to and the time of its last transmission.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct UnackedReport {
     body: MessageBody,
@@ -45,28 +39,28 @@ pub(in crate::world) struct UnackedReport {
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReportOutbox {
-    /// Who leads, as far as it knows.
+    /// The control node that the worker believes to be the leader.
     pub leader: ReplicaId,
-    /// The highest term it has heard of.
+    /// The highest term that the worker has seen.
     pub term: u32,
-    /// Its unacknowledged reports, oldest first.
+    /// The unacknowledged reports, oldest first.
     pub unacked: Vec<UnackedReport>,
-    /// The results among these, in a scenario with `disks.results`.
+    /// The unacknowledged results stored on disk, in a scenario with `disks.results`.
     pub results: Vec<StoredResult>,
-    /// True while its [`Timer::ResendReports`] is pending.
+    /// Whether the worker's [`Timer::ResendReports`] is pending.
     has_timer: bool,
-    /// Whom it asked last, and the leader that it had before; `None` once it was answered.
-    asked: Option<(ReplicaId, ReplicaId)>,
-    /// Control nodes that did not answer, and that it has not heard of since.
+    /// The control node tried last and the previous leader, or `None` once the tried node has answered.
+    /*>>last_tried*/ asked: Option<(ReplicaId, ReplicaId)>,
+    /// Control nodes that did not answer and have sent nothing since.
     unresponsive: ReplicaSet,
     /// The control node that has acknowledged a report since the worker last tried another one.
     acknowledged_by: Option<ReplicaId>,
     search: LeaderSearch,
     /// The number of heartbeats since a leader last answered, or a redirect was followed.
     silent_beats: u8,
-    /// How often it followed redirects since it last waited.
+    /// Number of redirects followed since the last timeout.
     redirect_count: u8,
-    /// Attempts that are over, newest last.
+    /// Recently ended attempts, newest last.
     ended_attempts: VecDeque<(TaskId, u32)>,
     /// The highest task of any order so far. An order for a higher one is new, without a search of the queue.
     highest_task: Option<TaskId>,
@@ -80,10 +74,10 @@ impl ReportOutbox {
         *self = Self { leader, term, has_timer, highest_task, results, ..Self::default() };
     }
 
-    /// Something came from a control node.
+    /// Records that control node `from` is responsive.
     fn on_message_from(&mut self, from: ReplicaId) {
         self.unresponsive = self.unresponsive.without(from);
-        self.asked = self.asked.filter(|(asked, _)| *asked != from);
+        self.asked = self.asked.filter(|(tried, _)| *tried != from);
     }
 
     /// Records that the control node `from` has committed a report.
@@ -93,41 +87,41 @@ impl ReportOutbox {
         self.search = LeaderSearch::default();
     }
 
-    /// Chooses who is told everything again, now that it is time to look; `None` when all reports can still be answered.
-    fn choose_resend_target(&mut self, now: Time, nodes: u8) -> Option<ReplicaId> {
-        if let Some((asked, before)) = self.asked.take() {
-            self.unresponsive = self.unresponsive.with(asked);
-            if self.unresponsive.len() >= usize::from(nodes) {
+    /// Chooses the control node that gets all reports again when the resend timer fires. Returns `None` if all reports may still be answered.
+    fn choose_resend_target(&mut self, now: Time, node_count: u8) -> Option<ReplicaId> {
+        if let Some((tried, previous_leader)) = self.asked.take() {
+            self.unresponsive = self.unresponsive.with(tried);
+            if self.unresponsive.len() >= usize::from(node_count) {
                 self.unresponsive = ReplicaSet::EMPTY;
             }
-            if self.leader == asked {
-                return Some(before);
+            if self.leader == tried {
+                return Some(previous_leader);
             }
         }
-        let is_overdue = |said: &UnackedReport| said.at + TIMEOUT <= now;
+        let is_overdue = |report: &UnackedReport| report.at + TIMEOUT <= now;
         if !self.unresponsive.is_empty() && !self.unacked.iter().any(is_overdue) {
             return None;
         }
-        let mut others = (1..=nodes).map(|step| ReplicaId((self.leader.0 + step) % nodes));
+        let mut others = (1..=node_count).map(|step| ReplicaId((self.leader.0 + step) % node_count));
         let next = others.clone().find(|node| !self.unresponsive.contains(*node)).or_else(|| others.next())?;
-        let next = self.search.on_timeout(next, nodes);
+        let next = self.search.on_timeout(next, node_count);
         self.acknowledged_by = None;
         self.asked = Some((next, self.leader));
         Some(next)
     }
 
-    /// The tasks whose reports are not acknowledged.
+    /// Returns the tasks whose reports are not acknowledged.
     pub fn unacked_tasks(&self) -> impl Iterator<Item = TaskId> {
-        self.unacked.iter().filter_map(|said| said.body.task())
+        self.unacked.iter().filter_map(|report| report.body.task())
     }
 
-    /// Forgets what it had to say, where `is_settled`.
+    /// Removes the unacknowledged reports for which `is_settled` holds.
     fn remove_settled(&mut self, is_settled: impl Fn(&MessageBody) -> bool) {
-        self.unacked.retain(|said| !is_settled(&said.body));
+        self.unacked.retain(|report| !is_settled(&report.body));
     }
 }
 
-/// What a worker says and has acknowledged: the attempt, or the start.
+/// Returns the task and the attempt number of a `Report` or `Returned` message.
 fn attempt_of(body: &MessageBody) -> Option<(TaskId, u32)> {
     match *body {
         MessageBody::Report { task, attempt, .. } | MessageBody::Returned { task, attempt, .. } => {
@@ -138,7 +132,7 @@ fn attempt_of(body: &MessageBody) -> Option<(TaskId, u32)> {
 }
 
 impl World {
-    /// A worker has something to say that must not be lost.
+    /// Sends a worker's report reliably. With a replicated control plane, it is repeated until it is acknowledged.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send_report(
         &mut self,
@@ -157,113 +151,111 @@ impl World {
     #[inline(never)]
     fn report_replicated(&mut self, node: NodeId, body: MessageBody, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(plane) = &mut self.replicated_plane {
-            let post = &mut plane.outboxes[node.index()];
+            let outbox = &mut plane.outboxes[node.index()];
             if let MessageBody::ContainerState { container, .. } = body {
-                // Only how far a container is now matters.
-                let earlier = |said: &MessageBody| matches!(said, MessageBody::ContainerState { container: other, .. } if *other == container);
-                post.remove_settled(earlier);
+                // Only a container's latest state matters.
+                let is_superseded = |report: &MessageBody| matches!(report, MessageBody::ContainerState { container: other, .. } if *other == container);
+                outbox.remove_settled(is_superseded);
             }
-            post.unacked.push(UnackedReport { body, notified: ReplicaSet::EMPTY.with(post.leader), at: self.now });
+            outbox.unacked.push(UnackedReport { body, notified: ReplicaSet::EMPTY.with(outbox.leader), at: self.now });
             if let MessageBody::Report { task, attempt, corrupted } = body
                 && plane.disks.is_some_and(|disks| disks.results)
             {
-                post.results.push(StoredResult { task, attempt, corrupted });
+                outbox.results.push(StoredResult { task, attempt, corrupted });
             }
             if let Some(attempt) = attempt_of(&body) {
-                post.ended_attempts.push_back(attempt);
-                if post.ended_attempts.len() > ACKED_MAX {
-                    post.ended_attempts.pop_front();
+                outbox.ended_attempts.push_back(attempt);
+                if outbox.ended_attempts.len() > ACKED_MAX {
+                    outbox.ended_attempts.pop_front();
                 }
             }
-            if !std::mem::replace(&mut post.has_timer, true) {
+            if !std::mem::replace(&mut outbox.has_timer, true) {
                 self.event_queue.push_in(Lane::Retransmission, self.now + TIMEOUT, Timer::ResendReports(node));
             }
         }
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
     }
 
-    /// Where a worker sends what it has to say.
+    /// Returns the control node to which a worker sends its messages.
     #[inline]
     pub(in crate::world) fn control_of(&self, node: NodeId) -> Site {
         Site::Control(self.replicated_plane.as_ref().map_or(ReplicaId(0), |plane| plane.outboxes[node.index()].leader))
     }
 
-    /// Something that a worker reported was not acknowledged when it last looked, or since.
+    /// Handles a worker's resend timer: repeats the unacknowledged reports if necessary, and sets the timer again.
     #[inline(never)]
     pub(in crate::world) fn on_resend_reports(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        let nodes = self.control_nodes.len() as u8;
+        let node_count = self.control_nodes.len() as u8;
         let Some(plane) = &mut self.replicated_plane else { return };
-        let post = &mut plane.outboxes[node.index()];
-        post.has_timer = !post.unacked.is_empty() && self.workers[node.index()].is_reachable();
-        if !post.has_timer {
+        let outbox = &mut plane.outboxes[node.index()];
+        outbox.has_timer = !outbox.unacked.is_empty() && self.workers[node.index()].is_reachable();
+        if !outbox.has_timer {
             return;
         }
-        let well = self.workers[node.index()].is_healthy();
-        let notified = if well { post.choose_resend_target(self.now, nodes) } else { None };
-        // The next look is due with the oldest report that can still be answered.
-        let since = post.unacked.iter().map(|said| said.at).min().filter(|_| well && notified.is_none());
+        let is_healthy = self.workers[node.index()].is_healthy();
+        let target = if is_healthy { outbox.choose_resend_target(self.now, node_count) } else { None };
+        // The next check is due when the oldest report that can still be answered times out.
+        let since = outbox.unacked.iter().map(|report| report.at).min().filter(|_| is_healthy && target.is_none());
         let next = since.unwrap_or(self.now) + TIMEOUT;
         self.event_queue.push_in(Lane::Retransmission, next, Timer::ResendReports(node));
-        if let Some(leader) = notified {
-            post.redirect_count = 0;
-            post.leader = leader;
+        if let Some(leader) = target {
+            outbox.redirect_count = 0;
+            outbox.leader = leader;
             self.repeat_reports(node, None, sink);
         }
     }
 
-    /// Tells the leader everything that is not acknowledged.
+    /// Sends all unacknowledged reports to the presumed leader.
     fn repeat_reports(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.resend_reports(node, |_, _| true, cause, sink);
     }
 
-    /// A control node that gives orders turns out to lead, and another one was believed to: what only that one was told may
-    /// be lost.
+    /// Switches to `leader` and sends it the reports that it has not been sent yet, since those sent only to another node may be lost.
     #[cold]
     fn adopt_leader(&mut self, node: NodeId, leader: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes[node.index()].leader = leader;
         }
-        self.resend_reports(node, |said, leader| !said.notified.contains(leader), cause, sink);
+        self.resend_reports(node, |report, leader| !report.notified.contains(leader), cause, sink);
     }
 
     fn resend_reports(
         &mut self,
         node: NodeId,
-        which: fn(&UnackedReport, ReplicaId) -> bool,
+        should_resend: fn(&UnackedReport, ReplicaId) -> bool,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let Some(plane) = &mut self.replicated_plane else { return };
-        let post = &mut plane.outboxes[node.index()];
-        let leader = post.leader;
+        let outbox = &mut plane.outboxes[node.index()];
+        let leader = outbox.leader;
         let mut bodies = Vec::new();
-        for said in post.unacked.iter_mut().filter(|said| which(said, leader)) {
-            said.notified = said.notified.with(leader);
-            said.at = self.now;
-            bodies.push(said.body);
+        for report in outbox.unacked.iter_mut().filter(|report| should_resend(report, leader)) {
+            report.notified = report.notified.with(leader);
+            report.at = self.now;
+            bodies.push(report.body);
         }
         for body in bodies {
             self.send(Site::Worker(node), Site::Control(leader), body, cause, sink);
         }
     }
 
-    /// A worker sends a heartbeat; after too many without a word it turns to the next control node.
+    /// Counts a worker's heartbeat. After too many unanswered ones, the worker tries the next control node.
     #[inline(never)]
     pub(in crate::world) fn count_heartbeat(&mut self, node: NodeId) {
-        let nodes = self.control_nodes.len() as u8;
+        let node_count = self.control_nodes.len() as u8;
         let Some(plane) = &mut self.replicated_plane else { return };
-        let post = &mut plane.outboxes[node.index()];
-        post.silent_beats += 1;
-        if post.silent_beats > SILENT_BEATS_MAX {
-            post.silent_beats = 0;
-            post.redirect_count = 0;
-            post.acknowledged_by = None;
-            post.leader = post.search.on_timeout(ReplicaId((post.leader.0 + 1) % nodes), nodes);
+        let outbox = &mut plane.outboxes[node.index()];
+        outbox.silent_beats += 1;
+        if outbox.silent_beats > SILENT_BEATS_MAX {
+            outbox.silent_beats = 0;
+            outbox.redirect_count = 0;
+            outbox.acknowledged_by = None;
+            outbox.leader = outbox.search.on_timeout(ReplicaId((outbox.leader.0 + 1) % node_count), node_count);
         }
     }
 
-    /// What a worker makes of a message of a replicated control plane before it does what it says; true when it is to
-    /// do so.
+    /// Handles the terms, acknowledgements and redirects in a message from a replicated control plane. Returns whether the message is an order that the worker must carry out.
     #[inline(never)]
     pub(in crate::world) fn accept_from_leader(
         &mut self,
@@ -274,10 +266,10 @@ impl World {
         let cause = envelope.cause;
         let Site::Control(from) = envelope.from else { return false };
         let Some(plane) = &mut self.replicated_plane else { return true };
-        let post = &mut plane.outboxes[node.index()];
-        post.on_message_from(from);
-        let refusal = |task, attempt, term, what| {
-            move |current| EventKind::OrderRefused { task, node, attempt, term, current, what }
+        let outbox = &mut plane.outboxes[node.index()];
+        outbox.on_message_from(from);
+        let refusal = |task, attempt, term, kind| {
+            move |current| EventKind::OrderRefused { task, node, attempt, term, current, what: kind }
         };
         match envelope.body {
             MessageBody::Order { term, ref item } => {
@@ -293,57 +285,57 @@ impl World {
                 self.is_current_term(node, from, term, refusal, cause, sink)
             }
             MessageBody::ContainerAck { container, serial } => {
-                let noted = |said: &MessageBody| match *said {
+                let is_acked = |report: &MessageBody| match *report {
                     MessageBody::ContainerState { container: other, state, .. } => {
                         other == container && state.serial <= serial
                     }
                     _ => false,
                 };
-                post.remove_settled(noted);
-                post.on_acknowledged(from);
+                outbox.remove_settled(is_acked);
+                outbox.on_acknowledged(from);
                 self.on_state_acked(node, container, serial);
                 false
             }
             MessageBody::Ack { task, attempt } => {
-                post.on_acknowledged(from);
-                post.remove_settled(|body| attempt_of(body) == Some((task, attempt)));
-                post.results.retain(|kept| (kept.task, kept.attempt) != (task, attempt));
+                outbox.on_acknowledged(from);
+                outbox.remove_settled(|body| attempt_of(body) == Some((task, attempt)));
+                outbox.results.retain(|result| (result.task, result.attempt) != (task, attempt));
                 false
             }
             MessageBody::Welcome { boot } => {
-                post.on_acknowledged(from);
-                post.remove_settled(|body| matches!(body, MessageBody::Hello { boot: said } if *said <= boot));
+                outbox.on_acknowledged(from);
+                outbox.remove_settled(|body| matches!(body, MessageBody::Hello { boot: reported_boot } if *reported_boot <= boot));
                 false
             }
-            MessageBody::Announce { term, is_renewal } if term >= post.term => {
-                post.silent_beats = 0;
-                if term > post.term {
-                    post.acknowledged_by = None;
-                    post.search = LeaderSearch::default();
+            MessageBody::Announce { term, is_renewal } if term >= outbox.term => {
+                outbox.silent_beats = 0;
+                if term > outbox.term {
+                    outbox.acknowledged_by = None;
+                    outbox.search = LeaderSearch::default();
                 }
-                if term > post.term || post.leader != from || is_renewal {
-                    post.term = term;
-                    post.leader = from;
-                    post.redirect_count = 0;
+                if term > outbox.term || outbox.leader != from || is_renewal {
+                    outbox.term = term;
+                    outbox.leader = from;
+                    outbox.redirect_count = 0;
                     self.repeat_reports(node, cause, sink);
                     self.repeat_states(node, cause, sink);
                 }
                 false
             }
-            MessageBody::Redirect { leader: Some(leader), .. } if post.leader == from => {
-                if post.redirect_count < REDIRECTS_MAX {
-                    post.redirect_count += 1;
-                    post.silent_beats = 0;
-                    post.search.on_redirect();
-                    post.leader = leader;
+            MessageBody::Redirect { leader: Some(leader), .. } if outbox.leader == from => {
+                if outbox.redirect_count < REDIRECTS_MAX {
+                    outbox.redirect_count += 1;
+                    outbox.silent_beats = 0;
+                    outbox.search.on_redirect();
+                    outbox.leader = leader;
                     self.repeat_reports(node, cause, sink);
                 }
                 false
             }
             // The sender knows no leader, or is a deposed one. That is no answer to a heartbeat, and the real leader will soon
             // miss this worker.
-            MessageBody::Redirect { .. } | MessageBody::Announce { .. } if post.leader == from => {
-                if let Some(leader) = post.acknowledged_by.take().filter(|leader| *leader != from) {
+            MessageBody::Redirect { .. } | MessageBody::Announce { .. } if outbox.leader == from => {
+                if let Some(leader) = outbox.acknowledged_by.take().filter(|leader| *leader != from) {
                     self.adopt_leader(node, leader, cause, sink);
                 }
                 false
@@ -352,8 +344,7 @@ impl World {
         }
     }
 
-    /// Whether what a control node wants is of the latest term that the worker knows; else it is refused, with the event
-    /// that `refusal` makes of the worker's term.
+    /// Returns whether `term` is at least the worker's highest term, and if so adopts it and its leader. Otherwise emits the event that `refusal` builds from the worker's term.
     fn is_current_term(
         &mut self,
         node: NodeId,
@@ -364,33 +355,32 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let Some(plane) = &mut self.replicated_plane else { return true };
-        let post = &mut plane.outboxes[node.index()];
-        let current = post.term;
+        let outbox = &mut plane.outboxes[node.index()];
+        let current = outbox.term;
         if term < current {
             self.counts.stale_term_refusals += 1;
             self.emit(sink, Site::Worker(node), cause, refusal(current));
             return false;
         }
-        post.term = term;
-        post.silent_beats = 0;
-        if post.leader != from {
+        outbox.term = term;
+        outbox.silent_beats = 0;
+        if outbox.leader != from {
             self.adopt_leader(node, from, cause, sink);
         }
         true
     }
 
-    /// Whether a worker does not have an order yet. What it has done already it reports again; an earlier attempt at
-    /// the same task it drops.
-    fn is_new(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
+    /// Returns whether an order is new to the worker. A duplicate of an ended attempt makes it repeat any unacknowledged report. An earlier attempt at the same task is dropped.
+    /*>>is_new_order*/ fn is_new(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let Item { task, attempt, .. } = *item;
         let Some(plane) = &mut self.replicated_plane else { return true };
-        let post = &mut plane.outboxes[node.index()];
-        if post.highest_task < Some(task) {
-            post.highest_task = Some(task);
+        let outbox = &mut plane.outboxes[node.index()];
+        if outbox.highest_task < Some(task) {
+            outbox.highest_task = Some(task);
             return true;
         }
-        let report = post.unacked.iter().map(|said| said.body).find(|body| attempt_of(body) == Some((task, attempt)));
-        if report.is_some() || post.ended_attempts.contains(&(task, attempt)) {
+        let report = outbox.unacked.iter().map(|report| report.body).find(|body| attempt_of(body) == Some((task, attempt)));
+        if report.is_some() || outbox.ended_attempts.contains(&(task, attempt)) {
             if let Some(report) = report {
                 self.send(Site::Worker(node), self.control_of(node), report, cause, sink);
             }

@@ -1,8 +1,6 @@
 //! Running tasks on a server: which start, for how long, and what happens when they stop.
 //!
-//! A running task has one timer: to its end or its next I/O, or to the end of its slice if that comes first. Whatever changes how fast
-//! it goes (its worker freezes or slows down, or the discipline changes) accounts for what was done so far and sets the
-//! timer anew.
+//! A running task has one timer, set to its end, its next I/O or the end of its time slice, whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or the discipline changes) accounts for the work done so far and sets the timer again.
 
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::workers::server::{Running, ServerId};
@@ -32,7 +30,7 @@ impl World {
         }
     }
 
-    /// Starts tasks in the order of the server's queue, until the first has no room.
+    /// Starts tasks in the order of the server's queue until its head does not fit.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn start_queued(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
         loop {
@@ -46,59 +44,59 @@ impl World {
             }
             let Some(&head) = server.queue.peek(now) else { return };
             if server.has_capacity(&head.demand) {
-                let mut why = DecisionReason { rule: Rule::Order, among: 1 };
+                let mut decision = DecisionReason { rule: Rule::Order, among: 1 };
                 if sink.on && !self.active_policies.is_late_binding() {
                     server.queue.explain(now, &head, &mut self.candidates);
                     let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
-                    why = DecisionReason { rule, among: server.queue.len() as u32 };
+                    decision = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
                 let Some(ref item) = server.queue.dequeue(now) else { return };
-                self.start_task(id, item, why, None, sink);
+                self.start_task(id, item, decision, None, sink);
             } else if !server.queue.preemptive() || !self.preempt(id, &head, sink) {
                 return;
             }
         }
     }
 
-    /// Stops running tasks that the head of the queue goes before, if that makes room for it.
+    /// Preempts running tasks that rank behind `head`, if that frees enough capacity for it. Returns whether it did.
     #[inline(never)]
     fn preempt(&mut self, id: ServerId, head: &Item, sink: &mut AnySink<'_>) -> bool {
         let now = self.now;
         let server = &self.workers[id];
         let head_key = server.queue.key(now, head);
-        let claim = |(place, running): (usize, &Running)| {
+        let with_key = |(index, running): (usize, &Running)| {
             let item = server.current_item(running, now);
-            ((server.queue.key(now, &item), item.arrival, item.task), place)
+            ((server.queue.key(now, &item), item.arrival, item.task), index)
         };
-        let running = server.running.iter().enumerate().map(claim);
+        let running = server.running.iter().enumerate().map(with_key);
         let victims = sort_last_first(running.filter(|((key, ..), _)| *key > head_key).collect());
         let mut free = server.free;
-        let enough = victims.iter().position(|(_, place)| {
-            free.give(&server.running[*place].item.demand);
+        let last_victim = victims.iter().position(|(_, index)| {
+            free.give(&server.running[*index].item.demand);
             free.fits(&head.demand)
         });
-        let Some(last) = enough else { return false };
+        let Some(last) = last_victim else { return false };
         let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
         for ((key, _, task), _) in &victims[..=last] {
-            let place = self.workers[id].running.iter().position(|running| running.item.task == *task);
+            let index = self.workers[id].running.iter().position(|running| running.item.task == *task);
             if sink.on {
                 self.candidates.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, head_key) });
                 self.candidates.push(Candidate::task(*task, *key));
             }
-            if let Some(place) = place {
-                self.stop_task(id, place, Some(head.task), rule, ReturnReason::Recalled, None, sink);
+            if let Some(index) = index {
+                self.stop_task(id, index, Some(head.task), rule, ReturnReason::Recalled, None, sink);
             }
         }
         true
     }
 
-    /// Puts a task to run. There is room for it.
+    /// Starts a task, after a context switch if one is needed. The task must fit on the server.
     #[inline]
     pub(in crate::world) fn start_task(
         &mut self,
         id: ServerId,
         item: &Item,
-        why: DecisionReason,
+        decision: DecisionReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -106,30 +104,30 @@ impl World {
             return;
         }
         let now = self.now;
-        let is_member = self.is_batch_task(item.task);
+        let is_batch_task = self.is_batch_task(item.task);
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
         server.free.take(&server.effective_demand(&item.demand));
         let discipline =
             if self.active_policies.is_late_binding() { &self.active_policies.discipline } else { &server.queue };
-        let slice = discipline.slice(item).filter(|_| !is_member);
-        let switches = server.last_task.is_some_and(|last| last != item.task);
-        let switch = if switches { self.active_policies.context_switch() } else { Duration::ZERO };
+        let slice = discipline.slice(item).filter(|_| !is_batch_task);
+        let needs_switch = server.last_task.is_some_and(|last| last != item.task);
+        let switch_time = if needs_switch { self.active_policies.context_switch() } else { Duration::ZERO };
         server.last_task = Some(item.task);
-        if !switch.is_zero() {
-            return self.begin_switch(id, Running::new(item, slice, now, now + switch), why, cause);
+        if !switch_time.is_zero() {
+            return self.begin_switch(id, Running::new(item, slice, now, now + switch_time), decision, cause);
         }
-        self.begin_run(id, item, slice, why, cause, sink);
+        self.begin_run(id, item, slice, decision, cause, sink);
     }
 
-    /// A task that has its processors starts.
+    /// Begins the execution of a task that already holds its processors.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn begin_run(
         &mut self,
         id: ServerId,
         item: &Item,
         slice: Option<Duration>,
-        why: DecisionReason,
+        decision: DecisionReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -142,7 +140,7 @@ impl World {
             io_at = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
         }
         let kind =
-            EventKind::TaskStarted { task: item.task, node, attempt: item.attempt, remaining: item.left.get(), why };
+            EventKind::TaskStarted { task: item.task, node, attempt: item.attempt, remaining: item.left.get(), why: decision };
         let start_event = self.emit_routine(sink, Site::Worker(node), cause, kind);
         if self.is_batch_task(item.task) {
             fetch = self.fetch_input(item.task, node, start_event, sink);
@@ -156,90 +154,90 @@ impl World {
 
     /// Sets the timer of a running task: to its end or its next I/O, or to the end of its slice if that comes first.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn arm_run_timer(&mut self, id: ServerId, place: usize) {
+    pub(in crate::world) fn arm_run_timer(&mut self, id: ServerId, index: usize) {
         let server = &self.workers[id];
-        let running = &server.running[place];
+        let running = &server.running[index];
         if server.processor_share.is_some() && running.is_sharing() {
             return self.arm_shared(id);
         }
-        let whole = server.time_for(running.item.left.get().saturating_sub(running.io_at));
-        // An I/O at the end of a slice is an end of the slice too, so it comes when that does.
-        let cut = |late| if self.discipline_of(id).arrival_first() { late } else { Rank::EarlySlice };
+        let time_to_stop = server.time_for(running.item.left.get().saturating_sub(running.io_at));
+        // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous arrivals in the same way.
+        let slice_rank = |default_rank| if self.discipline_of(id).arrival_first() { default_rank } else { Rank::EarlySlice };
         let (time, rank) = match running.slice {
             _ if server.switch_index(&running.item).is_some() => (Duration::ZERO, Rank::Completion),
-            Some(slice) if slice < whole => (slice, cut(Rank::Slice)),
-            Some(_) if !running.io_at.is_zero() => (whole, cut(Rank::Completion)),
-            _ => (whole, Rank::Completion),
+            Some(slice) if slice < time_to_stop => (slice, slice_rank(Rank::Slice)),
+            Some(_) if !running.io_at.is_zero() => (time_to_stop, slice_rank(Rank::Completion)),
+            _ => (time_to_stop, Rank::Completion),
         };
         let timer = Timer::TaskStop { node: id.node, task: running.item.task, attempt: running.item.attempt as u8 };
         let timer = self.event_queue.set(running.since.max(self.now) + time, rank, timer);
-        self.workers[id].running[place].timer = timer;
+        self.workers[id].running[index].timer = timer;
     }
 
-    /// A running task is done or leaves for an I/O, or its slice is over.
+    /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of its slice or context switch.
     #[inline]
     pub(in crate::world) fn on_run_end(&mut self, node: NodeId, task: TaskId, attempt: u8, sink: &mut AnySink<'_>) {
         let now = self.now;
-        let own =
+        let on_own_server =
             self.workers[node.index()].own_server.index_of_due(task, attempt).map(|index| (ServerId::own(node), index));
-        let Some((id, place)) = own.or_else(|| self.find_in_servers(node, |server| server.index_of_due(task, attempt)))
+        let Some((id, index)) = on_own_server.or_else(|| self.find_in_servers(node, |server| server.index_of_due(task, attempt)))
         else {
             return;
         };
         let server = &self.workers[id];
-        let running = &server.running[place];
+        let running = &server.running[index];
         if server.switch_index(&running.item).is_some() {
-            return self.end_switch(id, place, sink);
+            return self.end_switch(id, index, sink);
         }
         match server.remaining(running, now) {
-            Duration::ZERO if self.has_outer_io(&running.item, Duration::ZERO) => self.block_on_io(id, place, sink),
+            Duration::ZERO if self.has_outer_io(&running.item, Duration::ZERO) => self.block_on_io(id, index, sink),
             Duration::ZERO => {
-                if !(self.resilience.is_some() && self.hold_for_calls(id, place, sink)) {
-                    self.finish(id, place, sink);
+                if !(self.resilience.is_some() && self.hold_for_calls(id, index, sink)) {
+                    self.finish(id, index, sink);
                 }
             }
-            left if left == running.io_at => self.block_on_io(id, place, sink),
-            _ => self.on_slice_end(id, place, sink),
+            left if left == running.io_at => self.block_on_io(id, index, sink),
+            _ => self.on_slice_end(id, index, sink),
         }
     }
 
-    fn on_slice_end(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
+    fn on_slice_end(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let now = self.now;
         let server = &self.workers[id];
-        let item = server.current_item(&server.running[place], now);
-        let late = self.active_policies.is_late_binding();
-        // A network without latency shows a server the central queue.
-        let someone_waits =
-            if late { !self.control_nodes[0].dispatcher.central_queue.is_empty() } else { !server.queue.is_empty() };
-        if someone_waits || self.discipline_of(id).requeues_alone() || late && self.network.has_latency() {
-            self.stop_task(id, place, None, Rule::Slice, ReturnReason::SliceOver, None, sink);
+        let item = server.current_item(&server.running[index], now);
+        let is_late_binding = self.active_policies.is_late_binding();
+        // Without network latency, a server may inspect the central queue directly.
+        let has_waiting_tasks =
+            if is_late_binding { !self.control_nodes[0].dispatcher.central_queue.is_empty() } else { !server.queue.is_empty() };
+        if has_waiting_tasks || self.discipline_of(id).requeues_alone() || is_late_binding && self.network.has_latency() {
+            self.stop_task(id, index, None, Rule::Slice, ReturnReason::SliceOver, None, sink);
             return;
         }
-        // No other task waits: it goes on with a new slice.
+        // No other task is waiting, so this one continues with a new slice.
         let item = Item { unspent: Duration::ZERO, ..item };
-        let slice = if late {
+        let slice = if is_late_binding {
             self.control_nodes[0].dispatcher.central_queue.renew(now, &item)
         } else {
             self.workers[id].queue.renew(now, &item)
         };
         let server = &mut self.workers[id];
-        server.running[place] = Running { item, since: now, slice, ..server.running[place].clone() };
-        self.arm_run_timer(id, place);
+        server.running[index] = Running { item, since: now, slice, ..server.running[index].clone() };
+        self.arm_run_timer(id, index);
     }
 
     #[inline]
-    fn finish(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
+    fn finish(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let now = self.now;
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
-        let Running { item: Item { task, attempt, demand, .. }, start_event, .. } = server.running[place];
-        server.remove_running(place, now);
+        let Running { item: Item { task, attempt, demand, .. }, start_event, .. } = server.running[index];
+        server.remove_running(index, now);
         server.free.give(&server.effective_demand(&demand));
         self.end_run(task);
         self.report_finished(id, task, attempt, start_event, sink);
     }
 
-    /// A task that holds nothing of its server any more is done.
+    /// Reports the completion of a task that has already released its resources.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn report_finished(
         &mut self,
@@ -273,32 +271,32 @@ impl World {
     pub(in crate::world) fn stop_task(
         &mut self,
         id: ServerId,
-        place: usize,
-        by: Option<TaskId>,
+        index: usize,
+        preempted_by: Option<TaskId>,
         rule: Rule,
-        stopped: ReturnReason,
+        return_reason: ReturnReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let now = self.now;
-        let late = self.active_policies.is_late_binding();
-        let (mut item, started) = self.deschedule(id, place);
+        let is_late_binding = self.active_policies.is_late_binding();
+        let (mut item, start_event) = self.deschedule(id, index);
         if self.batch.is_some() {
-            item = self.roll_back_task(id.node, item, cause.or(started), sink);
+            item = self.roll_back_task(id.node, item, cause.or(start_event), sink);
         }
-        self.counts.preempted += u64::from(stopped == ReturnReason::Recalled);
-        self.counts.slices_ended += u64::from(stopped == ReturnReason::SliceOver);
+        self.counts.preempted += u64::from(return_reason == ReturnReason::Recalled);
+        self.counts.slices_ended += u64::from(return_reason == ReturnReason::SliceOver);
         let Item { task, attempt, unspent, .. } = item;
         let remaining = item.left.get();
-        let why = DecisionReason { rule, among: self.candidates.len() as u32 };
-        let cause = cause.or(started);
-        let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining, by, why };
+        let decision = DecisionReason { rule, among: self.candidates.len() as u32 };
+        let cause = cause.or(start_event);
+        let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining, by: preempted_by, why: decision };
         let cause = self.emit(sink, Site::Worker(id.node), cause, kind);
-        if late || rule == Rule::Order {
-            if let Some(known) = self.tasks.get_mut(task).filter(|known| known.attempt == attempt) {
-                known.unspent_slice = unspent;
+        if is_late_binding || rule == Rule::Order {
+            if let Some(task_state) = self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt) {
+                task_state.unspent_slice = unspent;
             }
-            self.send_back(id, &item, stopped, cause, sink);
+            self.send_back(id, &item, return_reason, cause, sink);
         } else {
             item.queued = now;
             let reason = if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
@@ -307,14 +305,14 @@ impl World {
         self.request_scheduling(id.node);
     }
 
-    /// Takes a running task off its processor; returns it as it is now, and the event that put it to run.
-    pub(in crate::world) fn deschedule(&mut self, id: ServerId, place: usize) -> (Item, Option<Seq>) {
+    /// Takes a running task off its processor. Returns its up-to-date item and its start event.
+    pub(in crate::world) fn deschedule(&mut self, id: ServerId, index: usize) -> (Item, Option<Seq>) {
         let now = self.now;
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
-        let running = &server.running[place];
+        let running = &server.running[index];
         let item = Item { unspent: server.unspent_slice(running, now), ..server.current_item(running, now) };
-        let running = server.remove_running(place, now);
+        let running = server.remove_running(index, now);
         server.free.give(&server.effective_demand(&item.demand));
         self.event_queue.cancel(running.timer);
         if server.take_switch(&item).is_none() {
@@ -324,7 +322,7 @@ impl World {
         (item, running.start_event)
     }
 
-    /// A server lets go of an attempt at a task that is not the current one, and does not tell the dispatcher.
+    /// Discards an outdated attempt at `task` without notifying the dispatcher.
     pub(in crate::world) fn drop_attempt(
         &mut self,
         id: ServerId,
@@ -336,14 +334,14 @@ impl World {
         self.workers[id].blocked.retain(|blocked| blocked.item.task != task);
         if let Some(index) = self.workers[id].running.iter().position(|running| running.item.task == task) {
             let (Item { attempt, left, .. }, _) = self.deschedule(id, index);
-            let why = DecisionReason { rule: Rule::Order, among: 0 };
-            let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining: left.get(), by: None, why };
+            let decision = DecisionReason { rule: Rule::Order, among: 0 };
+            let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining: left.get(), by: None, why: decision };
             self.emit(sink, Site::Worker(id.node), cause, kind);
             self.request_scheduling(id.node);
         }
     }
 
-    /// A server loses what ran and what waited. Returns how many tasks that were.
+    /// Discards all running, blocked and waiting tasks of a server. Returns their number.
     pub(super) fn lose_tasks(&mut self, id: ServerId) -> usize {
         let worker = &self.workers[id.node.index()];
         let queue = self.local_queue(id, worker.boot_count + 1, worker.queue_stream);

@@ -19,13 +19,13 @@ pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::world) struct ServerId {
     pub node: NodeId,
-    /// 0 for the worker's own server; its replicas follow.
+    /// Index of the server on its worker: 0 for the worker's own server, then its replicas.
     pub slot: u16,
 }
 
 impl ServerId {
     #[inline]
-    pub fn own(node: NodeId) -> Self {
+    /*>>of_worker*/ pub fn own(node: NodeId) -> Self {
         Self { node, slot: 0 }
     }
 }
@@ -51,26 +51,26 @@ impl IndexMut<ServerId> for Vec<Worker> {
 pub(in crate::world) struct Server {
     pub capacity: Resources,
     pub free: Resources,
-    /// In millionths; at least 1.
+    /// Speed in millionths of full speed; at least 1.
     pub speed: u64,
-    /// True while its clocks stand still.
-    pub is_held: bool,
+    /// Whether the server is suspended, so that its tasks make no progress.
+    /*>>is_suspended*/ pub is_held: bool,
     pub queue: Box<dyn QueueDiscipline>,
     pub running: Vec<Running>,
-    /// One for each of `running` that has not started yet.
+    /// The context switches in progress, one for each task in `running` that has not started yet.
     pub switches: Vec<ContextSwitch>,
     /// Tasks that do I/O.
     pub blocked: Vec<BlockedTask>,
-    /// How far its tasks have come, when they share its processors.
+    /// The tasks' progress under processor sharing, or `None` without it.
     pub processor_share: Option<SharingState>,
-    /// When its queue changes its order by itself.
+    /// Timer for the queue's next priority boost.
     pub boost_timer: TimerId,
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them beyond their requests.
     pub reserved_busy: u32,
-    /// Those that are taken, but switch between tasks.
+    /// Thousandths of processors that are allocated but in a context switch.
     pub switching_cpu: u32,
-    /// Thousandths of busy processors, integrated over time until `metered`.
+    /// Thousandths of busy processors, integrated over time until `metered_until`.
     busy: u128,
     pub metered_until: Time,
 }
@@ -78,30 +78,30 @@ pub(in crate::world) struct Server {
 /// A task that runs.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Running {
-    /// What is left and what remains are as of `since`; `queued` is when it was put to run.
+    /// The task's queue item. Its `left` and `remaining` are as of `since`, and its `queued` is the time at which it was scheduled.
     pub item: Item,
-    /// From when on its work is not yet accounted for; in the future during a context switch or a fetch.
+    /// The time from which the task's work is not yet accounted for. It is in the future during a context switch or an input fetch.
     pub since: Time,
-    /// What is left of its slice as of `since`.
+    /// The remaining time slice as of `since`.
     pub slice: Option<Duration>,
-    /// What is left of it when it leaves for an I/O; zero when it goes on to its end.
-    pub io_at: Duration,
-    /// What its server must have served until it is done, when that is shared.
+    /// The work that will remain at the task's next I/O, or zero if it runs to its end.
+    /*>>left_at_io*/ pub io_at: Duration,
+    /// The cumulative service per task at which this task is done, under processor sharing.
     pub service_goal: u128,
     pub timer: TimerId,
-    /// The event that put it to run.
+    /// The event that started this run of the task.
     pub start_event: Option<Seq>,
 }
 
 impl Running {
-    /// A task that is put to run `now`, and works from `since` on.
+    /// Creates the state of a task that is scheduled at `now` and makes progress from `since`.
     #[inline]
     pub fn new(item: &Item, slice: Option<Duration>, now: Time, since: Time) -> Self {
         let item = Item { queued: now, ..*item };
         Self { item, since, slice, io_at: Duration::ZERO, service_goal: 0, timer: TimerId::NONE, start_event: None }
     }
 
-    /// Whether it takes part where processors are shared.
+    /// Returns whether the task takes part in processor sharing.
     pub fn is_sharing(&self) -> bool {
         self.item.demand.cpu > 0
     }
@@ -128,7 +128,7 @@ impl Server {
             speed: throttled_speed(speed, FULL_SPEED),
             is_held: false,
             queue,
-            // Most run 1 task at a time, and a first push would make room for 4.
+            // Most servers run 1 task at a time, and a first push would allocate for 4.
             running: Vec::with_capacity(1),
             switches: Vec::new(),
             blocked: Vec::new(),
@@ -142,14 +142,14 @@ impl Server {
         }
     }
 
-    /// Its busy processors until `now`: thousandths times microseconds.
+    /// Returns the busy time until `now`, in thousandths of a processor times microseconds.
     #[inline]
     pub fn busy_time_until(&self, now: Time) -> u128 {
         let used = if self.is_held { 0 } else { self.cpu_in_use() + self.reserved_busy - self.switching_cpu };
         self.busy + u128::from(used) * u128::from(now.since(self.metered_until).0)
     }
 
-    /// Integrates what was in use, before that changes.
+    /// Accumulates the busy time up to `now`. Call it before the CPU usage changes.
     #[inline]
     pub fn accrue_busy_time(&mut self, now: Time) {
         self.update_served(now);
@@ -159,7 +159,7 @@ impl Server {
         self.metered_until = now;
     }
 
-    /// How long it takes to do some work.
+    /// Returns the time that `work` takes at the server's speed.
     #[inline]
     pub(in crate::world) fn time_for(&self, work: Duration) -> Duration {
         match self.speed {
@@ -171,7 +171,7 @@ impl Server {
         }
     }
 
-    /// What is really left of a running task now.
+    /// Returns the actual, not the predicted, remaining work of a running task.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
         match &self.processor_share {
@@ -180,34 +180,34 @@ impl Server {
         }
     }
 
-    /// What it has done of a running task since that was last accounted for, on a processor that the task has for itself.
+    /// Returns the work done on a task since `running.since`, on a processor that it does not share.
     #[inline]
     fn work_done(&self, running: &Running, now: Time) -> Duration {
-        let passed = now.since(running.since);
+        let elapsed = now.since(running.since);
         match self.speed {
             _ if self.is_held => Duration::ZERO,
-            FULL_SPEED => passed,
-            speed => Duration((u128::from(passed.0) * u128::from(speed) / u128::from(FULL_SPEED)) as u64),
+            FULL_SPEED => elapsed,
+            speed => Duration((u128::from(elapsed.0) * u128::from(speed) / u128::from(FULL_SPEED)) as u64),
         }
     }
 
-    /// What is left of the slice of a running task now; zero when it has none.
+    /// Returns the remaining time slice of a running task, or zero if it has no slice.
     pub fn unspent_slice(&self, running: &Running, now: Time) -> Duration {
-        let passed = if self.is_held { Duration::ZERO } else { now.since(running.since) };
-        running.slice.map_or(Duration::ZERO, |slice| slice.saturating_sub(passed))
+        let elapsed = if self.is_held { Duration::ZERO } else { now.since(running.since) };
+        running.slice.map_or(Duration::ZERO, |slice| slice.saturating_sub(elapsed))
     }
 
-    /// What a running task looks like now.
+    /// Returns a running task's item with its progress updated to `now`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn current_item(&self, running: &Running, now: Time) -> Item {
         let left = self.remaining(running, now);
-        let did = running.item.left.get().saturating_sub(left);
+        let progress = running.item.left.get().saturating_sub(left);
         let Item { remaining, done, .. } = running.item;
         let left = RemainingWork::of_class(left, running.item.left.class());
-        Item { remaining: remaining.saturating_sub(did), done: done + did, left, ..running.item }
+        Item { remaining: remaining.saturating_sub(progress), done: done + progress, left, ..running.item }
     }
 
-    /// Shows its queue what it has and what runs.
+    /// Passes the server's resources and running tasks to its queue discipline.
     pub fn inform_queue(&mut self, node: NodeId, now: Time) {
         let Self { capacity, free, speed, .. } = *self;
         let machine = Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
@@ -219,47 +219,47 @@ impl Server {
     /// Accounts for what every running task has done, before the speed changes or the server stops.
     pub fn account_progress(&mut self, now: Time) {
         self.update_served(now);
-        for place in 0..self.running.len() {
-            let item = self.current_item(&self.running[place], now);
-            let running = &mut self.running[place];
-            let passed = now.since(running.since);
+        for index in 0..self.running.len() {
+            let item = self.current_item(&self.running[index], now);
+            let running = &mut self.running[index];
+            let elapsed = now.since(running.since);
             running.item = item;
-            running.slice = running.slice.map(|slice| slice.saturating_sub(passed));
+            running.slice = running.slice.map(|slice| slice.saturating_sub(elapsed));
             running.since = running.since.max(now);
         }
     }
 
-    /// What a task takes of it while it runs: no processor of its own where they are shared.
+    /// Returns the resources that a running task with `demand` holds. CPU is excluded under processor sharing.
     #[inline]
     pub fn effective_demand(&self, demand: &Resources) -> Resources {
         if self.processor_share.is_some() { demand.without_cpu() } else { *demand }
     }
 
-    /// Whether a task can run here now.
+    /// Returns whether a task with `demand` fits on the server now.
     #[inline]
     pub fn has_capacity(&self, demand: &Resources) -> bool {
         self.free.fits(&self.effective_demand(demand))
     }
 
-    /// Whether any task is here, waiting, running or doing I/O.
+    /// Returns whether the server has any waiting, running or blocked task.
     pub fn has_tasks(&self) -> bool {
         !(self.queue.is_empty() && self.running.is_empty() && self.blocked.is_empty())
     }
 
-    /// The first task that is so, among those that run, do I/O or wait.
-    pub fn find(&self, mut is: impl FnMut(&Item) -> bool) -> Option<Item> {
-        let begun = self.running.iter().map(|it| &it.item).chain(self.blocked.iter().map(|it| &it.item));
-        let mut found = begun.copied().find(&mut is);
+    /// Returns the first running, blocked or waiting task that satisfies `predicate`.
+    pub fn find(&self, mut predicate: impl FnMut(&Item) -> bool) -> Option<Item> {
+        let begun = self.running.iter().map(|task| &task.item).chain(self.blocked.iter().map(|task| &task.item));
+        let mut found = begun.copied().find(&mut predicate);
         if found.is_none() {
             self.queue.any(&mut |item| {
-                found = is(item).then_some(*item);
+                found = predicate(item).then_some(*item);
                 found.is_some()
             });
         }
         found
     }
 
-    /// Another discipline is in force: what the one before remembered of tasks means nothing to it.
+    /// Clears the previous discipline's state from running and blocked tasks, after a change of discipline.
     pub fn clear_discipline_state(&mut self) {
         let running = self.running.iter_mut().map(|running| &mut running.item);
         for item in running.chain(self.blocked.iter_mut().map(|blocked| &mut blocked.item)) {
@@ -269,7 +269,7 @@ impl Server {
     }
 }
 
-/// The speed of a server on a worker of this speed, when it gets so many millionths of the processors that its tasks ask for.
-pub(super) fn throttled_speed(speed: Speed, part: u64) -> u64 {
-    (u64::from(speed.0) * part / 1_000).max(1)
+/// Returns the speed of a server whose worker has `speed` and which gets `cpu_share` millionths of the CPU that its tasks demand.
+pub(super) fn throttled_speed(speed: Speed, cpu_share: u64) -> u64 {
+    (u64::from(speed.0) * cpu_share / 1_000).max(1)
 }

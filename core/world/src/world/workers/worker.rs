@@ -1,11 +1,8 @@
-//! Workers: the machines on which servers and containers run, and what they hear from the control plane.
+//! Workers: the machines on which servers and containers run, and their handling of messages from the control plane.
 //!
-//! With early binding tasks wait here in the scenario's discipline. With late binding a worker is only given what it
-//! has room for, and what it cannot start at once (a message overtook another) waits first come, first served; the
-//! slice then is the central discipline's, and an expired or recalled task goes back to the dispatcher.
+//! Under early binding, tasks wait at the worker in the scenario's queue discipline. Under late binding, a worker is only assigned tasks that fit, and any that cannot start at once (because one message overtook another) wait in FCFS order. The time slice then comes from the central discipline, and an expired or recalled task goes back to the dispatcher.
 //!
-//! A worker knows nothing of the ledger. What it runs carries an attempt number, and it repeats that number in its
-//! report; whether the number is still the current one is for the ledger to say.
+//! A worker knows nothing of the ledger. Each task carries an attempt number, which the worker repeats in its report. The ledger decides whether that attempt is still current.
 
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
@@ -29,59 +26,57 @@ use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 pub(in crate::world) struct Worker {
     pub name: Arc<str>,
     pub attributes: Arc<NodeAttributes>,
-    /// Its containers.
+    /// The agent that runs the worker's containers.
     pub agent: Agent,
     pub region: RegionId,
     pub weight: u32,
-    /// What an hour of it costs.
+    /// Price per hour.
     pub price: f64,
-    /// The server of its plain tasks. It has the worker's capacity, of which containers hold their requests.
+    /// The server for plain tasks. It has the worker's whole capacity, from which containers reserve their resource requests.
     pub own_server: Server,
     pub replicas: Vec<ContainerServer>,
-    /// The speed it was made with.
+    /// The configured speed, without any slowdown.
     pub nominal_speed: Speed,
     pub speed: Speed,
     pub up: bool,
-    /// How many times it was started.
+    /// Number of times that the worker has been started.
     pub boot_count: u32,
-    /// Names the random streams of its queues: the number of policy choices when its own queue was made. A replica's queue is
-    /// made later, with its first request, and must not depend on the choices since.
+    /// Identifier of the queues' random streams: the number of policy choices when the worker's own queue was created. A replica's queue is created later, with its first request, and must not depend on the choices since.
     pub queue_stream: usize,
     pub paused: bool,
     pub removed: bool,
-    /// Messages that arrived while it was frozen.
+    /// Messages that arrived while the worker was frozen.
     pub inbox: Vec<Envelope>,
-    /// True while it stands in the world's list of the undecided.
+    /// Whether the worker is in `World::undecided_workers`.
     pub needs_scheduling: bool,
-    /// Requests that found no container. They go back at its next decision: at once, the dispatcher could send them again before it
-    /// has dealt with the container's end.
+    /// Requests that found no container. They are returned in the next scheduling pass. If they were returned at once, the dispatcher could send them again before it has handled the container's end.
     pub refused_requests: Vec<Item>,
-    /// When it may next return them.
+    /// The earliest time at which `refused_requests` may next be returned.
     pub next_refusal: Time,
-    /// True when it may hold one of those, or a task that does not fit beside its containers.
+    /// Whether the worker may hold a refused request, or a task that does not fit alongside its containers.
     pub must_recheck_fit: bool,
-    /// True while its next heartbeat is pending.
+    /// Whether the timer for the next heartbeat is set.
     pub heartbeat_pending: bool,
     pub joined_at: Time,
-    /// When it was taken out of service.
+    /// The time at which the worker was taken out of service.
     pub left_at: Option<Time>,
     pub finished_count: u64,
 }
 
-/// What containers go by when they choose among nodes.
+/// The attributes of a node that container placement uses.
 #[derive(Debug)]
 pub(in crate::world) struct NodeAttributes {
     pub labels: BTreeMap<String, String>,
     pub group: NodeGroup,
     pub taints: Vec<Taint>,
-    /// The most containers at a time.
+    /// Maximum number of containers at a time.
     pub containers_max: Option<u32>,
-    /// What else it has a number of.
+    /// Amounts of other countable resources, such as GPUs, by name.
     pub extended_resources: BTreeMap<String, u64>,
 }
 
 impl NodeAttributes {
-    pub fn of(name: &str, spec: &NodeSpec) -> Self {
+    /*>>new*/ pub fn of(name: &str, spec: &NodeSpec) -> Self {
         let mut labels = spec.labels.clone();
         labels.entry(HOSTNAME.to_owned()).or_insert_with(|| name.to_owned());
         if let Some(region) = &spec.region {
@@ -135,12 +130,12 @@ impl Worker {
         }
     }
 
-    /// True when it works on what it has.
+    /// Returns whether the worker is up, and neither paused nor removed.
     pub fn is_healthy(&self) -> bool {
         self.up && !self.paused && !self.removed
     }
 
-    /// The tasks that were sent to it while it is paused. They wait here, though its queue discipline has not seen them yet.
+    /// Returns the tasks in a paused worker's inbox. They count as waiting, though its queue discipline has not seen them yet.
     pub fn unread_orders(&self) -> impl Iterator<Item = &Item> {
         self.inbox.iter().filter_map(|envelope| match &envelope.body {
             MessageBody::Order { item, .. } => Some(item),
@@ -148,39 +143,39 @@ impl Worker {
         })
     }
 
-    /// True when messages reach it, even if it will only read them later.
+    /// Returns whether messages reach the worker, even if it will only read them later.
     pub fn is_reachable(&self) -> bool {
         self.up && !self.removed
     }
 
-    /// What it cost until `now`: its price for as long as it was in service.
+    /// Returns the cost until `now`: the hourly price times the time in service.
     pub fn cost(&self, now: Time) -> f64 {
         self.price * self.left_at.unwrap_or(now).since(self.joined_at).as_secs_f64() / 3_600.0
     }
 
-    /// Processors in use over processors, over its life until `now`.
+    /// Returns the mean fraction of processors in use over the worker's lifetime until `now`.
     pub fn utilisation(&self, now: Time) -> f64 {
-        let [busy, life] = self.cpu_meters(now);
-        if life > 0 { busy as f64 / life as f64 } else { 0.0 }
+        let [busy, available] = self.cpu_meters(now);
+        if available > 0 { busy as f64 / available as f64 } else { 0.0 }
     }
 
-    /// Processors in use and in service, over its life until `at`: thousandths times microseconds.
+    /// Returns the used and the available processor time until `at`, in thousandths of a processor times microseconds.
     pub fn cpu_meters(&self, at: Time) -> [u128; 2] {
-        let life = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
-        [self.own_server.busy_time_until(at), u128::from(life) * u128::from(self.own_server.capacity.cpu)]
+        let lifetime = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
+        [self.own_server.busy_time_until(at), u128::from(lifetime) * u128::from(self.own_server.capacity.cpu)]
     }
 
-    /// Its servers, in the order of their slots.
+    /// Returns the worker's servers in slot order.
     pub fn servers(&self) -> impl Iterator<Item = &Server> + Clone {
         std::iter::once(&self.own_server).chain(self.replicas.iter().map(|replica| &replica.server))
     }
 
-    /// The tasks that run on any of its servers.
+    /// Returns the running tasks of all servers.
     pub fn running(&self) -> impl Iterator<Item = (&Server, &Running)> {
         self.servers().flat_map(|server| server.running.iter().map(move |running| (server, running)))
     }
 
-    /// The same as they look now.
+    /// Returns the items of all running tasks, with their progress updated to `now`.
     pub fn current_items(&self, now: Time) -> impl Iterator<Item = Item> {
         self.running().map(move |(server, running)| server.current_item(running, now))
     }
@@ -189,12 +184,12 @@ impl Worker {
         self.servers().flat_map(|server| &server.blocked)
     }
 
-    /// How many tasks wait in its queues and its inbox.
+    /// Returns the number of tasks in the worker's queues and inbox.
     pub fn waiting_count(&self) -> usize {
         self.servers().map(|server| server.queue.len()).sum::<usize>() + self.unread_orders().count()
     }
 
-    /// When a task last started or stopped here.
+    /// Returns the last time that a task started or stopped on the worker.
     pub fn last_active(&self) -> Time {
         self.servers().map(|server| server.metered_until).fold(Time::ZERO, Time::max)
     }
@@ -205,7 +200,7 @@ impl World {
         (0..=self.workers[node.index()].replicas.len() as u16).map(move |slot| ServerId { node, slot })
     }
 
-    /// The first server of a worker in which `find` finds something, and that.
+    /// Returns the first server of `node` for which `find` returns a value, together with that value.
     pub(in crate::world) fn find_in_servers<T>(
         &self,
         node: NodeId,
@@ -214,7 +209,7 @@ impl World {
         self.server_ids(node).find_map(|id| Some((id, find(&self.workers[id])?)))
     }
 
-    /// A message from the control plane arrived at a worker.
+    /// Handles a message from the control plane at a worker.
     #[inline]
     pub(in crate::world) fn on_control_message(&mut self, node: NodeId, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let worker = &mut self.workers[node.index()];
@@ -243,10 +238,10 @@ impl World {
 
     #[inline]
     fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let late = self.active_policies.is_late_binding();
+        let is_late_binding = self.active_policies.is_late_binding();
         let worker = &self.workers[node.index()];
         let mut id = ServerId::own(node);
-        if late
+        if is_late_binding
             && worker.own_server.queue.is_empty()
             && worker.own_server.has_capacity(&item.demand)
             && !self.lacks_capacity(worker, item)
@@ -273,7 +268,7 @@ impl World {
         self.request_scheduling(node);
     }
 
-    /// The dispatcher wants a task back.
+    /// Sends a recalled attempt back to the dispatcher, if the worker has it.
     pub(in crate::world) fn on_recall(
         &mut self,
         node: NodeId,
@@ -282,13 +277,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let same = |item: &Item| item.task == task && item.attempt == attempt;
-        let Some((id, _)) = self.find_in_servers(node, |server| server.find(same)) else { return };
+        let is_recalled = |item: &Item| item.task == task && item.attempt == attempt;
+        let Some((id, _)) = self.find_in_servers(node, |server| server.find(is_recalled)) else { return };
         let server = &mut self.workers[id];
-        if let Some(index) = server.running.iter().position(|running| same(&running.item)) {
+        if let Some(index) = server.running.iter().position(|running| is_recalled(&running.item)) {
             return self.stop_task(id, index, None, Rule::Order, ReturnReason::Recalled, cause, sink);
         }
-        let item = match server.blocked.iter().position(|blocked| same(&blocked.item)) {
+        let item = match server.blocked.iter().position(|blocked| is_recalled(&blocked.item)) {
             Some(index) => Some(server.blocked.swap_remove(index).item),
             None => server.queue.remove(task),
         };
@@ -297,18 +292,18 @@ impl World {
         }
     }
 
-    /// Returns a task to the dispatcher with what is left of it. The work of a container that was killed is lost.
+    /// Sends a task back to the dispatcher with its remaining work. Progress made in a killed container is lost.
     pub(in crate::world) fn send_back(
         &mut self,
         id: ServerId,
         &Item { task, attempt, left, .. }: &Item,
-        stopped: ReturnReason,
+        reason: ReturnReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let lost = self.replica_at(id).filter(|replica| replica.is_killed()).and_then(|_| self.ledger().get(task));
         let remaining = lost.map_or(left.get(), |record| record.remaining);
-        self.send_report(id.node, MessageBody::Returned { task, attempt, remaining, stopped }, cause, sink);
+        self.send_report(id.node, MessageBody::Returned { task, attempt, remaining, stopped: reason }, cause, sink);
     }
 
     #[inline]

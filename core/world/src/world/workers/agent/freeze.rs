@@ -5,12 +5,12 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::NodeId;
 
 impl World {
-    /// A worker loses its containers, and the images that it does not have whole. Returns how many containers.
+    /// Discards a worker's containers and partly pulled images. Returns the number of containers that had not terminated.
     pub(in crate::world) fn lose_containers(&mut self, node: NodeId) -> usize {
         let now = self.now;
         let agent = &mut self.workers[node.index()].agent;
         agent.frozen_since = None;
-        agent.images.retain(|(_, there)| *there <= now);
+        agent.images.retain(|(_, pulled_at)| *pulled_at <= now);
         let lost = std::mem::take(&mut agent.hosted);
         for hosted in &lost {
             self.event_queue.cancel(hosted.timer);
@@ -18,7 +18,7 @@ impl World {
         lost.iter().filter(|hosted| hosted.phase != Phase::Terminated).count()
     }
 
-    /// Stops the clocks of a worker's containers: it freezes, or its speed is about to change.
+    /// Suspends the timers of a worker's containers, because the worker freezes or its speed is about to change.
     pub(in crate::world) fn hold_containers(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
         if worker.agent.hosted.is_empty() || worker.agent.frozen_since.is_some() {
@@ -35,27 +35,27 @@ impl World {
         worker.agent.hosted = hosted;
     }
 
-    /// Starts them again: everything is as much later as it was held.
+    /// Resumes a worker's containers, postponing all their events by the time for which they were suspended.
     pub(in crate::world) fn resume_containers(&mut self, node: NodeId) {
         let now = self.now;
-        let Some(frozen) = self.workers[node.index()].agent.frozen_since.take() else { return };
-        let later = |time: Time| if time == Time::NEVER { time } else { time + now.since(frozen) };
-        let all: Vec<_> = self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
-        for (_, there) in &mut self.workers[node.index()].agent.images {
-            if *there > frozen {
-                *there = later(*there);
+        let Some(frozen_at) = self.workers[node.index()].agent.frozen_since.take() else { return };
+        let postpone = |time: Time| if time == Time::NEVER { time } else { time + now.since(frozen_at) };
+        let containers: Vec<_> = self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
+        for (_, pulled_at) in &mut self.workers[node.index()].agent.images {
+            if *pulled_at > frozen_at {
+                *pulled_at = postpone(*pulled_at);
             }
         }
-        for container in all {
+        for container in containers {
             let Some(hosted) = self.hosted_container(node, container) else { continue };
             let run = &mut hosted.run;
             for time in [&mut run.serves_at, &mut run.fails_at] {
-                *time = later(*time);
+                *time = postpone(*time);
             }
-            run.shift_checks(later);
+            run.shift_checks(postpone);
             run.since = now;
             let phase = hosted.phase;
-            let due = later(hosted.due);
+            let due = postpone(hosted.due);
             match phase {
                 Phase::Running => self.arm_container(node, container),
                 phase => self.set_phase(node, container, phase, due),

@@ -1,10 +1,6 @@
-//! Health checks of containers: `health`, or Kubernetes' three probes. A check of a container that serves passes
-//! at once; of one that does not serve yet, it fails at once; of one that hangs, it fails when its time is over. Once a
-//! container serves and has passed a check, further ones change nothing, and none is made until it hangs.
+//! Health checks of containers: `health`, or Kubernetes' three probes. A check passes at once if the container is serving, fails at once if it is not serving yet, and fails after its timeout if it hangs. Once a serving container has passed a check, further checks would change nothing, so they are skipped until it hangs.
 //!
-//! `startup` comes before the others and ends when it has passed. `liveness` ends a container that fails it, `readiness`
-//! takes it out of those that are ready, and `health` does both. Without a check for readiness, a container is ready
-//! when its start-up time is over.
+//! `startup` runs before the others and ends when it has passed. Failing `liveness` terminates a container, failing `readiness` makes it unready, and failing `health` does both. Without a check for readiness, a container is ready when its start-up time is over.
 
 use super::{ContainerRun, Phase, World};
 use crate::view::ContainerStatus;
@@ -13,7 +9,7 @@ use switchyard_base::ids::{ContainerId, NodeId};
 use switchyard_scenario::{Health, ServiceSpec, Unhealthy};
 use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 
-/// A kind of check; its number is its place in [`Run::checks`].
+/// A kind of health check. Its discriminant is its index in [`ContainerRun::checks`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Startup,
@@ -24,11 +20,11 @@ pub(super) enum Kind {
 
 const KINDS: [Kind; 4] = [Kind::Startup, Kind::Health, Kind::Liveness, Kind::Readiness];
 
-/// Those that must pass before a container is ready.
+/// The checks that must pass before a container is ready.
 const READINESS_GATES: [Kind; 3] = [Kind::Startup, Kind::Health, Kind::Readiness];
 
 impl Kind {
-    fn of(self, spec: &ServiceSpec) -> Option<&Health> {
+    /*>>settings*/ fn of(self, spec: &ServiceSpec) -> Option<&Health> {
         match self {
             Self::Startup => spec.startup.as_ref(),
             Self::Health => spec.health.as_ref(),
@@ -38,19 +34,21 @@ impl Kind {
     }
 }
 
-/// How far one kind of check is in a run.
+/// The state of one kind of check during one run of a container.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct Check {
-    /// When it is made next, and when the one going on is given up; [`Time::NEVER`] when there is none.
+    /// Time of the next check, or [`Time::NEVER`] if none is planned.
     next: Time,
+    /// The time at which the check in progress times out, or [`Time::NEVER`] if there is none.
     timeout_at: Time,
-    /// How many failed in a row, and how many passed.
+    /// Number of consecutive failures.
     failures: u32,
+    /// Number of consecutive passes.
     passes: u32,
-    /// Whether one has ever passed, and when the last one that did was made.
+    /// Whether the check has ever passed.
     has_passed: bool,
     last_pass_at: Time,
-    /// Whether enough of the last ones passed.
+    /// Whether the check has reached its success threshold and has not reached its failure threshold since.
     is_passing: bool,
 }
 
@@ -75,17 +73,17 @@ impl Check {
         self.next.min(self.timeout_at)
     }
 
-    /// The wait before the next one.
-    fn next_delay(&self, health: &Health, running: Duration) -> Duration {
+    /// Returns the delay before the next check.
+    fn next_delay(&self, health: &Health, uptime: Duration) -> Duration {
         match health.start_interval {
-            Some(interval) if !self.has_passed && running < health.start_period => interval,
+            Some(interval) if !self.has_passed && uptime < health.start_period => interval,
             _ => health.interval,
         }
     }
 
-    /// The first one is to come.
-    fn begin(&mut self, health: &Health, running: Duration, now: Time) {
-        self.next = now + health.delay.unwrap_or_else(|| self.next_delay(health, running));
+    /// Schedules the first check.
+    fn begin(&mut self, health: &Health, uptime: Duration, now: Time) {
+        self.next = now + health.delay.unwrap_or_else(|| self.next_delay(health, uptime));
     }
 }
 
@@ -93,23 +91,23 @@ impl ContainerRun {
     /// Sets the first checks of a container that was just started.
     pub(super) fn begin_checks(&mut self, spec: &ServiceSpec) {
         let now = self.started;
-        let running = Duration::ZERO;
+        let uptime = Duration::ZERO;
         self.is_starting = self.serves_at > now && READINESS_GATES.iter().all(|kind| kind.of(spec).is_none());
         if let Some(startup) = &spec.startup {
-            return self.checks[Kind::Startup as usize].begin(startup, running, now);
+            return self.checks[Kind::Startup as usize].begin(startup, uptime, now);
         }
-        self.begin_others(spec, running, now);
+        self.begin_others(spec, uptime, now);
     }
 
-    fn begin_others(&mut self, spec: &ServiceSpec, running: Duration, now: Time) {
+    /*>>begin_checks_after_startup*/ fn begin_others(&mut self, spec: &ServiceSpec, uptime: Duration, now: Time) {
         for kind in &KINDS[1..] {
             if let Some(health) = kind.of(spec) {
-                self.checks[*kind as usize].begin(health, running, now);
+                self.checks[*kind as usize].begin(health, uptime, now);
             }
         }
     }
 
-    /// Every check has passed before: the container was there when the run began.
+    /// Marks all checks as passing, for a container that was already running when the simulation began.
     pub(super) fn pass_checks(&mut self) {
         for check in &mut self.checks {
             check.has_passed = true;
@@ -118,41 +116,41 @@ impl ContainerRun {
         }
     }
 
-    /// When the next check is made or given up.
+    /// Returns the next time at which a check starts or times out.
     pub(super) fn next_check(&self) -> Time {
         self.checks.iter().map(Check::due).min().unwrap_or(Time::NEVER)
     }
 
-    /// Checks of one kind that failed in a row, at most.
+    /// Returns the highest number of consecutive failures of any kind of check.
     pub fn failed_checks(&self) -> u32 {
         self.checks.iter().map(|check| check.failures).max().unwrap_or(0)
     }
 
-    /// What the checks say of a running container.
+    /// Returns the status of a running container according to its checks.
     pub(super) fn status(&self, spec: &ServiceSpec) -> ContainerStatus {
-        let holds = |kind: Kind| kind.of(spec).is_none() || self.checks[kind as usize].is_passing;
-        let broken = |health: &Health| self.checks[Kind::Health as usize].failures >= health.retries;
-        if spec.health.as_ref().is_some_and(broken) {
+        let is_satisfied = |kind: Kind| kind.of(spec).is_none() || self.checks[kind as usize].is_passing;
+        let has_failed = |health: &Health| self.checks[Kind::Health as usize].failures >= health.retries;
+        if spec.health.as_ref().is_some_and(has_failed) {
             ContainerStatus::Unhealthy
-        } else if !self.is_starting && READINESS_GATES.into_iter().all(holds) {
+        } else if !self.is_starting && READINESS_GATES.into_iter().all(is_satisfied) {
             ContainerStatus::Ready
         } else {
             ContainerStatus::Started
         }
     }
 
-    /// Everything is as much later as `later` says.
-    pub(super) fn shift_checks(&mut self, later: impl Fn(Time) -> Time) {
+    /// Applies `postpone` to every time stored in the checks.
+    pub(super) fn shift_checks(&mut self, postpone: impl Fn(Time) -> Time) {
         for check in &mut self.checks {
             for time in [&mut check.next, &mut check.timeout_at, &mut check.last_pass_at] {
-                *time = later(*time);
+                *time = postpone(*time);
             }
         }
     }
 }
 
 impl World {
-    /// A container goes on without serving: the next of the checks that were left out finds it so.
+    /// Makes a container hang, and resumes the skipped checks so that they detect it.
     pub(super) fn hang_container(&mut self, node: NodeId, container: ContainerId) {
         let now = self.now;
         let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
@@ -164,15 +162,15 @@ impl World {
         for kind in &KINDS[1..] {
             let check = &mut hosted.run.checks[*kind as usize];
             if let Some(health) = kind.of(spec).filter(|_| check.is_passing) {
-                // Checks stand at equal distances from the last that was made.
-                let passed = now.since(check.last_pass_at).0;
+                // Checks fall on multiples of the interval after the last one that passed.
+                let elapsed = now.since(check.last_pass_at).0;
                 let interval = health.interval.0;
-                check.next = check.last_pass_at + Duration(passed.div_ceil(interval).max(1) * interval);
+                check.next = check.last_pass_at + Duration(elapsed.div_ceil(interval).max(1) * interval);
             }
         }
     }
 
-    /// A check is due, or the one going on is over. True when the container is being stopped for it, or its timer is set.
+    /// Runs a check that is due or has timed out. Returns `false` if the caller must still set the container's timer, and `true` if it is set or the container is being stopped.
     pub(super) fn run_health_check(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) -> bool {
         let now = self.now;
         let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
@@ -185,7 +183,7 @@ impl World {
         let Some((kind, health)) = due.and_then(|kind| Some((kind, kind.of(spec)?.clone()))) else { return false };
         let check = &mut run.checks[kind as usize];
         if check.timeout_at > now && run.hung {
-            // It begins, and the container does not answer.
+            // The check begins, and the hung container will not answer.
             check.next = Time::NEVER;
             check.timeout_at = now + health.timeout;
             return false;
@@ -212,7 +210,7 @@ impl World {
         };
         let spec = &self.setup.services[hosted.service.index()].spec;
         let before = hosted.run.status(spec);
-        let running = now.since(hosted.run.started);
+        let uptime = now.since(hosted.run.started);
         let check = &mut hosted.run.checks[kind as usize];
         check.failures = 0;
         check.passes += 1;
@@ -221,7 +219,7 @@ impl World {
         check.is_passing |= check.passes >= health.successes;
         check.next = if check.is_passing { Time::NEVER } else { now + health.interval };
         if kind == Kind::Startup && check.is_passing {
-            hosted.run.begin_others(spec, running, now);
+            hosted.run.begin_others(spec, uptime, now);
         }
         let status = hosted.run.status(spec);
         if status == before {
@@ -250,22 +248,22 @@ impl World {
         };
         let setup = &self.setup.services[hosted.service.index()];
         let before = hosted.run.status(&setup.spec);
-        let stop = setup.spec.stop;
-        let running = now.since(hosted.run.started);
+        let stop_delay = setup.spec.stop;
+        let uptime = now.since(hosted.run.started);
         let check = &mut hosted.run.checks[kind as usize];
-        check.next = now + check.next_delay(health, running);
+        check.next = now + check.next_delay(health, uptime);
         check.passes = 0;
-        if check.has_passed || health.start_period.is_zero() || running > health.start_period {
+        if check.has_passed || health.start_period.is_zero() || uptime > health.start_period {
             check.failures = (check.failures + 1).min(health.retries);
         }
         let failures = check.failures;
-        let is_broken = failures >= health.retries;
-        check.is_passing &= !is_broken;
+        let reached_threshold = failures >= health.retries;
+        check.is_passing &= !reached_threshold;
         let status = hosted.run.status(&setup.spec);
         let site = Site::Worker(node);
-        let kind_of_event = EventKind::HealthCheckFailed { container, node, failures, retries: health.retries };
-        let cause = self.emit(sink, site, None, kind_of_event);
-        if !is_broken {
+        let event = EventKind::HealthCheckFailed { container, node, failures, retries: health.retries };
+        let cause = self.emit(sink, site, None, event);
+        if !reached_threshold {
             return false;
         }
         if kind == Kind::Readiness || health.unhealthy == Unhealthy::Mark {
@@ -278,10 +276,10 @@ impl World {
             return true;
         }
         let cause = self.emit(sink, site, cause, EventKind::ContainerUnhealthy { container, node });
-        if stop.is_zero() {
+        if stop_delay.is_zero() {
             self.on_container_exit(node, container, Exit::Unhealthy, sink);
         } else {
-            self.set_phase(node, container, Phase::Terminating(Exit::Unhealthy), now + stop);
+            self.set_phase(node, container, Phase::Terminating(Exit::Unhealthy), now + stop_delay);
             self.report_state(node, container, ContainerStatus::Unhealthy, cause, sink);
         }
         true

@@ -10,26 +10,26 @@ use switchyard_scenario::{Failure, RestartPolicy};
 use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 
 impl Worker {
-    /// What is left of a job's work now.
+    /// Returns the remaining work of a job at `now`.
     pub(super) fn work_left(&self, hosted: &HostedContainer, now: Time) -> Duration {
         let ContainerRun { remaining, since, .. } = hosted.run;
-        let passed = if hosted.phase == Phase::Running { now.since(since) } else { Duration::ZERO };
-        let done = u128::from(passed.0) * u128::from(self.speed.0) / 1_000;
+        let elapsed = if hosted.phase == Phase::Running { now.since(since) } else { Duration::ZERO };
+        let done = u128::from(elapsed.0) * u128::from(self.speed.0) / 1_000;
         remaining.saturating_sub(Duration(done.min(u128::from(u64::MAX)) as u64))
     }
 }
 
 impl World {
-    /// A run that begins now.
+    /// Creates the state of a container run that begins now.
     pub(super) fn new_run(&self, hosted: &HostedContainer) -> ContainerRun {
         let now = self.now;
         let HostedContainer { service, replica, version, attempt, restarts, total_failures, .. } = *hosted;
         let setup = &self.setup.services[service.index()];
-        let failing =
-            self.services.get(service, version).failure_model.as_ref().filter(|failing| total_failures < failing.times);
-        let fails_at = failing.map_or(Time::NEVER, |failing| {
+        let failure_model =
+            self.services.get(service, version).failure_model.as_ref().filter(|failure_model| total_failures < failure_model.times);
+        let fails_at = failure_model.map_or(Time::NEVER, |failure_model| {
             let mut rng = self.services.failure_rng(&setup.spec.name, replica, attempt, restarts);
-            now + failing.after.sample(&mut rng)
+            now + failure_model.after.sample(&mut rng)
         });
         ContainerRun {
             started: now,
@@ -41,7 +41,7 @@ impl World {
         }
     }
 
-    /// Starts a container whose image is there.
+    /// Starts a container whose image has been pulled.
     pub(super) fn launch(&mut self, node: NodeId, container: ContainerId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let found = self.workers[node.index()].agent.hosted.iter().find(|hosted| hosted.id == container);
         let Some(hosted) = found else { return };
@@ -71,13 +71,13 @@ impl World {
         } else {
             Time::NEVER
         };
-        let fails = if run.hung { Time::NEVER } else { run.fails_at };
-        let serves = if run.is_starting { run.serves_at } else { Time::NEVER };
-        let due = end.min(fails).min(serves).min(run.next_check());
+        let fails_at = if run.hung { Time::NEVER } else { run.fails_at };
+        let serves_at = if run.is_starting { run.serves_at } else { Time::NEVER };
+        let due = end.min(fails_at).min(serves_at).min(run.next_check());
         self.set_phase(node, container, Phase::Running, due);
     }
 
-    /// Something happens to a running container: its work is done, or it fails, has started up, or is checked.
+    /// Handles the timer of a running container, which completes its work, fails, finishes starting up, or is checked.
     pub(super) fn on_running_due(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
         let now = self.now;
         let worker = &self.workers[node.index()];
@@ -90,10 +90,10 @@ impl World {
             return self.on_container_exit(node, container, Exit::Completed, sink);
         }
         if run.fails_at <= now && !run.hung {
-            let how = self.services.get(service, version).failure_model.as_ref().map(|failing| failing.how);
+            let failure_mode = self.services.get(service, version).failure_model.as_ref().map(|failure_model| failure_model.how);
             let Some(hosted) = self.hosted_container(node, container) else { return };
             hosted.total_failures += 1;
-            if how == Some(Failure::Exit) {
+            if failure_mode == Some(Failure::Exit) {
                 return self.on_container_exit(node, container, Exit::Error, sink);
             }
             self.hang_container(node, container);
@@ -109,7 +109,7 @@ impl World {
         self.arm_container(node, container);
     }
 
-    /// A container ended: it is over, or its node waits before it starts it again.
+    /// Handles a container's exit: either terminates it permanently or restarts it after a backoff.
     pub(super) fn on_container_exit(
         &mut self,
         node: NodeId,
