@@ -18,39 +18,39 @@ use crate::step::{on_path, output_of, run, step};
 
 const BROWSERS: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 const BROWSER_MAC: &str = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
-/// How long a driver may take to close its browsers.
-const PATIENCE: Duration = Duration::from_secs(5);
+/// The time that a driver may take to close its browsers.
+/*>>SHUTDOWN_TIMEOUT*/ const PATIENCE: Duration = Duration::from_secs(5);
 const CAPABILITIES: &str = include_str!("../../webdriver.json");
 
-/// A browser and the driver that steers it.
+/// A browser and the WebDriver server that controls it.
 pub struct Browser {
-    /// The program that is the browser.
+    /// Path of the browser executable.
     pub chrome: PathBuf,
-    /// The program that speaks WebDriver to it.
+    /// Path of the `chromedriver` executable.
     pub driver: PathBuf,
 }
 
 impl Browser {
-    /// The browser that is there: the variables `CHROME` and `CHROMEDRIVER` first, then PATH.
+    /// Finds an installed browser and driver, through the variables `CHROME` and `CHROMEDRIVER` first, then PATH.
     pub fn find() -> Option<Self> {
-        let named = |variable| std::env::var_os(variable).map(PathBuf::from);
-        let usual = || BROWSERS.iter().find_map(|name| on_path(name));
+        let from_env = |variable| std::env::var_os(variable).map(PathBuf::from);
+        let from_path = || BROWSERS.iter().find_map(|name| on_path(name));
         let mac = || Some(PathBuf::from(BROWSER_MAC)).filter(|path| path.is_file());
         Some(Self {
-            chrome: named("CHROME").or_else(usual).or_else(mac)?,
-            driver: named("CHROMEDRIVER").or_else(|| on_path("chromedriver"))?,
+            chrome: from_env("CHROME").or_else(from_path).or_else(mac)?,
+            driver: from_env("CHROMEDRIVER").or_else(|| on_path("chromedriver"))?,
         })
     }
 
-    /// The browser that is there, or one installed now.
+    /// Returns the installed browser, installing one if there is none.
     pub fn find_or_install() -> Result<Self> {
         if Self::find().is_none() {
             install()?;
         }
         let browser = Self::find().context(advice())?;
         let versions = [&browser.chrome, &browser.driver].map(|program| {
-            let said = output_of(program, &["--version"]);
-            said.with_context(|| format!("{} does not start", program.display()))
+            let output = output_of(program, &["--version"]);
+            output.with_context(|| format!("{} does not start", program.display()))
         });
         let [chrome, driver] = versions;
         let chrome = chrome?;
@@ -63,7 +63,7 @@ impl Browser {
         Ok(browser)
     }
 
-    /// Lets a command of cargo run what it compiles to wasm in this browser.
+    /// Configures a cargo `command` to run its wasm tests in this browser.
     pub fn host_wasm(&self, root: &Path, command: &mut Command) -> Result<()> {
         let capabilities = root.join("target/webdriver.json");
         fs::create_dir_all(root.join("target"))?;
@@ -76,11 +76,11 @@ impl Browser {
         Ok(())
     }
 
-    /// What to ask of the driver for a session, as WebDriver capabilities.
+    /// Returns the WebDriver capabilities to request for a session.
     pub fn capabilities(&self) -> Map<String, Value> {
-        let mut wanted: Map<_, _> = serde_json::from_str(CAPABILITIES).expect("tests/webdriver.json is a JSON object");
-        wanted["goog:chromeOptions"]["binary"] = json!(self.chrome.to_string_lossy());
-        wanted
+        let mut capabilities: Map<_, _> = serde_json::from_str(CAPABILITIES).expect("tests/webdriver.json is a JSON object");
+        capabilities["goog:chromeOptions"]["binary"] = json!(self.chrome.to_string_lossy());
+        capabilities
     }
 
     /// Starts the driver on a free port.
@@ -91,9 +91,9 @@ impl Browser {
             .stdout(Stdio::piped())
             .spawn()
             .with_context(|| format!("cannot start {}", self.driver.display()))?;
-        let words = BufReader::new(process.stdout.take().context("standard output was asked for as a pipe")?);
+        let stdout = BufReader::new(process.stdout.take().context("standard output was asked for as a pipe")?);
         let mut driver = Driver { process, port: 0 };
-        let port = words.lines().map_while(|line| line.ok()).find_map(|line| port_in(&line));
+        let port = stdout.lines().map_while(|line| line.ok()).find_map(|line| port_in(&line));
         driver.port = port.context("the driver stopped before it named its port")?;
         Ok(driver)
     }
@@ -106,12 +106,12 @@ pub struct Driver {
 }
 
 impl Driver {
-    /// Where it listens.
+    /// Returns the URL at which the driver listens.
     pub fn address(&self) -> String {
         format!("http://127.0.0.1:{}", self.port)
     }
 
-    fn ask_to_end(&self) -> std::io::Result<()> {
+    /*>>request_shutdown*/ fn ask_to_end(&self) -> std::io::Result<()> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port))?;
         stream.write_all(b"GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n")?;
         stream.set_read_timeout(Some(PATIENCE))?;
@@ -121,14 +121,14 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // A driver that is asked closes its browsers; one that is killed leaves them running.
+        // A graceful shutdown closes the driver's browsers, whereas killing it leaves them running.
         if self.ask_to_end().is_ok() {
             let deadline = Instant::now() + PATIENCE;
             while matches!(self.process.try_wait(), Ok(None)) && Instant::now() < deadline {
                 thread::sleep(Duration::from_millis(10));
             }
         }
-        // It may be gone already, and then there is nothing to end.
+        // Errors are ignored because the process may have exited already.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
@@ -137,7 +137,7 @@ impl Drop for Driver {
 fn install() -> Result<()> {
     let system = fs::read_to_string("/etc/os-release").unwrap_or_default();
     let (Some(packages), Some(_)) = (apt_packages(&system), on_path("apt-get")) else { bail!(advice()) };
-    // Only for root, as in a container: on a person's machine, what is installed is their decision.
+    // Install only as root, as in a container. On a personal machine, the user decides what is installed.
     ensure!(output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0"), advice());
     let apt = |arguments: &[&str]| {
         run(Command::new("apt-get").env("DEBIAN_FRONTEND", "noninteractive").arg("-qq").args(arguments))
@@ -148,7 +148,7 @@ fn install() -> Result<()> {
     })
 }
 
-/// The packages that hold browser and driver on this system, from its `/etc/os-release`; nothing when apt is not its way.
+/// Returns the apt packages of the browser and the driver, given the contents of `/etc/os-release`, or `None` if the system does not use apt.
 fn apt_packages(os_release: &str) -> Option<&'static [&'static str]> {
     let value = |key: &str| os_release.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
     let names = [value("ID"), value("ID_LIKE")].map(|names| names.unwrap_or_default().trim_matches('"'));
@@ -160,7 +160,7 @@ fn apt_packages(os_release: &str) -> Option<&'static [&'static str]> {
     })
 }
 
-fn advice() -> String {
+/*>>install_instructions*/ fn advice() -> String {
     let path = std::env::var_os("PATH").unwrap_or_default();
     format!(
         "the browser tests need Chrome or Chromium and the chromedriver of the same version.
@@ -179,13 +179,13 @@ fn first_words(version: &str) -> String {
     version.split_whitespace().take(2).collect::<Vec<_>>().join(" ")
 }
 
-/// The 156 in `Chromium 156.0.1 built on Debian`.
+/// Returns the major version, such as 156 for `Chromium 156.0.1 built on Debian`.
 fn major(version: &str) -> Option<u32> {
     let number = version.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit()))?;
     number.split('.').next()?.parse().ok()
 }
 
-/// The port in `ChromeDriver was started successfully on port 41017.`
+/// Returns the port in a line such as `ChromeDriver was started successfully on port 41017.`
 fn port_in(line: &str) -> Option<u16> {
     line.split_once("successfully on port ")?.1.trim_end_matches('.').parse().ok()
 }
@@ -195,7 +195,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_system_names_its_packages() {
+    fn apt_packages_are_chosen_from_os_release() {
         let cases = [
             ("NAME=\"Debian\"\nVERSION_ID=\"13\"\nID=debian\n", Some("chromium-driver")),
             ("ID=ubuntu\nID_LIKE=debian\n", Some("chromium-chromedriver")),
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn what_browser_and_driver_say_is_understood() {
+    fn version_and_port_are_parsed_from_program_output() {
         assert_eq!(major("Chromium 156.0.7000.1 built on Debian GNU/Linux"), Some(156));
         assert_eq!(major("ChromeDriver 156.0.7000.1 (abc-refs/heads/156@{#1})"), Some(156));
         assert_eq!(major("nothing"), None);
@@ -220,8 +220,8 @@ mod tests {
     #[test]
     fn the_capabilities_name_the_browser_and_keep_the_flags() {
         let browser = Browser { chrome: "/opt/chrome".into(), driver: "/opt/driver".into() };
-        let wanted = browser.capabilities();
-        assert_eq!(wanted["goog:chromeOptions"]["binary"], "/opt/chrome");
-        assert_eq!(wanted["goog:chromeOptions"]["args"][0], "--headless");
+        let capabilities = browser.capabilities();
+        assert_eq!(capabilities["goog:chromeOptions"]["binary"], "/opt/chrome");
+        assert_eq!(capabilities["goog:chromeOptions"]["args"][0], "--headless");
     }
 }

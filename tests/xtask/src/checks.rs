@@ -1,5 +1,4 @@
-//! What `cargo xtask lint` and `cargo xtask test` share. A failed step does not stop the others, so one run tells everything, and
-//! no test is run a second time. The run ends with a [`Report`].
+//! The step runner shared by `cargo xtask lint` and `cargo xtask test`. A failed step does not stop the others, so one run reports all failures, and no test is run a second time. The run ends with a [`Report`].
 
 use std::{
     fs,
@@ -18,15 +17,15 @@ use crate::{
 
 /// A run of checks.
 pub struct Checks<'a> {
-    /// The workspace.
+    /// The workspace's root folder.
     pub root: &'a Path,
-    /// With `--all`: tests try more cases, and a missing program is a failure.
+    /// Whether `--all` was given, so that tests try more cases and a missing program is a failure.
     pub is_all: bool,
     report: Report,
 }
 
 impl<'a> Checks<'a> {
-    /// Runs checks and prints how they went; true when all passed.
+    /// Runs `checks` and prints the report. Returns whether all passed.
     pub fn run(root: &'a Path, is_all: bool, checks: impl FnOnce(&mut Self) -> Result<()>) -> bool {
         let mut this = Self { root, is_all, report: Report::begin() };
         if let Err(error) = checks(&mut this) {
@@ -36,7 +35,7 @@ impl<'a> Checks<'a> {
         this.report.is_green()
     }
 
-    /// The manifests of the packages that compare ours with other people's. Each is in a folder `peers`, outside the workspace.
+    /// Returns the manifests of the packages that compare this project with other implementations. Each is in a folder `peers`, outside the workspace.
     pub fn peers(&self) -> Result<Vec<String>> {
         let mut folders = vec![PathBuf::from("tests")];
         for entry in fs::read_dir(self.root.join("core")).context("cannot list core")? {
@@ -46,7 +45,7 @@ impl<'a> Checks<'a> {
         Ok(manifests.filter(|file| self.root.join(file).is_file()).map(|file| file.display().to_string()).collect())
     }
 
-    /// A call of cargo in the workspace.
+    /// Builds a cargo command that runs in the workspace.
     pub fn cargo(&self, arguments: &[&[&str]]) -> Command {
         let mut command = Command::new("cargo");
         command.current_dir(self.root).args(arguments.concat());
@@ -54,41 +53,41 @@ impl<'a> Checks<'a> {
         command
     }
 
-    /// True when the command succeeds.
-    pub fn check(&mut self, what: &str, mut command: Command) -> bool {
-        self.step(what, || run(&mut command)).is_some()
+    /// Runs `command` as a step. Returns whether it succeeded.
+    pub fn check(&mut self, description: &str, mut command: Command) -> bool {
+        self.step(description, || run(&mut command)).is_some()
     }
 
     /// Runs a command that runs tests, `threads` of them at once.
-    pub fn tests(&mut self, what: &str, mut command: Command, threads: usize) {
+    pub fn tests(&mut self, description: &str, mut command: Command, threads: usize) {
         let failed_before = self.report.failed();
         let report = &mut self.report;
         let mut stopwatch = Stopwatch::new(threads);
         let mut skipped = Vec::new();
-        let outcome = step(what, || {
+        let outcome = step(description, || {
             let on_error = |line: &str| skipped.extend(line.strip_prefix(scope::SKIPPED).map(str::to_owned));
             run_watched(&mut command, |line| report.read(line, &mut stopwatch), on_error)
         });
         self.report.skip_passed(skipped);
         match outcome {
             Ok(()) => {}
-            Err(error) if self.report.failed() == failed_before => self.report.fail(what, &error),
-            Err(error) => self.report.name_failure(what, &error),
+            Err(error) if self.report.failed() == failed_before => self.report.fail(description, &error),
+            Err(error) => self.report.name_failure(description, &error),
         }
     }
 
-    /// Reports a check that needs a program which is not there.
-    pub fn missing(&mut self, what: &str, program: &str) {
+    /// Reports that a check needs a missing `program`: as a failure with `--all`, and otherwise as skipped.
+    pub fn missing(&mut self, description: &str, program: &str) {
         if self.is_all {
-            self.step::<()>(what, || bail!("{program} is missing"));
+            self.step::<()>(description, || bail!("{program} is missing"));
         } else {
-            self.report.skip(format!("{what}: {program} is missing"));
+            self.report.skip(format!("{description}: {program} is missing"));
         }
     }
 
-    /// What the work gives, unless it fails.
-    pub fn step<T>(&mut self, what: &str, work: impl FnOnce() -> Result<T>) -> Option<T> {
-        step(what, work).inspect_err(|error| self.report.fail(what, error)).ok()
+    /// Runs `work` as a step and returns its result. On failure, records the error and returns `None`.
+    pub fn step<T>(&mut self, description: &str, work: impl FnOnce() -> Result<T>) -> Option<T> {
+        step(description, work).inspect_err(|error| self.report.fail(description, error)).ok()
     }
 }
 
@@ -96,8 +95,8 @@ impl<'a> Checks<'a> {
 mod tests {
     use super::*;
 
-    /// The end of the report on a shell script that plays a test runner.
-    fn ending(script: &str, lines: usize) -> (bool, Vec<String>) {
+    /// Runs a shell `script` that imitates a test runner. Returns whether it passed and the last `lines` lines of the report.
+    /*>>report_tail*/ fn ending(script: &str, lines: usize) -> (bool, Vec<String>) {
         let mut checks = Checks { root: Path::new("."), is_all: false, report: Report::begin() };
         let mut command = Command::new("sh");
         command.args(["-c", script]);

@@ -57,24 +57,24 @@ enum Part {
     Program,
 }
 
-/// A release in the making.
+/// The folders and the profile of a release that is being built.
 struct Release<'a> {
     root: &'a Path,
     profile: Profile,
-    /// Where the contents of the files are laid out.
+    /// The staging folder in which the contents of the archives are assembled.
     stage: PathBuf,
     out: PathBuf,
 }
 
-/// Leaves the files in `target/dist`, in place of what was there.
+/// Builds the release files in `target/dist`, replacing its contents.
 ///
 /// # Errors
-/// When a tool is missing or fails, or the site is of another version.
+/// Returns an error if a tool is missing or fails, or the site has another version.
 pub fn dist(root: &Path, options: &Options) -> Result<()> {
     let wanted = |part| options.only.is_empty() || options.only.contains(&part);
     let profile = if options.debug { Profile::Dev } else { Profile::Release };
     let release = Release { root, profile, stage: root.join("target/dist-stage"), out: root.join("target/dist") };
-    // Before the long builds.
+    // Check for missing tools before the long builds.
     ensure!(on_path("python3").is_some(), "python3 is missing: it writes the archives");
     ensure!(on_path("npm").is_some() || !wanted(Part::Npm), "npm is missing: install it, or see --only");
     for folder in [&release.stage, &release.out] {
@@ -100,14 +100,14 @@ pub fn dist(root: &Path, options: &Options) -> Result<()> {
             step("packing the command line", || release.program_archive(&site, &target))?;
         }
     }
-    let made = files(&release.out)?;
-    run(Command::new("python3").args(["-c", CHECKSUMS]).args(&made).current_dir(&release.out))?;
-    println!("\n{} files and SHA256SUMS are in {}", made.len(), release.out.display());
+    let artifacts = files(&release.out)?;
+    run(Command::new("python3").args(["-c", CHECKSUMS]).args(&artifacts).current_dir(&release.out))?;
+    println!("\n{} files and SHA256SUMS are in {}", artifacts.len(), release.out.display());
     Ok(())
 }
 
 impl Release<'_> {
-    /// They depend on each other, so one call packages all.
+    /// Packages the published crates. They depend on each other, so one cargo call packages them all.
     fn crates(&self) -> Result<()> {
         let has_links = self.root.join("core/LICENSE-MIT").is_symlink();
         ensure!(has_links, "the crates need a checkout with symbolic links: see --only");
@@ -122,10 +122,10 @@ impl Release<'_> {
         Ok(())
     }
 
-    /// Copies the site to the stage, without the tests' pictures.
-    fn stage_site(&self, given: Option<&Path>) -> Result<PathBuf> {
-        let built = given
-            .map_or_else(|| site::build(self.root, self.profile).map(|()| site::dist(self.root)), |it| Ok(it.into()))?;
+    /// Copies the site to the staging folder, without the tests' screenshots.
+    fn stage_site(&self, prebuilt: Option<&Path>) -> Result<PathBuf> {
+        let built = prebuilt
+            .map_or_else(|| site::build(self.root, self.profile).map(|()| site::dist(self.root)), |path| Ok(path.into()))?;
         let manifest = fs::read_to_string(built.join("module/package.json"))
             .with_context(|| format!("{} is not the whole site", built.display()))?;
         let version = &serde_json::from_str::<serde_json::Value>(&manifest)?["version"];
@@ -155,15 +155,15 @@ impl Release<'_> {
         let mut command = Command::new(maturin);
         command.current_dir(project).args(["build", "--locked", "--target", target, "--out"]).arg(&self.out);
         command.args((self.profile == Profile::Release).then_some("--release"));
-        // The C library is linked in, so that the program needs none of a certain version. macOS does not allow that.
+        // Link the C library statically, so that the program does not depend on its version. macOS does not allow that.
         let linking = (!target.contains("apple")).then_some("-Ctarget-feature=+crt-static");
         command.env("CARGO_ENCODED_RUSTFLAGS", programs::published_flags(self.root, linking)?);
         run(command.env("CARGO_PROFILE_RELEASE_STRIP", "symbols"))
     }
 
-    /// Takes the program that [`Self::wheel`] has compiled.
+    /// Archives the site with the executable that [`Self::wheel`] has compiled.
     fn program_archive(&self, site: &Path, target: &str) -> Result<()> {
-        let (program, ending) =
+        let (program, extension) =
             if target.contains("windows") { ("switchyard.exe", "zip") } else { ("switchyard", "tar.gz") };
         let profile = if self.profile == Profile::Release { "release" } else { "debug" };
         let compiled = programs::target(self.root).join(target).join(profile).join(program);
@@ -171,14 +171,14 @@ impl Release<'_> {
         site::publish(site, &folder.join("site"))?;
         fs::copy(&compiled, folder.join(program)).with_context(|| format!("cannot copy {}", compiled.display()))?;
         self.add_program_licences(&folder, target)?;
-        self.archive(&folder, ending)
+        self.archive(&folder, extension)
     }
 
-    /// Packs a folder of the stage under its name.
-    fn archive(&self, folder: &Path, ending: &str) -> Result<()> {
+    /// Packs a staged `folder` into an archive of the same name.
+    fn archive(&self, folder: &Path, extension: &str) -> Result<()> {
         let name = folder.strip_prefix(&self.stage)?;
-        let module = if ending == "zip" { "zipfile" } else { "tarfile" };
-        let file = self.out.join(name).with_added_extension(ending);
+        let module = if extension == "zip" { "zipfile" } else { "tarfile" };
+        let file = self.out.join(name).with_added_extension(extension);
         run(Command::new("python3").args(["-m", module, "--create"]).arg(file).arg(name).current_dir(&self.stage))
     }
 

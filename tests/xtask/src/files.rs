@@ -8,7 +8,7 @@ use std::{
 
 use anyhow::{Context, Result};
 
-/// Every file below a folder, in the order of the paths.
+/// Returns every file below `folder`, sorted by path.
 pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_owned()];
@@ -22,7 +22,7 @@ pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-/// What stands in names for the content of files.
+/// Returns a hexadecimal hash of `contents`, for use in file names.
 pub fn hash(contents: &[&[u8]]) -> String {
     let mut hasher = DefaultHasher::new();
     contents.iter().for_each(|content| hasher.write(content));

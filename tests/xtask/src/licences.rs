@@ -1,7 +1,6 @@
-//! The licences of what is linked into a program: each crate with its licence's name and its authors, then each distinct
-//! licence file of those crates once.
+//! Generates the licence notices of a program's linked crates: each crate with its licence's name and its authors, then each distinct licence file of those crates once.
 //!
-//! Not `cargo about`, which takes minutes to compile on each system of a release.
+//! `cargo about` is not used because it takes minutes to compile on each platform of a release.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -17,8 +16,8 @@ use crate::{files::files, programs::Program, tools::WASM, workspace::ask_cargo};
 const PROJECT_LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
 /// The name of the file with the licences of the dependencies.
 pub const THIRD_PARTY: &str = "LICENSE-THIRD-PARTY.txt";
-/// How the names of licence files, and of folders of them, begin.
-const NAMES: [&str; 6] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
+/// Name prefixes of licence files and of folders that contain them.
+/*>>LICENCE_PREFIXES*/ const NAMES: [&str; 6] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
 const INTRODUCTION: &str = "Software of others in Switchyard
 
 The Rust standard library: MIT OR Apache-2.0, by the Rust Project Developers.
@@ -31,7 +30,7 @@ at https://www.gnu.org/software/libc/. To link with another version of it, build
 /// Writes the project's licences into `folder`, and those of the crates that are linked into the packages of `selection`.
 ///
 /// # Errors
-/// Fails if cargo cannot list the crates, a crate names no licence, or a file cannot be written.
+/// Returns an error if cargo cannot list the crates, a crate names no licence, or a file cannot be written.
 pub fn write(root: &Path, folder: &Path, selection: &[&str], target: &str) -> Result<()> {
     for name in PROJECT_LICENCES {
         fs::copy(root.join(name), folder.join(name)).with_context(|| format!("cannot copy {name}"))?;
@@ -42,13 +41,13 @@ pub fn write(root: &Path, folder: &Path, selection: &[&str], target: &str) -> Re
 /// Writes the licences of wasm programs into `folder`.
 ///
 /// # Errors
-/// Fails as [`write()`] does.
+/// Returns an error if [`write()`] fails.
 pub fn write_for_wasm(root: &Path, folder: &Path, programs: &[Program]) -> Result<()> {
     let selection: Vec<_> = programs.iter().flat_map(|program| ["--package", program.package()]).collect();
     write(root, folder, &selection, WASM)
 }
 
-/// The text for the packages that the arguments in `selection` choose.
+/// Returns the third-party notices for the packages that the cargo arguments in `selection` choose.
 fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
     let tree = ["tree", "--locked", "--edges", "normal,no-proc-macro", "--prefix", "none", "--target", target];
     let tree = ask_cargo(root, &[&tree, selection].concat())?;
@@ -83,11 +82,11 @@ fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
     Ok(text)
 }
 
-/// At any depth: code that a crate has taken from others, such as a C library, has its licence in its own folder.
+/// Returns the licence files at any depth below `folder`, since vendored code such as a C library has its licence in its own folder.
 fn licence_files(folder: &Path) -> Result<Vec<PathBuf>> {
     let is_licence = |file: &PathBuf| {
-        let mut names = file.strip_prefix(folder).unwrap_or(file).iter().map(|it| it.to_string_lossy().to_uppercase());
-        names.any(|name| NAMES.iter().any(|start| name.starts_with(start)))
+        let mut names = file.strip_prefix(folder).unwrap_or(file).iter().map(|component| component.to_string_lossy().to_uppercase());
+        names.any(|name| NAMES.iter().any(|prefix| name.starts_with(prefix)))
     };
     Ok(files(folder)?.into_iter().filter(is_licence).collect())
 }
@@ -97,10 +96,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_linked_is_listed_with_its_licence_and_nothing_else() -> Result<()> {
+    fn notices_list_only_linked_third_party_crates() -> Result<()> {
         let text = text(Path::new(env!("CARGO_MANIFEST_DIR")), &["--package", "xtask"], &crate::dist::host()?)?;
         let lines = |name: &str| text.lines().filter(|line| line.starts_with(&format!("{name} v"))).count();
-        // Once in the list, and above each of its 2 files.
+        // `tiny_http` appears once in the list, and above each of its 2 licence files.
         assert_eq!(["tiny_http", "clap_derive", "yew", "switchyard-serve"].map(lines), [3, 0, 0, 0]);
         assert!(text.contains("Permission is hereby granted"));
         Ok(())

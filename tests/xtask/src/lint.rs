@@ -15,14 +15,14 @@ const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 /// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of its tests.
 const PYTHON: [&str; 4] =
     ["core/benches/real", "static/manual/nodes/python", "core/src/cli/test/preload", "core/tests/nodes"];
-/// The TypeScript projects, each with what it checks.
+/// The TypeScript projects, each with the description of its check.
 const PROJECTS: [(&str, &str); 3] = [
     ("static/header", "the types of the site's scripts"),
     ("static/teach", "the types of the teacher's tools"),
     ("static/manual/nodes/javascript", "the types of the nodes in JavaScript"),
 ];
 
-/// Checks one crate, or everything; true when all is well. `all` adds the whole core in wasm, and the peers.
+/// Lints the crate `name`, or everything. Returns whether all checks passed. `all` adds the whole core in wasm, and the `peers` packages that compare it with other implementations.
 pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     Checks::run(root, all, |checks| {
         if let Some(name) = name {
@@ -34,7 +34,7 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
         javascript(checks);
         python(checks);
         rust(checks, "the workspace", &["--all"], &["--workspace"]);
-        // `--all-targets` leaves out a test that only runs when it is named, and overrides the naming.
+        // `--all-targets` omits a test target that only runs when it is named, and overrides `--test`, so lint it separately.
         let lints = checks.cargo(&[&["clippy", "--workspace", "--test", "e2e"], &DENY_WARNINGS]);
         checks.check("clippy, end-to-end tests", lints);
         wasm(checks)?;
@@ -45,21 +45,21 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     })
 }
 
-fn rust(checks: &mut Checks, what: &str, formatted: &[&str], linted: &[&str]) {
-    checks.check(&format!("formatting, {what}"), checks.cargo(&[&["fmt", "--check"], formatted]));
-    checks.check(&format!("clippy, {what}"), checks.cargo(&[&["clippy", "--all-targets"], linted, &DENY_WARNINGS]));
+fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_arguments: &[&str]) {
+    checks.check(&format!("formatting, {description}"), checks.cargo(&[&["fmt", "--check"], fmt_arguments]));
+    checks.check(&format!("clippy, {description}"), checks.cargo(&[&["clippy", "--all-targets"], clippy_arguments, &DENY_WARNINGS]));
 }
 
-/// The programs that are empty natively, or nearly. All others are the same code on both hosts, but for a few lines.
+/// Runs Clippy for wasm on the programs that are nearly empty in a native build, or on all with `--all`. The others differ between the two targets only in a few lines.
 fn wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
     let programs =
         if checks.is_all { &Program::ALL[..] } else { &[Program::Interpreter, Program::Codecs, Program::Unpacker] };
-    let mut which: Vec<_> = programs.iter().flat_map(|program| ["-p", program.package()]).collect();
+    let mut selection: Vec<_> = programs.iter().flat_map(|program| ["-p", program.package()]).collect();
     if checks.is_all {
-        which.extend(["-p", "switchyard-tests", "--no-default-features", "--lib", "--bins", "--test", "hosts"]);
+        selection.extend(["-p", "switchyard-tests", "--no-default-features", "--lib", "--bins", "--test", "hosts"]);
     }
-    checks.check("clippy, in wasm", checks.cargo(&[&["clippy", "--target", WASM], &which, &DENY_WARNINGS]));
+    checks.check("clippy, in wasm", checks.cargo(&[&["clippy", "--target", WASM], &selection, &DENY_WARNINGS]));
     Ok(())
 }
 
@@ -75,10 +75,10 @@ fn javascript(checks: &mut Checks) {
     let mut lints = node("oxlint/bin/oxlint");
     lints.args(["--config", "tests/oxlint.json", "--deny-warnings", "core", "static", "tests", "web"]);
     checks.check("linting the JavaScript", lints);
-    for (project, what) in PROJECTS {
+    for (project, description) in PROJECTS {
         let mut types = node(tools::TYPESCRIPT);
         types.args(["--project", project, "--typeRoots"]).arg(modules.join("@types"));
-        checks.check(what, types);
+        checks.check(description, types);
     }
 }
 
@@ -87,10 +87,10 @@ fn python(checks: &mut Checks) {
     let Some(checkers) = checkers else { return checks.missing("checking the Python", "pip") };
     let lints = ["ruff", "check", "--config", "static/manual/nodes/python/ruff.toml"];
     let types = ["mypy", "--strict", "--python-version", "3.10"];
-    for (what, arguments) in [("linting the Python", lints), ("the types of the Python", types)] {
+    for (description, arguments) in [("linting the Python", lints), ("the types of the Python", types)] {
         let mut command = Command::new("python3");
         command.current_dir(checks.root).env("PYTHONPATH", &checkers).arg("-m").args(arguments).args(PYTHON);
         command.arg("--cache-dir").arg(target(checks.root).join(arguments[0]));
-        checks.check(what, command);
+        checks.check(description, command);
     }
 }

@@ -111,7 +111,7 @@ enum Task {
     },
 }
 
-/// What can be timed.
+/// A group of benchmarks.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Part {
     /// Events, exact placement, and an hour, natively and in the browser
@@ -132,7 +132,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn obey(task: Task) -> Result<ExitCode> {
+/*>>run_task*/ fn obey(task: Task) -> Result<ExitCode> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("xtask lies in tests/xtask")?;
     match task {
         Task::Serve { port, no_open, debug } => serve(root, port, !no_open, debug)?,
@@ -169,12 +169,12 @@ fn obey(task: Task) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// What failed is told already, and the count must be the last line.
-fn verdict(is_green: bool) -> ExitCode {
+/// Returns the exit code without printing anything: failures are already reported, and the totals must be the last line.
+/*>>exit_code*/ fn verdict(is_green: bool) -> ExitCode {
     if is_green { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// What is compared runs in one go, so that the ratio means something.
+/// Runs the benchmarks. Those that are compared run in one invocation, so that their ratio is meaningful.
 fn bench(root: &Path, only: Option<Part>) -> Result<()> {
     let wanted = |part: Part| only.is_none_or(|only| only == part);
     let benches = ["events", "exact", "hour"].iter().flat_map(|name| ["--bench", name]);

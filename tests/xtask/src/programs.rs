@@ -1,7 +1,6 @@
 //! The calls of cargo that compile the site: its programs to wasm, and natively the tools that write it.
 //!
-//! Cargo compiles a crate again for each set of features, and that set follows from the packages that a call names. So all calls
-//! for one host name the same packages, and choose by target.
+//! Cargo recompiles a crate for each set of features, and that set depends on the packages that a call names. So all calls for one platform name the same packages, and select what to build with `--bin` or `--lib`.
 
 use std::{
     fs,
@@ -17,7 +16,7 @@ use crate::{
     tools::{WASM, cargo_home},
 };
 
-/// How much care a build takes.
+/// The optimisation level of a build.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Profile {
     /// Small and fast, what readers get.
@@ -33,7 +32,7 @@ pub enum Program {
     Page,
     /// The laboratory's page.
     Lab,
-    /// The background workers of both.
+    /// The web workers of the playground and the laboratory.
     Engine,
     /// The interpreter of scripted policies.
     Interpreter,
@@ -46,11 +45,11 @@ pub enum Program {
 }
 
 impl Program {
-    /// All of them.
+    /// All wasm programs.
     pub const ALL: [Self; 7] =
         [Self::Page, Self::Lab, Self::Engine, Self::Interpreter, Self::Codecs, Self::Unpacker, Self::Module];
 
-    /// Its package.
+    /// Returns the name of the program's cargo package.
     pub fn package(self) -> &'static str {
         match self {
             Self::Page => "switchyard-web",
@@ -63,7 +62,7 @@ impl Program {
         }
     }
 
-    /// What the linker made of it.
+    /// Returns the path of the `.wasm` file that the linker produces.
     pub fn linked(self, root: &Path, profile: Profile) -> PathBuf {
         let name = if self.is_binary() { self.package().to_owned() } else { self.package().replace('-', "_") };
         target(root).join(WASM).join(self.cargo_profile(profile)).join(format!("{name}.wasm"))
@@ -82,23 +81,23 @@ impl Program {
     }
 }
 
-/// How the file of the interpreter of scripted policies ends. It begins as the files of the program that loads it.
-pub const SCRIPT: &str = "_script.wasm";
+/// File name suffix of the interpreter of scripted policies. The prefix is that of the program that loads it.
+/*>>INTERPRETER_SUFFIX*/ pub const SCRIPT: &str = "_script.wasm";
 
 /// The profiles in `Cargo.toml`.
 const DEV: &str = "wasm-dev";
 const SMALL: &str = "wasm-release";
 const FAST: &str = "wasm-fast";
 
-/// What stands between flags in `CARGO_ENCODED_RUSTFLAGS`: paths may have spaces.
+/// The separator of flags in `CARGO_ENCODED_RUSTFLAGS`, which allows paths with spaces.
 const SEPARATOR: &str = "\u{1f}";
 
 /// Compiles programs to wasm.
 ///
 /// # Errors
-/// When they do not compile.
+/// Returns an error if a program does not compile.
 pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()> {
-    for (name, what) in [(DEV, "quickly"), (SMALL, "for size"), (FAST, "for speed")] {
+    for (name, description) in [(DEV, "quickly"), (SMALL, "for size"), (FAST, "for speed")] {
         let programs: Vec<_> = programs.iter().filter(|program| program.cargo_profile(profile) == name).collect();
         if programs.is_empty() {
             continue;
@@ -113,15 +112,15 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
         } else {
             command.args(["--target", WASM, "--profile", name]);
             command.args(programs.iter().flat_map(|program| ["--package", program.package()]));
-            // With a target given, cargo uses the flags for the wasm alone.
+            // Because `--target` is given, cargo applies the flags only to the wasm code.
             command.env("CARGO_ENCODED_RUSTFLAGS", published_flags(root, (name == FAST).then_some("--cfg=fast_wasm"))?);
         }
-        step(&format!("compiling to wasm, {what}: some minutes the first time"), || run(&mut command))?;
+        step(&format!("compiling to wasm, {description}: some minutes the first time"), || run(&mut command))?;
     }
     Ok(())
 }
 
-/// The arguments that choose the one wasm compilation of `serve` and `test`.
+/// Returns the cargo arguments of the wasm build that `serve` and `test` share.
 pub fn dev_wasm() -> Vec<&'static str> {
     let packages = Program::ALL.map(Program::package).into_iter().chain(["switchyard-tests"]);
     // The only default feature is that of the end-to-end tests.
@@ -132,39 +131,38 @@ pub fn dev_wasm() -> Vec<&'static str> {
 /// Compiles a native program of the workspace as `cargo test` does, and returns its path.
 ///
 /// # Errors
-/// When it does not compile.
+/// Returns an error if the program does not compile.
 pub fn tool(root: &Path, name: &str) -> Result<PathBuf> {
     let arguments = ["build", "--quiet", "--workspace", "--example", "dev-features", "--bin", name];
-    let what = format!("compiling {name}: some minutes the first time");
-    step(&what, || run(Command::new("cargo").current_dir(root).args(arguments)))?;
+    let description = format!("compiling {name}: some minutes the first time");
+    step(&description, || run(Command::new("cargo").current_dir(root).args(arguments)))?;
     Ok(target(root).join("debug").join(format!("{name}{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// Where cargo leaves what it builds.
+/// Returns cargo's target directory.
 pub fn target(root: &Path) -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from)
 }
 
-/// Folders of this machine that panics would name, each with what they name instead.
-pub fn renamed(root: &Path) -> Result<Vec<(String, &'static str)>> {
+/// Returns the local folders that would appear in panic messages, each with its replacement.
+/*>>path_remappings*/ pub fn renamed(root: &Path) -> Result<Vec<(String, &'static str)>> {
     let cargo_home = cargo_home()?;
     let mut folders = vec![(root.to_owned(), "switchyard"), (cargo_home.clone(), "cargo")];
-    // The last one that fits counts, and the registry's folder has a long name.
+    // The last matching prefix wins, so the registry's long folder names come last.
     for registry in fs::read_dir(cargo_home.join("registry/src")).into_iter().flatten() {
         folders.push((registry?.path(), "crates"));
     }
     Ok(folders.into_iter().map(|(folder, name)| (folder.to_string_lossy().into_owned(), name)).collect())
 }
 
-/// For `CARGO_ENCODED_RUSTFLAGS`: the flags that are set already, those that keep this machine's folders out of a program, and
-/// one more.
+/// Returns `CARGO_ENCODED_RUSTFLAGS` for a published build: the flags that are already set, those that remap local paths, and `extra`.
 pub fn published_flags(root: &Path, extra: Option<&str>) -> Result<String> {
-    let set = std::env::var("CARGO_ENCODED_RUSTFLAGS").or_else(|_| {
+    let existing = std::env::var("CARGO_ENCODED_RUSTFLAGS").or_else(|_| {
         let spaced = std::env::var("RUSTFLAGS").unwrap_or_default();
         Ok::<_, anyhow::Error>(spaced.split_whitespace().collect::<Vec<_>>().join(SEPARATOR))
     })?;
-    let renamed = renamed(root)?.into_iter().map(|(folder, name)| format!("--remap-path-prefix={folder}={name}"));
-    let all: Vec<_> =
-        (!set.is_empty()).then_some(set).into_iter().chain(renamed).chain(extra.map(str::to_owned)).collect();
-    Ok(all.join(SEPARATOR))
+    let remappings = renamed(root)?.into_iter().map(|(folder, name)| format!("--remap-path-prefix={folder}={name}"));
+    let flags: Vec<_> =
+        (!existing.is_empty()).then_some(existing).into_iter().chain(remappings).chain(extra.map(str::to_owned)).collect();
+    Ok(flags.join(SEPARATOR))
 }

@@ -1,4 +1,4 @@
-//! The end of a run of checks: the time of each step, the slowest tests, what was skipped, what failed, and last the count.
+//! The final report of a run of checks: the time of each step, the slowest tests, the skipped and failed checks, and the totals.
 
 use std::{
     cmp::Reverse,
@@ -13,33 +13,32 @@ use crate::{
     summary::Summary,
 };
 
-/// How many of the slowest tests are named.
+/// Number of slowest tests to list.
 const SLOWEST: usize = 20;
-/// How the line of a test ends that is marked `#[ignore = "with --all"]`.
+/// Suffix of the output line of a test that is marked `#[ignore = "with --all"]`.
 const DEFERRED: &str = " ... ignored, with --all";
 
-/// What a run has come to so far.
+/// The results of a run so far.
 pub struct Report {
     start: Instant,
     counts: Summary,
-    /// Tests that are left to `--all`. Invariant: the runner counts them as skipped, so `deferred <= counts.skipped` after
-    /// its closing line.
+    /// Number of tests that run only with `--all`. Invariant: the runner counts them as skipped, so `deferred <= counts.skipped` after its closing line.
     deferred: usize,
     times: Vec<(Duration, String)>,
-    /// `NAME: PROGRAM is missing`.
+    /// The skipped checks, each as `NAME: PROGRAM is missing`.
     skipped: BTreeSet<String>,
-    /// Titles of steps.
+    /// Titles of the failed steps.
     failures: Vec<String>,
 }
 
 impl Report {
-    /// Of a run that begins now.
+    /// Creates an empty report for a run that begins now.
     pub fn begin() -> Self {
         let (times, skipped, failures) = Default::default();
         Self { start: Instant::now(), counts: Summary::default(), deferred: 0, times, skipped, failures }
     }
 
-    /// Takes a line of a test runner's standard output.
+    /// Processes a line of a test runner's standard output.
     pub fn read(&mut self, line: &str, stopwatch: &mut Stopwatch) {
         self.counts += Summary::of_line(line).unwrap_or_default();
         self.deferred += usize::from(line.ends_with(DEFERRED));
@@ -52,7 +51,7 @@ impl Report {
         self.skipped.insert(line);
     }
 
-    /// Notes tests that said that they were skipped, once or more often, and that their runner counted as passed.
+    /// Recounts as skipped the tests that printed one or more skip messages and that their runner counted as passed.
     pub fn skip_passed(&mut self, lines: Vec<String>) {
         let tests = lines.iter().map(|line| title(line)).collect::<BTreeSet<_>>().len();
         self.counts.passed = self.counts.passed.saturating_sub(tests);
@@ -61,23 +60,23 @@ impl Report {
     }
 
     /// Notes a step that failed without naming a test, such as one that does not compile: it counts as one failure.
-    pub fn fail(&mut self, what: &str, error: &anyhow::Error) {
+    pub fn fail(&mut self, description: &str, error: &anyhow::Error) {
         self.counts.failed += 1;
-        self.name_failure(what, error);
+        self.name_failure(description, error);
     }
 
     /// Notes a step whose failed tests are counted already.
-    pub fn name_failure(&mut self, what: &str, error: &anyhow::Error) {
+    pub fn name_failure(&mut self, description: &str, error: &anyhow::Error) {
         println!("{error:#}");
-        self.failures.push(title(what).to_owned());
+        self.failures.push(title(description).to_owned());
     }
 
-    /// The failures counted so far.
+    /// Returns the number of failures so far.
     pub fn failed(&self) -> usize {
         self.counts.failed
     }
 
-    /// True when no step failed.
+    /// Returns whether no step failed.
     pub fn is_green(&self) -> bool {
         self.failures.is_empty()
     }
@@ -122,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tests_that_are_left_to_all_are_not_counted_as_skipped() {
+    fn tests_deferred_to_the_all_flag_are_not_counted_as_skipped() {
         let mut report = Report::begin();
         let mut stopwatch = Stopwatch::new(2);
         let lines = ["running 2 tests", "test a ... ignored, with --all", "test b ... ok"];

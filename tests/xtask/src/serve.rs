@@ -1,5 +1,4 @@
-//! `cargo xtask serve`: the playground's page is there first, and the whole site takes its place when it is
-//! made. Until then the server says of missing pages that they come, and `serve/coming.js` says it on the playground.
+//! `cargo xtask serve`: serves the playground's page first, and the whole site once it is built. Until then the server shows a placeholder for missing pages, and `serve/coming.js` shows a notice on the playground.
 
 use std::{
     fs,
@@ -18,52 +17,51 @@ use crate::{
     sources,
 };
 
-/// What tells the playground's readers how far the site is.
+/// The script that shows the build's progress on the playground.
 const SCRIPT: &str = include_str!("serve/coming.js");
-/// How often sources are looked at for changes.
-const PAUSE: Duration = Duration::from_millis(500);
+/// The interval at which the sources are checked for changes.
+/*>>POLL_INTERVAL*/ const PAUSE: Duration = Duration::from_millis(500);
 
-/// Serves the site on this machine until the program is ended. With `watch`, each change of the sources makes the playground
-/// anew, and the rest of the site is left out.
+/// Serves the site locally until the process is ended. With `watch`, each change of the sources rebuilds the playground, and the rest of the site is not built.
 ///
 /// # Errors
-/// When the port is taken, or the playground cannot be made.
+/// Returns an error if the port is taken or the playground cannot be built.
 pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     let dist = dist(root);
-    // Asked first, so that a busy port is known before a long build.
+    // Start the server first, so that a busy port is reported before a long build.
     let server = Server::start(&dist, port)?;
     let address = server.address();
-    let state = sources::state(root, sources::SITE)?;
+    let source_hash = sources::state(root, sources::SITE)?;
     let built_from = fs::read_to_string(sources::stamp(root)).unwrap_or_default();
-    if !watch && built_from == state && dist.join("index.html").is_file() {
+    if !watch && built_from == source_hash && dist.join("index.html").is_file() {
         println!("\nSwitchyard is at {address} (Ctrl-C stops it)");
         show(&address, open);
         park();
     }
-    let coming = Coming { file: dist.join(COMING), watch };
+    let status = Coming { file: dist.join(COMING), watch };
     if dist.exists() {
         fs::remove_dir_all(&dist)?;
     }
     fs::create_dir_all(&dist)?;
-    coming.tell(0, true)?;
+    status.tell(0, true)?;
     write_playground(root, Site::write_page)?;
-    coming.tell(1, true)?;
+    status.tell(1, true)?;
     println!("\nThe playground is at {address}play/ (Ctrl-C stops it)");
     show(&format!("{address}play/"), open);
     if watch {
         println!(
             "It is made anew when something in core, web or static changes. Without --debug, the whole site is made."
         );
-        follow(root, &coming);
+        follow(root, &status);
     }
     println!("Next come its worker and its interpreter, the lessons, the laboratory and the ES module.");
     match site::build(root, Profile::Dev) {
         Ok(()) => {
-            coming.tell(2, false)?;
+            status.tell(2, false)?;
             println!("\nAll of Switchyard is at {address} (Ctrl-C stops it)");
         }
         Err(error) => {
-            coming.tell(1, false)?;
+            status.tell(1, false)?;
             println!("\nerror: {error:#}\nWhat was made before stays at {address}play/ (Ctrl-C stops it)");
         }
     }
@@ -82,7 +80,7 @@ fn show(address: &str, open: bool) {
     }
 }
 
-/// Makes the playground by `write`, beside what is served.
+/// Builds the playground with `write` in a separate folder, then publishes it to the served one.
 fn write_playground(root: &Path, write: fn(&Site) -> Result<()>) -> Result<()> {
     let folder = root.join("target/site");
     write(&Site::begin(root, &folder, Profile::Dev)?)?;
@@ -93,31 +91,31 @@ fn write_playground(root: &Path, write: fn(&Site) -> Result<()>) -> Result<()> {
     publish(&folder, &dist(root))
 }
 
-/// Makes all programs, and again after each change.
-fn follow(root: &Path, coming: &Coming) -> ! {
+/// Builds all programs, and rebuilds them after each change of the sources.
+/*>>watch_and_rebuild*/ fn follow(root: &Path, status: &Coming) -> ! {
     let mut version = 1;
-    let mut seen = String::new();
+    let mut last_hash = String::new();
     loop {
         thread::sleep(PAUSE);
-        // A file may go in the middle of a look: the next one tells.
-        let Some(now) = sources::state(root, sources::SITE).ok().filter(|now| *now != seen) else { continue };
+        // A file may be deleted during a scan. The next scan then picks up the change.
+        let Some(hash) = sources::state(root, sources::SITE).ok().filter(|hash| *hash != last_hash) else { continue };
         version += 1;
-        seen = now;
-        if let Err(error) = write_playground(root, Site::write_programs).and_then(|()| coming.tell(version, false)) {
+        last_hash = hash;
+        if let Err(error) = write_playground(root, Site::write_programs).and_then(|()| status.tell(version, false)) {
             println!("{error:#}");
         }
     }
 }
 
-/// The file that tells the playground and the server what is coming.
-struct Coming {
+/// The file that reports the build's progress to the playground and the server.
+/*>>BuildStatus*/ struct Coming {
     file: PathBuf,
     watch: bool,
 }
 
 impl Coming {
-    /// `version` counts how often the playground was made; `more` says that there will be more pages.
-    fn tell(&self, version: u32, more: bool) -> Result<()> {
-        Ok(fs::write(&self.file, json!({ "version": version, "more": more, "watch": self.watch }).to_string())?)
+    /// Writes the status. `version` counts the builds of the playground, and `has_more_pages` is whether pages are still being built.
+    /*>>write*/ fn tell(&self, version: u32, has_more_pages: bool) -> Result<()> {
+        Ok(fs::write(&self.file, json!({ "version": version, "more": has_more_pages, "watch": self.watch }).to_string())?)
     }
 }

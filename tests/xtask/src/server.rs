@@ -1,4 +1,4 @@
-//! The server of `switchyard serve` in the 3 manners that development and the end-to-end tests need.
+//! The server of `switchyard serve` in the 3 modes that development and the end-to-end tests need.
 
 mod cable;
 
@@ -10,64 +10,64 @@ pub use switchyard_serve::{SITE_HEADERS, listen};
 
 use cable::Cable;
 
-/// The file that says what pages are still being made; [`crate::serve`] writes it.
-pub const COMING: &str = "coming.json";
-/// What is shown in the place of such a page until it is there.
-const WAIT: &str = include_str!("server/coming.html");
+/// The file that records whether pages are still being built; [`crate::serve`] writes it.
+/*>>BUILD_STATUS_FILE*/ pub const COMING: &str = "coming.json";
+/// The page shown in place of one that is still being built.
+/*>>PLACEHOLDER_PAGE*/ const WAIT: &str = include_str!("server/coming.html");
 
 /// A running server of a folder. It stops when it is dropped.
 pub struct Server {
-    /// Before the servers that play a host, which tests take off the network.
-    cable: Option<Cable>,
+    /// A relay in front of a server that imitates a static host, so that tests can take it offline.
+    /*>>relay*/ cable: Option<Cable>,
     http: switchyard_serve::Server,
 }
 
 impl Server {
-    /// Serves `folder` on 127.0.0.1, and lets browsers keep nothing of it. Port 0 means any free one.
+    /// Serves `folder` on 127.0.0.1 with browser caching disabled. Port 0 means any free one.
     ///
     /// # Errors
-    /// When the port is taken.
+    /// Returns an error if the port is taken.
     pub fn start(folder: &Path, port: u16) -> Result<Self> {
         Self::with(folder, port, file_or_wait)
     }
 
-    /// The same as a static host does it: with the site's own service worker, which keeps the site in the browser.
+    /// Serves `folder` as a static host does, with the site's own service worker, which caches the site in the browser.
     ///
     /// # Errors
-    /// When the port is taken.
-    pub fn hosting(folder: &Path, port: u16) -> Result<Self> {
+    /// Returns an error if the port is taken.
+    /*>>static_host*/ pub fn hosting(folder: &Path, port: u16) -> Result<Self> {
         Self::with(folder, 0, site_file)?.behind_cable(port)
     }
 
-    /// The same as Netlify and Cloudflare Pages do it, which redirect to addresses without `index.html` and `.html`.
+    /// Serves `folder` as Netlify and Cloudflare Pages do, which redirect to URLs without `index.html` and `.html`.
     ///
     /// # Errors
-    /// When the port is taken.
-    pub fn shortening(folder: &Path, port: u16) -> Result<Self> {
+    /// Returns an error if the port is taken.
+    /*>>with_clean_urls*/ pub fn shortening(folder: &Path, port: u16) -> Result<Self> {
         Self::with(folder, 0, file_by_short_address)?.behind_cable(port)
     }
 
-    /// The address of the site.
+    /// Returns the URL of the site.
     pub fn address(&self) -> String {
-        format!("http://127.0.0.1:{}/", self.cable.as_ref().map_or(self.http.port(), |cable| cable.port))
+        format!("http://127.0.0.1:{}/", self.cable.as_ref().map_or(self.http.port(), |relay| relay.port))
     }
 
-    fn with(folder: &Path, port: u16, answer: fn(&Path, &Target) -> Reply) -> Result<Self> {
+    /*>>with_handler*/ fn with(folder: &Path, port: u16, handler: fn(&Path, &Target) -> Reply) -> Result<Self> {
         let folder = folder.to_owned();
-        let http = switchyard_serve::Server::start(listen(port)?, move |target| answer(&folder, target))?;
+        let http = switchyard_serve::Server::start(listen(port)?, move |target| handler(&folder, target))?;
         Ok(Self { cable: None, http })
     }
 
-    fn behind_cable(self, port: u16) -> Result<Self> {
+    /*>>behind_relay*/ fn behind_cable(self, port: u16) -> Result<Self> {
         Ok(Self { cable: Some(Cable::lay(port, self.http.port())?), ..self })
     }
 }
 
-fn file_or_wait(folder: &Path, target: &Target) -> Reply {
+/*>>file_or_placeholder*/ fn file_or_wait(folder: &Path, target: &Target) -> Reply {
     let reply = uncached_site_file(folder, target);
-    let is_page = Path::new(target.path).extension().is_none_or(|ending| ending == "html");
-    let more = || fs::read_to_string(folder.join(COMING)).is_ok_and(|told| told.contains("\"more\":true"));
-    if reply.is_missing() && is_page && more() { Reply::text("coming.html", WAIT).with_status(503) } else { reply }
+    let is_page = Path::new(target.path).extension().is_none_or(|extension| extension == "html");
+    let has_more_pages = || fs::read_to_string(folder.join(COMING)).is_ok_and(|status| status.contains("\"more\":true"));
+    if reply.is_missing() && is_page && has_more_pages() { Reply::text("coming.html", WAIT).with_status(503) } else { reply }
 }
 
 fn file_by_short_address(folder: &Path, target: &Target) -> Reply {
@@ -79,7 +79,7 @@ fn file_by_short_address(folder: &Path, target: &Target) -> Reply {
     }
 }
 
-/// The shorter address of a page, where there is one.
+/// Returns `url` without `index.html` or `.html`, or `None` if its path ends in neither.
 fn shortened(url: &str) -> Option<String> {
     let (path, rest) = url.split_at(url.find('?').unwrap_or(url.len()));
     let short = path.strip_suffix("index.html").or_else(|| path.strip_suffix(".html"))?;
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn some_hosts_have_shorter_addresses() {
+    fn shortened_strips_html_suffixes() {
         assert_eq!(shortened("/play/index.html?x=1").as_deref(), Some("/play/?x=1"));
         assert_eq!(shortened("/learn/en/queues.html").as_deref(), Some("/learn/en/queues"));
         assert_eq!(shortened("/play/"), None);

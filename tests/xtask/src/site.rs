@@ -1,4 +1,4 @@
-//! The whole static site, part after part: the programs, the books, and what needs both.
+//! Builds the static site in stages: the wasm programs, the books (lessons and manual), and the files that depend on both.
 
 use std::{
     fs,
@@ -17,7 +17,7 @@ use crate::{
     tools,
 };
 
-/// Where the site is built.
+/// Returns the folder of the built site.
 pub fn dist(root: &Path) -> PathBuf {
     root.join("dist")
 }
@@ -25,11 +25,11 @@ pub fn dist(root: &Path) -> PathBuf {
 /// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and a build removes it.
 pub const SHOTS: &str = "shots";
 
-/// The most that the page at this path of the site may weigh in gzip, with its styles and the scripts that it waits for.
+/// Returns the maximum gzipped size in bytes of the page at `path`, including its styles and blocking scripts.
 pub fn first_paint_budget(path: &str) -> usize {
     match path {
         _ if path.ends_with("print.html") => 420_000,
-        // A lesson has 2 stills for each value of a knob.
+        // A lesson embeds 2 still images for each value of an adjustable parameter.
         _ if path.contains("learn/") => 100_000,
         _ => 60_000,
     }
@@ -39,7 +39,7 @@ pub fn first_paint_budget(path: &str) -> usize {
 const BUNDLER: &str = "switchyard-bundle";
 const GENERATOR: &str = "switchyard-site";
 
-/// A site in the making.
+/// A site that is being built.
 pub struct Site {
     root: PathBuf,
     folder: PathBuf,
@@ -47,10 +47,10 @@ pub struct Site {
 }
 
 impl Site {
-    /// Begins in an empty folder.
+    /// Starts a build in `folder`, which is emptied first.
     ///
     /// # Errors
-    /// When there is no way to compile to wasm, or what is in the folder cannot be removed.
+    /// Returns an error if the wasm target is unavailable or the folder cannot be emptied.
     pub fn begin(root: &Path, folder: &Path, profile: Profile) -> Result<Self> {
         tools::add_wasm_target(root)?;
         forget(root)?;
@@ -64,7 +64,7 @@ impl Site {
     /// Writes the playground's page, without its worker and its interpreter.
     ///
     /// # Errors
-    /// When the program does not compile.
+    /// Returns an error if the program does not compile.
     pub fn write_page(&self) -> Result<()> {
         let bundler = self.beside_wasm(&[Program::Page], || tool(&self.root, BUNDLER))?;
         self.bundle(&bundler, "page")
@@ -73,16 +73,16 @@ impl Site {
     /// Writes all programs with their pages.
     ///
     /// # Errors
-    /// When one does not compile.
+    /// Returns an error if a program does not compile.
     pub fn write_programs(&self) -> Result<()> {
         let bundler = self.beside_wasm(&Program::ALL, || tool(&self.root, BUNDLER))?;
         self.bundle(&bundler, "programs")
     }
 
-    /// Writes the programs, the books, and what is made of the finished pages.
+    /// Writes the programs, the books, and the files derived from the finished pages.
     ///
     /// # Errors
-    /// When a program does not compile, or a sentence of the books is not true.
+    /// Returns an error if a program does not compile or a checked claim in the books is false.
     pub fn write_all(&self) -> Result<()> {
         let bundler = self.beside_wasm(&Program::ALL, || {
             let bundler = tool(&self.root, BUNDLER)?;
@@ -93,12 +93,12 @@ impl Site {
         self.bundle(&bundler, "site")
     }
 
-    /// Native work and the compilation to wasm each leave a core idle at times, so they run side by side.
-    fn beside_wasm<T>(&self, programs: &[Program], native: impl FnOnce() -> Result<T>) -> Result<T> {
+    /// Runs `native` while compiling `programs` to wasm, since each alone leaves a core idle at times.
+    /*>>while_compiling_wasm*/ fn beside_wasm<T>(&self, programs: &[Program], native: impl FnOnce() -> Result<T>) -> Result<T> {
         thread::scope(|threads| {
             let wasm = threads.spawn(|| compile(&self.root, self.profile, programs));
-            let made = native();
-            wasm.join().expect("a call of cargo ends without a panic").and(made)
+            let result = native();
+            wasm.join().expect("a call of cargo ends without a panic").and(result)
         })
     }
 
@@ -108,49 +108,48 @@ impl Site {
     }
 }
 
-/// Leaves the whole site in `dist/`. It is made elsewhere, so that a server of `dist/` has a whole site at every moment.
+/// Builds the whole site into `dist/`. It is assembled elsewhere first, so that a server of `dist/` always has a complete site.
 ///
 /// # Errors
-/// When a part of it cannot be made.
+/// Returns an error if a part of the site cannot be built.
 pub fn build(root: &Path, profile: Profile) -> Result<()> {
-    let state = sources::state(root, sources::SITE)?;
+    let source_hash = sources::state(root, sources::SITE)?;
     let site = Site::begin(root, &root.join("target/build"), profile)?;
     site.write_all()?;
     publish(&site.folder, &dist(root))?;
     remove_others(&site.folder, &dist(root))?;
-    Ok(fs::write(sources::stamp(root), state)?)
+    Ok(fs::write(sources::stamp(root), source_hash)?)
 }
 
-/// Copies what is new or different, each file at once: a browser gets the old one or the new one, and no half. Pages come last,
-/// after the files that they name.
+/// Copies new and changed files, each atomically, so that a browser never gets a partial file. Pages are copied last, after the files that they refer to.
 ///
 /// # Errors
-/// When a file cannot be read or written.
+/// Returns an error if a file cannot be read or written.
 pub fn publish(from: &Path, to: &Path) -> Result<()> {
     let mut files = files(from)?;
-    files.sort_by_key(|file| file.extension().is_some_and(|ending| ending == "html"));
+    files.sort_by_key(|file| file.extension().is_some_and(|extension| extension == "html"));
     for file in files {
-        let place = to.join(file.strip_prefix(from)?);
+        let destination = to.join(file.strip_prefix(from)?);
         let content = fs::read(&file)?;
-        if fs::read(&place).is_ok_and(|there| there == content) {
+        if fs::read(&destination).is_ok_and(|existing| existing == content) {
             continue;
         }
-        fs::create_dir_all(place.parent().context("a file is in a folder")?)?;
-        let partial = place.with_extension("partial");
+        fs::create_dir_all(destination.parent().context("a file is in a folder")?)?;
+        let partial = destination.with_extension("partial");
         fs::write(&partial, content)?;
-        fs::rename(partial, &place).with_context(|| format!("cannot write {}", place.display()))?;
+        fs::rename(partial, &destination).with_context(|| format!("cannot write {}", destination.display()))?;
     }
     Ok(())
 }
 
-/// Removes from `folder` what `model` does not have.
-fn remove_others(model: &Path, folder: &Path) -> Result<()> {
+/// Removes the files and folders in `folder` that `reference` lacks.
+fn remove_others(reference: &Path, folder: &Path) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let path = entry.path();
-        let twin = model.join(entry.file_name());
-        match (entry.file_type()?.is_dir(), twin.exists()) {
-            (true, true) => remove_others(&twin, &path)?,
+        let counterpart = reference.join(entry.file_name());
+        match (entry.file_type()?.is_dir(), counterpart.exists()) {
+            (true, true) => remove_others(&counterpart, &path)?,
             (true, false) => fs::remove_dir_all(path)?,
             (false, true) => {}
             (false, false) => fs::remove_file(path)?,
@@ -159,16 +158,16 @@ fn remove_others(model: &Path, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// What is in `dist/` will be something else than it was.
-fn forget(root: &Path) -> Result<()> {
+/// Removes the source hash of `dist/`, whose contents are about to change.
+/*>>remove_stamp*/ fn forget(root: &Path) -> Result<()> {
     let stamp = sources::stamp(root);
     if stamp.exists() { Ok(fs::remove_file(stamp)?) } else { Ok(()) }
 }
 
-/// Leaves only the ES module, in `dist/module/`.
+/// Builds only the ES module, into `dist/module/`.
 ///
 /// # Errors
-/// When it does not compile.
+/// Returns an error if the module does not compile.
 pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     tools::add_wasm_target(root)?;
     forget(root)?;
@@ -179,20 +178,20 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     Ok(())
 }
 
-/// Leaves the interpreter of scripted policies in a playground that trunk builds.
+/// Adds the interpreter of scripted policies to a playground that trunk builds.
 ///
 /// # Errors
-/// When it does not compile.
+/// Returns an error if the interpreter does not compile.
 pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
     compile(root, Profile::Release, &[Program::Interpreter])?;
     let name = format!("{}{SCRIPT}", Program::Engine.package());
     Ok(fs::copy(Program::Interpreter.linked(root, Profile::Release), folder.join(name)).map(drop)?)
 }
 
-/// Prints what a reader of the published site has to fetch.
+/// Prints the download sizes of the published site.
 ///
 /// # Errors
-/// When something is over its budget.
+/// Returns an error if a size exceeds its budget.
 pub fn report(root: &Path) -> Result<()> {
     run(Command::new(tool(root, BUNDLER)?).args(["sizes", "release"]).arg(dist(root)))
 }
@@ -202,7 +201,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_new_site_takes_the_place_of_the_old_one_file_by_file() -> Result<()> {
+    fn publish_replaces_the_old_site_file_by_file() -> Result<()> {
         let root = std::env::temp_dir().join(format!("switchyard-publish-{}", std::process::id()));
         let new = root.join("new");
         let old = root.join("old");

@@ -9,21 +9,21 @@ use anyhow::Result;
 
 use crate::files::hash;
 
-/// What the site is made of: whole folders, so that a new crate in one is watched too.
+/// The site's source paths. They include whole folders, so that a new crate in one is watched too.
 pub const SITE: &[&str] =
     &["Cargo.lock", "Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "core", "static", "tests/xtask/src", "web"];
 
 /// The folders of a crate that go into no program.
 const UNBUILT: [&str; 4] = ["benches", "peers", "target", "tests"];
 
-/// A hash of the files in these places.
+/// Returns a hash of the names and contents of the files at or below `paths`.
 ///
 /// # Errors
-/// When one cannot be read.
-pub fn state(root: &Path, places: &[&str]) -> Result<String> {
+/// Returns an error if a file cannot be read.
+/*>>source_hash*/ pub fn state(root: &Path, paths: &[&str]) -> Result<String> {
     let mut contents = Vec::new();
-    for place in places {
-        let path = root.join(place);
+    for relative_path in paths {
+        let path = root.join(relative_path);
         for file in files(path)? {
             contents.push(file.strip_prefix(root)?.to_string_lossy().into_owned().into_bytes());
             contents.push(fs::read(file)?);
@@ -32,7 +32,7 @@ pub fn state(root: &Path, places: &[&str]) -> Result<String> {
     Ok(hash(&contents.iter().map(Vec::as_slice).collect::<Vec<_>>()))
 }
 
-/// The sources at or below a path, in order. Links are not followed: those of the crates lead into `static`.
+/// Returns the source files at or below `path`, sorted. Symbolic links are skipped, since those of the crates lead into `static`.
 fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
     if !path.is_dir() {
         return Ok(vec![path]);
@@ -50,7 +50,7 @@ fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-/// The file that says of which sources the finished site in `dist/` is.
+/// Returns the path of the file that stores the source hash of the finished site in `dist/`.
 pub fn stamp(root: &Path) -> PathBuf {
     root.join("target/site-made-of")
 }
@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn another_content_or_name_is_another_state() -> Result<()> {
+    fn source_hash_changes_with_file_contents_and_names() -> Result<()> {
         let root = std::env::temp_dir().join(format!("switchyard-sources-{}", std::process::id()));
         fs::create_dir_all(root.join("a/b"))?;
         fs::write(root.join("a/b/c"), "1")?;

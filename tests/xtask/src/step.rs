@@ -17,38 +17,37 @@ use anyhow::{Context, Result, ensure};
 pub struct StepTiming {
     /// See [`title`].
     pub title: String,
-    /// When it began.
+    /// The time at which the step began.
     pub start: Instant,
-    /// Its wall-clock time.
+    /// The step's wall-clock duration.
     pub took: Duration,
 }
 
-/// Steps are taken on several threads, and deep within a build.
-static TAKEN: Mutex<Vec<StepTiming>> = Mutex::new(Vec::new());
+/// The timings of finished steps. The list is global because steps run on several threads and deep within a build.
+/*>>TIMINGS*/ static TAKEN: Mutex<Vec<StepTiming>> = Mutex::new(Vec::new());
 
-/// The steps of this process that have ended, in the order in which they began.
-pub fn taken() -> Vec<StepTiming> {
-    let mut taken = TAKEN.lock().expect("no holder panics").clone();
-    taken.sort_by_key(|step| step.start);
-    taken
+/// Returns the finished steps of this process, in the order in which they began.
+/*>>timings*/ pub fn taken() -> Vec<StepTiming> {
+    let mut timings = TAKEN.lock().expect("no holder panics").clone();
+    timings.sort_by_key(|step| step.start);
+    timings
 }
 
-/// Says what is about to happen, does it, and says how long it took. What follows a colon, such as how long it may take, is
-/// said only before.
-pub fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
-    println!("\n==> {what}");
+/// Prints `description`, runs `work`, and prints how long it took. Text after a colon, such as the expected duration, is printed only at the start.
+pub fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+    println!("\n==> {description}");
     let start = Instant::now();
     let outcome = work();
-    let ending = if outcome.is_ok() { "done in" } else { "failed after" };
+    let status = if outcome.is_ok() { "done in" } else { "failed after" };
     let took = start.elapsed();
-    println!("==> {ending} {}: {}", format_duration(took), title(what));
-    TAKEN.lock().expect("no holder panics").push(StepTiming { title: title(what).to_owned(), start, took });
+    println!("==> {status} {}: {}", format_duration(took), title(description));
+    TAKEN.lock().expect("no holder panics").push(StepTiming { title: title(description).to_owned(), start, took });
     outcome
 }
 
-/// The part of a step's words that names it.
-pub fn title(what: &str) -> &str {
-    what.split(": ").next().unwrap_or(what)
+/// Returns the part of a step's `description` before the first colon.
+pub fn title(description: &str) -> &str {
+    description.split(": ").next().unwrap_or(description)
 }
 
 /// Runs a program to its end; its output goes to the terminal.
@@ -58,7 +57,7 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs a program to its end, passing its standard output and error on line by line while two functions read along.
+/// Runs a program to its end, echoing each line of its standard output and error and passing it to `on_output` or `on_error`.
 pub fn run_watched(
     command: &mut Command,
     mut on_output: impl FnMut(&str),
@@ -88,32 +87,32 @@ pub fn run_watched(
     Ok(())
 }
 
-/// The lines of a stream, which need not be UTF-8.
+/// Returns the lines of a stream, which need not be UTF-8.
 fn lines(stream: impl Read) -> impl Iterator<Item = String> {
     let lines = BufReader::new(stream).split(b'\n').map_while(Result::ok);
     lines.map(|line| String::from_utf8_lossy(&line).trim_end().to_owned())
 }
 
-/// What a program prints, or nothing when it is missing or fails.
+/// Returns a program's standard output, or `None` if it is missing or fails.
 pub fn output_of(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<String> {
     let output = Command::new(program).args(arguments).stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// The first program of that name on PATH.
+/// Returns the first program called `name` on PATH.
 pub fn on_path(name: &str) -> Option<PathBuf> {
-    let endings: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
+    let extensions: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
     std::env::split_paths(&std::env::var_os("PATH")?)
-        .flat_map(|folder| endings.iter().map(move |ending| folder.join(format!("{name}{ending}"))))
+        .flat_map(|folder| extensions.iter().map(move |extension| folder.join(format!("{name}{extension}"))))
         .find(|file| file.is_file())
 }
 
-fn shown(command: &Command) -> String {
-    let words = std::iter::once(command.get_program()).chain(command.get_args());
-    words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
+/*>>command_line*/ fn shown(command: &Command) -> String {
+    let parts = std::iter::once(command.get_program()).chain(command.get_args());
+    parts.map(|part| part.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }
 
-/// A time as a person says it.
+/// Formats a duration for people, such as `1.2 s` or `4 min 07 s`.
 pub fn format_duration(time: Duration) -> String {
     match time.as_secs() {
         0..10 => format!("{:.1} s", time.as_secs_f64()),
@@ -127,7 +126,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_read_as_a_person_says_them() {
+    fn format_duration_uses_seconds_and_minutes() {
         let cases = [(1_240, "1.2 s"), (31_900, "31 s"), (247_000, "4 min 07 s")];
         for (milliseconds, expected) in cases {
             assert_eq!(format_duration(Duration::from_millis(milliseconds)), expected);

@@ -1,35 +1,34 @@
 //! The time of each test, which libtest reports on nightly toolchains only.
 //!
-//! It follows from when the results are printed. libtest starts tests in the order of their names, one for each thread, and the
-//! next whenever one ends: on `n` threads, test number `k ≥ n` starts with result number `k − n`.
+//! The times are inferred from when the results are printed. libtest starts tests in the order of their names, one for each thread, and the next whenever one ends: on `n` threads, test number `k ≥ n` starts with result number `k − n`.
 
 use std::{
     thread,
     time::{Duration, Instant},
 };
 
-/// How many tests libtest runs at once.
+/// Returns the number of tests that libtest runs at once.
 pub fn threads() -> usize {
-    let asked = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());
-    asked.unwrap_or_else(|| thread::available_parallelism().map_or(1, usize::from))
+    let configured = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());
+    configured.unwrap_or_else(|| thread::available_parallelism().map_or(1, usize::from))
 }
 
-/// Reads the output of test programs that run one after the other.
+/// A parser that infers test durations from the output of consecutive test programs.
 pub struct Stopwatch {
     threads: usize,
-    /// When the present program began its tests.
+    /// The time at which the current program began its tests.
     start: Instant,
-    /// Its tests in the order in which they ended.
+    /// The current program's tests with their end times, in the order in which they ended.
     ends: Vec<(String, Instant)>,
 }
 
 impl Stopwatch {
-    /// For programs that run so many tests at once.
+    /// Creates a stopwatch for programs that run `threads` tests at once.
     pub fn new(threads: usize) -> Self {
         Self { threads, start: Instant::now(), ends: Vec::new() }
     }
 
-    /// Takes a line that was printed at `now`. The closing line of a program gives the times of its tests.
+    /// Processes a line that was printed at `now`. Returns the durations of a program's tests at its closing line, and nothing otherwise.
     pub fn read(&mut self, line: &str, now: Instant) -> Vec<(Duration, String)> {
         if line.starts_with("running ") {
             self.start = now;

@@ -2,25 +2,25 @@
 
 use std::{fmt, ops::AddAssign};
 
-/// How many tests went which way.
+/// The numbers of tests by outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Summary {
-    /// Tests that ran and held.
+    /// Number of tests that passed.
     pub passed: usize,
-    /// Tests that ran and did not, and steps that failed without naming a test.
+    /// Number of tests that failed, plus steps that failed without naming a test.
     pub failed: usize,
-    /// Tests that did not run.
+    /// Number of tests that did not run.
     pub skipped: usize,
 }
 
 impl Summary {
-    /// Reads a runner's closing line: `test result: ok. 3 passed; 0 failed; 1 ignored; ...`. Other lines say nothing.
-    pub fn of_line(line: &str) -> Option<Self> {
+    /// Parses a runner's closing line: `test result: ok. 3 passed; 0 failed; 1 ignored; ...`. Returns `None` for other lines.
+    /*>>from_line*/ pub fn of_line(line: &str) -> Option<Self> {
         let counts = line.trim_start().strip_prefix("test result: ")?;
         let words: Vec<_> = counts.split([' ', ';', '.']).filter(|word| !word.is_empty()).collect();
         let count = |name: &str| {
-            let place = words.iter().position(|word| *word == name)?;
-            words[..place].last()?.parse().ok()
+            let index = words.iter().position(|word| *word == name)?;
+            words[..index].last()?.parse().ok()
         };
         Some(Self { passed: count("passed")?, failed: count("failed")?, skipped: count("ignored").unwrap_or(0) })
     }

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: the tests natively, the core's in wasm, and the paths of a reader through the site.
+//! `cargo xtask test`: runs the native tests, the core's tests in wasm, and the site's end-to-end tests.
 
 use std::{path::Path, process::Command, thread};
 
@@ -16,8 +16,8 @@ use crate::{
 };
 
 /// The tests that count instructions under Valgrind. They take a minute, and run only with the workspace.
-const COUNTED: &str = "growth::no_cost_bends_upwards";
-/// The long soak: how many seeds, of each protocol or of a soak that draws its own.
+/*>>INSTRUCTION_COUNT_TESTS*/ const COUNTED: &str = "growth::no_cost_bends_upwards";
+/// The long soak tests as `(number of seeds, name)`. `None` runs each protocol; a named soak draws its own.
 const SOAKS: [(&str, Option<&str>); 4] =
     [("20000", None), ("20000", Some("laws")), ("20000", Some("resilience")), ("3000", Some("progress"))];
 
@@ -40,10 +40,10 @@ pub enum Part {
     Soak,
 }
 
-/// What runs without `--all`.
-pub const USUAL: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
+/// The parts that run without `--all`.
+/*>>DEFAULT_PARTS*/ pub const USUAL: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
 
-/// Runs the tests of one crate, natively; true when all passed.
+/// Runs the tests of one crate natively. Returns whether all passed.
 pub fn one_crate(root: &Path, name: &str) -> bool {
     Checks::run(root, false, |checks| {
         let mut tests = checks.cargo(&[&["test", "--no-fail-fast"]]);
@@ -53,7 +53,7 @@ pub fn one_crate(root: &Path, name: &str) -> bool {
     })
 }
 
-/// Runs parts of the tests; true when all passed.
+/// Runs the given `parts` of the tests. Returns whether all passed.
 pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
     Checks::run(root, all, |checks| {
         let has = |part| parts.contains(&part);
@@ -62,13 +62,13 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
             tools::add_wasm_target(root)?;
             browser = checks.step("the browser", Browser::find_or_install);
         }
-        // Much of a site's build and of the tests keeps only one core busy. Tests in real time come afterwards, alone.
+        // The site's build and the tests often keep only one core busy, so they run in parallel. Real-time tests run alone afterwards.
         let profile = if all { Profile::Release } else { Profile::Dev };
         let has_site = has(Part::Site) && browser.is_some();
         let is_built = thread::scope(|threads| {
-            // An error of the compiler comes again when the site is built.
+            // The result can be ignored, because a compiler error recurs when the site is built.
             let wasm = has_site.then(|| threads.spawn(|| compile(root, profile, &Program::ALL)));
-            // Cargo would wait for its lock while the site's tools are compiled.
+            // Compile the native tests first, or cargo would wait for its lock while the site's tools are compiled.
             let compiles = !has(Part::Native) || compile_native(checks);
             let site = wasm.filter(|_| compiles).map(|wasm| {
                 threads.spawn(move || {
@@ -106,7 +106,7 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
     })
 }
 
-/// The command that runs the program for soaks, with more `options` for cargo; its arguments follow.
+/// Builds the command that runs the soak test program, with extra cargo `options`. The caller appends the program's arguments.
 pub fn soak(root: &Path, options: &[&str]) -> Command {
     let mut command = Command::new("cargo");
     command.current_dir(root).args(["run", "--release", "-q", "-p", "switchyard-tests", "--bin", "soak"]);
@@ -130,7 +130,7 @@ fn in_chrome(checks: &mut Checks, browser: &Browser) {
 }
 
 fn in_firefox(checks: &mut Checks) {
-    const WHAT: &str = "tests in wasm, in Firefox";
+    /*>>DESCRIPTION*/ const WHAT: &str = "tests in wasm, in Firefox";
     let Some(driver) = on_path("geckodriver") else { return checks.missing(WHAT, "geckodriver") };
     let root = checks.root;
     let Some(mut tests) = checks.step("the runner of tests in wasm", || hosts(root)) else { return };
@@ -138,22 +138,22 @@ fn in_firefox(checks: &mut Checks) {
     checks.tests(WHAT, tests, 1);
 }
 
-/// The tests that use the core as a library, and so share its compilation with the site.
-fn hosts(root: &Path) -> Result<Command> {
+/// Builds the command for the `hosts` tests in wasm. They use the core as a library, and so share its compilation with the site.
+/*>>hosts_test_command*/ fn hosts(root: &Path) -> Result<Command> {
     let mut tests = in_wasm(root)?;
     tests.args(dev_wasm()).args(["--test", "hosts"]);
     Ok(tests)
 }
 
-/// Those of each crate too, with the assertions of the profile `dev`.
-fn all_of_the_core(root: &Path) -> Result<Command> {
+/// Builds the command that also runs each crate's own tests in wasm, with the assertions of the profile `dev`.
+/*>>all_wasm_tests_command*/ fn all_of_the_core(root: &Path) -> Result<Command> {
     let mut tests = in_wasm(root)?;
     tests.args(["--target", tools::WASM, "--no-default-features", "--tests"]).env(crate::scope::ALL, "1");
     tests.args(Workspace::read(root)?.tested_in_wasm().flat_map(|name| ["-p", name]));
     Ok(tests)
 }
 
-fn in_wasm(root: &Path) -> Result<Command> {
+/*>>wasm_test_command*/ fn in_wasm(root: &Path) -> Result<Command> {
     let mut tests = Command::new("cargo");
     tests.current_dir(root).args(["test", "--no-fail-fast"]);
     tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tool(root, "switchyard-runner")?);
@@ -190,7 +190,7 @@ fn instructions(checks: &mut Checks) {
 
 fn long_soak(checks: &mut Checks) {
     for (seeds, name) in SOAKS {
-        // The features of `instructions`, so that the core is compiled once for both.
+        // Use the same features as `instructions`, so that the core is compiled once for both.
         let mut command = soak(checks.root, &["--features", "switchyard/cli"]);
         command.args(["0", seeds]).args(name);
         checks.check(&format!("soak, {seeds} seeds of {}", name.unwrap_or("each protocol")), command);

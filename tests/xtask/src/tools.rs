@@ -1,7 +1,6 @@
 //! External tools: the wasm target and `wasm-opt` for builds, and the checkers that tests run on the site.
 //!
-//! Only the wasm target is needed. What is missing is installed once under the cargo home, a folder for each version, so that a
-//! cache of the cargo home keeps it. When everything is there, nothing here touches the network.
+//! Only the wasm target is required. Missing tools are installed once under the cargo home, in a folder for each version, so that a cache of the cargo home keeps them. Once all are installed, this module does not use the network.
 
 use std::{
     fs,
@@ -17,28 +16,28 @@ use crate::{
     step::{on_path, output_of, run, step},
 };
 
-/// The tools in JavaScript, and their versions.
+/// The npm manifests that pin the JavaScript tools, as `(file name, contents)`.
 const NPM: [(&str, &str); 2] = [
     ("package.json", include_str!("../../package.json")),
     ("package-lock.json", include_str!("../../package-lock.json")),
 ];
 /// The TypeScript compiler, below [`node_modules`].
 pub const TYPESCRIPT: &str = "typescript/lib/tsc.js";
-/// `wasm-opt` from conda-forge: a native program, which is 4 times as fast as npm's.
+/// Version of conda-forge's Binaryen, whose native `wasm-opt` is 4 times as fast as npm's.
 const NATIVE_BINARYEN: &str = "121";
-/// The PyPI packages that lint the Python, and read its types.
+/// The PyPI packages that lint and type-check the Python code.
 const PYTHON_CHECKERS: [&str; 2] = ["ruff==0.17.8", "mypy==2.5.0"];
-/// What most generators in Python turn Markdown into pages with.
+/// Version of Python-Markdown, which most Python site generators use to render Markdown.
 const PYTHON_MARKDOWN: &str = "3.11.4";
-/// What makes the wheel.
+/// The PyPI package that builds the wheel.
 const MATURIN: &str = "maturin==1.17.2";
-/// What browsers run.
+/// The Rust target triple for browsers.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
 /// Makes sure that rustc compiles to wasm.
 ///
 /// # Errors
-/// When it does not, and there is no rustup to change that.
+/// Returns an error if the wasm target is missing and rustup cannot add it.
 pub fn add_wasm_target(root: &Path) -> Result<()> {
     let sysroot =
         output_of("rustc", &["--print", "sysroot"]).context("rustc does not run: install Rust with rustup")?;
@@ -53,11 +52,10 @@ pub fn add_wasm_target(root: &Path) -> Result<()> {
     })
 }
 
-/// The program that makes wasm smaller and faster; `None` where neither it, micromamba nor npm is there: the site works
-/// without, and is larger.
+/// Returns the path of `wasm-opt`, or `None` if it is not installed and neither micromamba nor npm can fetch it. The site works without it, but is larger.
 ///
 /// # Errors
-/// When there is no home folder to keep it in.
+/// Returns an error if there is no home folder to install it in.
 pub fn wasm_opt() -> Result<Option<PathBuf>> {
     if let Some(found) = on_path("wasm-opt") {
         return Ok(Some(found));
@@ -73,14 +71,14 @@ pub fn wasm_opt() -> Result<Option<PathBuf>> {
     Ok(found)
 }
 
-/// The packages of `tests/package.json`, which are fetched once; `None` without npm, or when they cannot be fetched.
+/// Returns the `node_modules` folder of `tests/package.json`, installing it on first use. Returns `None` if npm is missing or the installation fails.
 ///
 /// # Errors
-/// When there is no home folder to keep them in.
+/// Returns an error if there is no home folder to install the packages in.
 pub fn node_modules() -> Result<Option<PathBuf>> {
-    // Tests ask side by side.
+    // Tests call this function concurrently.
     static INSTALLING: Mutex<()> = Mutex::new(());
-    let _alone = INSTALLING.lock();
+    let _guard = INSTALLING.lock();
     let Some(npm) = on_path("npm") else { return Ok(None) };
     let home = tools_home()?.join(format!("npm-{}", hash(&NPM.map(|(_, content)| content.as_bytes()))));
     let modules = home.join("node_modules");
@@ -94,39 +92,39 @@ pub fn node_modules() -> Result<Option<PathBuf>> {
     Ok(fetch("the tools of tests/package.json", Command::new(npm).args(flags).current_dir(home)).then_some(modules))
 }
 
-/// A file or folder below [`node_modules`].
+/// Returns the path of a file or folder below [`node_modules`].
 ///
 /// # Errors
-/// As there.
+/// Returns an error if [`node_modules`] fails.
 pub fn node_file(path: &str) -> Result<Option<PathBuf>> {
     Ok(node_modules()?.map(|modules| modules.join(path)))
 }
 
-/// A folder for `PYTHONPATH` with Python-Markdown in it; `None` where there is no Python to run it, or no pip to get it with.
+/// Returns a folder for `PYTHONPATH` that contains Python-Markdown, or `None` without Python or pip.
 ///
 /// # Errors
-/// When there is no home folder to keep it in.
+/// Returns an error if there is no home folder to install it in.
 pub fn python_markdown() -> Result<Option<PathBuf>> {
     pip_packages(&[&format!("markdown=={PYTHON_MARKDOWN}")], "markdown")
 }
 
-/// The same with Ruff and mypy.
+/// Returns a folder for `PYTHONPATH` that contains Ruff and mypy, or `None` without Python or pip.
 ///
 /// # Errors
-/// When there is no home folder to keep them in.
+/// Returns an error if there is no home folder to install them in.
 pub fn python_checkers() -> Result<Option<PathBuf>> {
     pip_packages(&PYTHON_CHECKERS, "mypy")
 }
 
-/// The program that makes the wheel; `None` where there is no pip to get it with.
+/// Returns the path of maturin, which builds the wheel, or `None` if pip cannot fetch it.
 ///
 /// # Errors
-/// When there is no home folder to keep it in.
+/// Returns an error if there is no home folder to install it in.
 pub fn maturin() -> Result<Option<PathBuf>> {
     Ok(pip_packages(&[MATURIN], "maturin")?.map(|home| home.join("bin/maturin")))
 }
 
-/// A folder with PyPI packages that have `module`, which are fetched once; `None` without Python, or when they cannot be fetched.
+/// Returns a folder with the PyPI `packages`, installing them unless it already contains `module`. Returns `None` if Python is missing or the installation fails.
 fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
     let name = format!("python-{}", packages.join("-").replace("==", "-"));
     let home = tools_home()?.join(&name);
@@ -134,12 +132,12 @@ fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
         return Ok(None);
     }
     let flags = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile", "--target"];
-    let is_there =
+    let is_installed =
         home.join(module).is_dir() || fetch(&name, Command::new("python3").args(flags).arg(&home).args(packages));
-    Ok(is_there.then_some(home))
+    Ok(is_installed.then_some(home))
 }
 
-/// A program of a conda-forge package, which is fetched once; `None` without micromamba, or when it cannot be fetched.
+/// Returns the path of `program` in a conda-forge package, installing it on first use. Returns `None` if micromamba is missing or the installation fails.
 fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<PathBuf>> {
     let home = tools_home()?.join(format!("conda-{package}-{version}"));
     let file = home.join("bin").join(program);
@@ -150,7 +148,7 @@ fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<P
     Ok(file.is_file().then_some(file))
 }
 
-/// True when the installer succeeds.
+/// Runs `installer` as a step. Returns whether it succeeded.
 fn fetch(name: &str, installer: &mut Command) -> bool {
     let fetched = step(&format!("fetching {name}: less than a minute, once"), || run(installer));
     fetched.inspect_err(|error| println!("No {name}: {error}")).is_ok()
@@ -160,7 +158,7 @@ fn tools_home() -> Result<PathBuf> {
     Ok(cargo_home()?.join("switchyard-tools"))
 }
 
-/// Where cargo keeps what it downloads.
+/// Returns the absolute path of cargo's home folder.
 pub fn cargo_home() -> Result<PathBuf> {
     let cargo_home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let default = || std::env::home_dir().map(|home| home.join(".cargo"));

@@ -1,4 +1,4 @@
-//! The crates of the workspace, as `cargo metadata` lists them: a new crate is in no list here.
+//! The crates of the workspace, read from `cargo metadata` so that no list needs updating for a new crate.
 
 use std::{
     path::Path,
@@ -11,9 +11,9 @@ use serde_json::Value;
 /// The members of the workspace.
 pub struct Workspace(Vec<Package>);
 
-/// One member.
+/// A member of the workspace.
 pub struct Package {
-    /// What cargo calls it.
+    /// The cargo package name.
     pub name: String,
     is_published: bool,
     features: Vec<String>,
@@ -21,10 +21,10 @@ pub struct Package {
 }
 
 impl Workspace {
-    /// Asks cargo.
+    /// Reads the workspace's members from `cargo metadata`.
     ///
     /// # Errors
-    /// When a manifest cannot be read.
+    /// Returns an error if a manifest cannot be read.
     pub fn read(root: &Path) -> Result<Self> {
         let metadata: Value =
             serde_json::from_str(&ask_cargo(root, &["metadata", "--no-deps", "--format-version", "1"])?)?;
@@ -32,35 +32,35 @@ impl Workspace {
         let package = |package: &Value| Package {
             name: text(&package["name"]),
             is_published: package["publish"].is_null(),
-            features: package["features"].as_object().into_iter().flat_map(|all| all.keys().cloned()).collect(),
+            features: package["features"].as_object().into_iter().flat_map(|features| features.keys().cloned()).collect(),
             dependencies: package["dependencies"]
                 .as_array()
                 .into_iter()
                 .flatten()
-                .map(|it| text(&it["name"]))
+                .map(|dependency| text(&dependency["name"]))
                 .collect(),
         };
         Ok(Self(metadata["packages"].as_array().context("cargo lists packages")?.iter().map(package).collect()))
     }
 
-    /// The package of that name, with or without `switchyard-` before it.
+    /// Returns the package called `name`, with or without the prefix `switchyard-`.
     ///
     /// # Errors
-    /// When there is none; the error lists those that there are.
+    /// Returns an error if there is no such package. The error lists the existing ones.
     pub fn named(&self, name: &str) -> Result<&Package> {
         let found = self.0.iter().find(|package| package.name == name || package.short_name() == name);
         found.with_context(|| {
-            let known: Vec<_> = self.0.iter().map(Package::short_name).collect();
-            format!("there is no crate {name:?}: expected one of {}", known.join(", "))
+            let names: Vec<_> = self.0.iter().map(Package::short_name).collect();
+            format!("there is no crate {name:?}: expected one of {}", names.join(", "))
         })
     }
 
-    /// The names of the packages that a release has.
+    /// Returns the names of the published packages.
     pub fn published(&self) -> impl Iterator<Item = &str> {
         self.0.iter().filter(|package| package.is_published).map(|package| package.name.as_str())
     }
 
-    /// The names of the packages whose tests can run in a browser.
+    /// Returns the names of the packages whose tests can run in a browser.
     pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
         let has_runner = |package: &&Package| package.dependencies.iter().any(|name| name == "wasm-bindgen-test");
         self.0.iter().filter(has_runner).map(|package| package.name.as_str())
@@ -68,7 +68,7 @@ impl Workspace {
 }
 
 impl Package {
-    /// The arguments that have cargo take it alone, with the features that its own tests need.
+    /// Returns the cargo arguments that select only this package, with the features that its tests need.
     pub fn selection(&self) -> Vec<&str> {
         let features = self.features.iter().filter(|feature| ["cli", "history"].contains(&feature.as_str()));
         let features = features.flat_map(|feature| ["--features", feature]);
@@ -80,11 +80,11 @@ impl Package {
     }
 }
 
-/// What a call of cargo prints.
+/// Runs cargo with `arguments` and returns its standard output.
 ///
 /// # Errors
-/// When it fails.
-pub fn ask_cargo(root: &Path, arguments: &[&str]) -> Result<String> {
+/// Returns an error if cargo fails.
+/*>>cargo_output*/ pub fn ask_cargo(root: &Path, arguments: &[&str]) -> Result<String> {
     let output = Command::new("cargo").args(arguments).current_dir(root).stderr(Stdio::inherit()).output()?;
     ensure!(output.status.success(), "`cargo {}` ended with {}", arguments.join(" "), output.status);
     Ok(String::from_utf8(output.stdout)?)
@@ -97,10 +97,10 @@ mod tests {
     #[test]
     fn a_crate_is_found_by_either_name_and_by_its_folder() -> Result<()> {
         let workspace = Workspace::read(Path::new(env!("CARGO_MANIFEST_DIR")))?;
-        for (asked, name) in
+        for (query, name) in
             [("history", "switchyard-history"), ("switchyard-web", "switchyard-web"), ("xtask", "xtask")]
         {
-            assert_eq!(workspace.named(asked)?.name, name);
+            assert_eq!(workspace.named(query)?.name, name);
         }
         assert_eq!(
             workspace.named("switchyard")?.selection(),

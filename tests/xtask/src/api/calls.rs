@@ -19,7 +19,7 @@ pub fn members(types: &Types, block: Item, generics: &Generics, prefix: &str, ow
     block.children(&block.inner().1["items"]).filter(|member| member.is_promised()).filter_map(use_member).collect()
 }
 
-/// Writes a caller that is as generic as `function`. Returns `None` if a bound has no promised path.
+/// Writes a caller that is as generic as `function`. Returns `None` if a bound has no stable public path.
 pub fn call(types: &Types, path: &str, function: Item, outer: &Generics) -> Option<String> {
     let signature = &function.inner().1["sig"];
     let mut parameters = Vec::new();

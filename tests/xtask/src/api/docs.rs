@@ -7,20 +7,20 @@ use serde_json::Value;
 
 use crate::{files::files, programs::target, step::run};
 
-/// Hidden modules define items that are re-exported in the open.
+/// Rustdoc's flags. Hidden items are included because hidden modules define items that are re-exported publicly.
 const FLAGS: &str = "-Z unstable-options --output-format json --document-hidden-items";
 
-/// The crates, by their names.
+/// The rustdoc JSON of each crate, keyed by crate name.
 pub struct Docs(BTreeMap<String, Value>);
 
 /// An item, in the crate that defines it.
 #[derive(Clone, Copy)]
 pub struct Item<'a> {
-    home: &'a Value,
+    /*>>crate_json*/ home: &'a Value,
     value: &'a Value,
 }
 
-/// The entries of an array; none for any other value.
+/// Returns the entries of a JSON array, or an empty slice for any other value.
 pub fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
@@ -36,7 +36,7 @@ impl Docs {
                 rustdoc.arg(format!("-pswitchyard-{}", folder.file_name().unwrap_or_default().display()));
             }
         }
-        // The format is not stable, so a stable rustdoc writes it only on this request.
+        // The JSON format is unstable, so a stable rustdoc writes it only with `RUSTC_BOOTSTRAP`.
         run(rustdoc.env("RUSTC_BOOTSTRAP", "1").env("RUSTDOCFLAGS", FLAGS))?;
         let mut crates = BTreeMap::new();
         for file in files(&target(root).join("doc"))?.iter().filter(|file| file.extension() == Some("json".as_ref())) {
@@ -47,22 +47,22 @@ impl Docs {
     }
 
     pub fn root(&self, name: &str) -> Result<Item<'_>> {
-        let home = self.0.get(name).with_context(|| format!("rustdoc wrote nothing for {name}"))?;
-        Ok(Item { home, value: &home["index"][home["root"].to_string()] })
+        let crate_json = self.0.get(name).with_context(|| format!("rustdoc wrote nothing for {name}"))?;
+        Ok(Item { home: crate_json, value: &crate_json["index"][crate_json["root"].to_string()] })
     }
 
-    /// What `id` means where `from` is defined; `None` for an item of another project.
+    /// Returns the item that `id` refers to in the crate of `from`, or `None` for an item of another project.
     pub fn resolve<'a>(&'a self, from: Item<'a>, id: &Value) -> Option<Item<'a>> {
         from.child(id).filter(|item| item.value["crate_id"] == 0).or_else(|| {
             let wanted = &from.home["paths"][id.to_string()];
-            let home = self.0.get(wanted["path"][0].as_str()?)?;
-            let is_it = |it: &Value| it["path"] == wanted["path"] && it["kind"] == wanted["kind"];
-            let (id, _) = home["paths"].as_object()?.iter().find(|(_, it)| is_it(it))?;
-            Some(Item { home, value: home["index"].get(id)? })
+            let crate_json = self.0.get(wanted["path"][0].as_str()?)?;
+            let is_wanted = |entry: &Value| entry["path"] == wanted["path"] && entry["kind"] == wanted["kind"];
+            let (id, _) = crate_json["paths"].as_object()?.iter().find(|(_, entry)| is_wanted(entry))?;
+            Some(Item { home: crate_json, value: crate_json["index"].get(id)? })
         })
     }
 
-    /// Adds every promised path below a module.
+    /// Adds every public API path below `module` to `found`.
     pub fn walk<'a>(&'a self, module: Item<'a>, path: &str, found: &mut Vec<(String, Item<'a>)>) {
         for child in module.children(&module.inner().1["items"]).filter(|child| child.is_promised()) {
             let (name, item) = match child.inner() {
@@ -88,7 +88,7 @@ impl Docs {
 }
 
 impl<'a> Item<'a> {
-    /// The same for all paths of one item.
+    /// Returns an identity that is equal for all paths of one item.
     pub fn key(self) -> *const Value {
         self.value
     }
@@ -97,7 +97,7 @@ impl<'a> Item<'a> {
         self.value["name"].as_str().unwrap_or_default()
     }
 
-    /// Its kind, such as `struct`, and what is known of that kind.
+    /// Returns the item's kind, such as `struct`, and the JSON specific to that kind.
     pub fn inner(self) -> (&'a str, &'a Value) {
         let inner = self.value["inner"].as_object().and_then(|inner| inner.iter().next());
         inner.map_or(("", &Value::Null), |(kind, value)| (kind, value))
@@ -120,16 +120,16 @@ impl<'a> Item<'a> {
         self.has_attribute("doc(hidden)")
     }
 
-    /// Variants and their fields have the visibility of their enum.
-    pub fn is_promised(self) -> bool {
+    /// Returns whether the item is public and not hidden. Variants and their fields have the visibility of their enum.
+    /*>>is_public_api*/ pub fn is_promised(self) -> bool {
         !self.is_hidden() && (self.value["visibility"] == "public" || self.value["visibility"] == "default")
     }
 
-    pub fn is_open(self) -> bool {
+    /*>>is_non_exhaustive*/ pub fn is_open(self) -> bool {
         self.has_attribute("non_exhaustive")
     }
 
-    fn has_attribute(self, word: &str) -> bool {
-        self.value["attrs"].to_string().contains(word)
+    fn has_attribute(self, attribute: &str) -> bool {
+        self.value["attrs"].to_string().contains(attribute)
     }
 }

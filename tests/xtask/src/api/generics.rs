@@ -18,11 +18,11 @@ impl Generics {
         let source = &item.inner().1["generics"];
         let mut generics = Self::default();
         // Rustdoc lists each `impl Trait` argument as a synthetic parameter.
-        for parameter in list(&source["params"]).iter().filter(|it| it["kind"]["type"]["is_synthetic"] != true) {
+        for parameter in list(&source["params"]).iter().filter(|parameter| parameter["kind"]["type"]["is_synthetic"] != true) {
             let name = parameter["name"].as_str().unwrap_or_default();
             let kind = &parameter["kind"];
             if let Some(lifetime) = kind.get("lifetime") {
-                let outlives: Vec<_> = list(&lifetime["outlives"]).iter().filter_map(|it| it.as_str()).collect();
+                let outlives: Vec<_> = list(&lifetime["outlives"]).iter().filter_map(|bound| bound.as_str()).collect();
                 generics.parameters.push(format!("{name}: {}", outlives.join(" + ")));
                 continue;
             }
@@ -32,7 +32,7 @@ impl Generics {
                 None => format!("{name}: {}", types.bounds(item, &kind["type"]["bounds"])),
             });
         }
-        for predicate in list(&source["where_predicates"]).iter().filter_map(|it| it.get("bound_predicate")) {
+        for predicate in list(&source["where_predicates"]).iter().filter_map(|predicate| predicate.get("bound_predicate")) {
             let subject = types.written(item, &predicate["type"]);
             generics.predicates.push(format!("{subject}: {}", types.bounds(item, &predicate["bounds"])));
         }
@@ -46,9 +46,9 @@ impl Generics {
         self
     }
 
-    /// Writes `before<parameters>after where predicates`. Returns `None` if a part has no promised path.
+    /// Writes `before<parameters>after where predicates`. Returns `None` if a part has no stable public path.
     pub fn header(&self, before: &str, after: &str) -> Option<String> {
-        let mut parameters: Vec<_> = self.parameters.iter().map(|it| it.trim_end_matches(": ").to_owned()).collect();
+        let mut parameters: Vec<_> = self.parameters.iter().map(|parameter| parameter.trim_end_matches(": ").to_owned()).collect();
         parameters.sort_by_key(|parameter| !parameter.starts_with('\''));
         let keyword = if self.predicates.is_empty() { "" } else { " where " };
         let header = format!("{before}{}{after}{keyword}{}", angle_brackets(&parameters), self.predicates.join(", "));

@@ -14,7 +14,7 @@ pub fn uses(types: &Types, path: &str, item: Item) -> Vec<Use> {
     let mut caller = generics.clone();
     caller.parameters.push(format!("This: {bound}"));
     let mut uses = calls::members(types, item, &caller, &format!("<This as {bound}>"), "This");
-    // A second implementation would conflict with one for all types.
+    // A second implementation would conflict with a blanket implementation.
     let is_blanket = |block: Item| block.inner().1["for"]["generic"].is_string();
     if !item.children(&inner["implementations"]).any(is_blanket) {
         uses.push(Use { subject: format!("impl {bound}"), source: implementation(types, &bound, item, generics) });

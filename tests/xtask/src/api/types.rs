@@ -1,4 +1,4 @@
-//! Writes rustdoc's types and bounds as Rust source. A type or trait that has no promised path is written as `_`.
+//! Writes rustdoc's types and bounds as Rust source. A type or trait that has no stable public path is written as `_`.
 
 use std::collections::BTreeMap;
 
@@ -12,11 +12,11 @@ const PRELUDE: [&str; 12] =
 
 pub struct Types<'a> {
     pub docs: &'a Docs,
-    /// The path of each promised item, by its key.
+    /// The path of each public API item, keyed by [`Item::key`].
     pub names: &'a BTreeMap<*const Value, &'a str>,
 }
 
-/// Returns true if `source` has a `_` in place of a name, which Rust allows only in the body of a function.
+/// Returns whether `source` has a `_` in place of a name, which Rust allows only in the body of a function.
 pub fn has_placeholder(source: &str) -> bool {
     source.split(|c: char| !c.is_alphanumeric() && !"_'".contains(c)).any(|word| word == "_")
 }
@@ -28,7 +28,7 @@ pub fn angle_brackets(items: &[String]) -> String {
 
 impl Types<'_> {
     /// Writes a type that occurs in the definition of `from`.
-    pub fn written(&self, from: Item, kind: &Value) -> String {
+    /*>>type_source*/ pub fn written(&self, from: Item, kind: &Value) -> String {
         let Some((key, inner)) = kind.as_object().and_then(|kind| kind.iter().next()) else {
             return if kind.is_null() { "()" } else { "_" }.to_owned();
         };
@@ -43,7 +43,7 @@ impl Types<'_> {
             }
             "slice" => format!("[{}]", self.written(from, inner)),
             "array" => format!("[{}; {}]", self.written(from, &inner["type"]), constant(&inner["len"])),
-            "tuple" => format!("({})", list(inner).iter().map(|it| self.written(from, it) + ",").collect::<String>()),
+            "tuple" => format!("({})", list(inner).iter().map(|element| self.written(from, element) + ",").collect::<String>()),
             "resolved_path" => self.path(from, inner),
             "impl_trait" => format!("(impl {})", self.bounds(from, inner)),
             "dyn_trait" => {
@@ -71,7 +71,7 @@ impl Types<'_> {
 
     fn trait_bound(&self, from: Item, bound: &Value) -> String {
         let path = self.path(from, &bound["trait"]);
-        let lifetimes: Vec<_> = list(&bound["generic_params"]).iter().filter_map(|it| it["name"].as_str()).collect();
+        let lifetimes: Vec<_> = list(&bound["generic_params"]).iter().filter_map(|parameter| parameter["name"].as_str()).collect();
         if bound["modifier"] == "maybe" {
             format!("?{path}")
         } else if lifetimes.is_empty() {
@@ -83,7 +83,7 @@ impl Types<'_> {
 
     fn path(&self, from: Item, path: &Value) -> String {
         let Some(name) = self.name(from, &path["id"]) else { return "_".to_owned() };
-        let write_all = |types: &Value| list(types).iter().map(|it| self.written(from, it)).collect::<Vec<_>>();
+        let write_all = |types: &Value| list(types).iter().map(|element| self.written(from, element)).collect::<Vec<_>>();
         if let Some(signature) = path["args"].get("parenthesized") {
             let inputs = write_all(&signature["inputs"]).join(", ");
             return format!("{name}({inputs}) -> {}", self.written(from, &signature["output"]));

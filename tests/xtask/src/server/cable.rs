@@ -1,5 +1,4 @@
-//! A relay before a server that can be cut. The HTTP library leaves a browser's connections open when its server ends, so a
-//! request on one would wait for ever, where the tests of the offline copy need it to fail.
+//! A TCP relay in front of a server, whose connections can be cut. The HTTP library leaves a browser's connections open when its server ends, so a request on one would hang, whereas the offline tests need it to fail.
 
 use std::{
     io,
@@ -11,32 +10,32 @@ use std::{
 use anyhow::Result;
 use switchyard_serve::listen;
 
-/// The browsers' connections; `None` once the cable is cut.
+/// The browsers' connections, or `None` once the relay is dropped.
 type Connections = Mutex<Option<Vec<Weak<TcpStream>>>>;
 
-/// Dropping it closes its port and every connection.
-pub struct Cable {
+/// A TCP relay. Dropping it closes its port and every connection.
+/*>>Relay*/ pub struct Cable {
     pub port: u16,
     connections: Arc<Connections>,
 }
 
 impl Cable {
-    /// Carries what comes to `port` to the port of a server on this machine.
-    pub fn lay(port: u16, server: u16) -> Result<Self> {
+    /// Starts forwarding connections from `port` to the local `server_port`.
+    /*>>start*/ pub fn lay(port: u16, server_port: u16) -> Result<Self> {
         let listener = listen(port)?;
         let connections = Arc::new(Mutex::new(Some(Vec::new())));
-        let cable = Self { port: listener.local_addr()?.port(), connections: Arc::clone(&connections) };
+        let relay = Self { port: listener.local_addr()?.port(), connections: Arc::clone(&connections) };
         thread::spawn(move || {
             for browser in listener.incoming().flatten().map(Arc::new) {
                 let Some(open) = &mut *connections.lock().expect("no holder panics") else { break };
-                let Ok(server) = TcpStream::connect((Ipv4Addr::LOCALHOST, server)).map(Arc::new) else { break };
+                let Ok(server) = TcpStream::connect((Ipv4Addr::LOCALHOST, server_port)).map(Arc::new) else { break };
                 open.retain(|connection| connection.strong_count() > 0);
                 open.push(Arc::downgrade(&browser));
                 carry(Arc::clone(&browser), Arc::clone(&server));
                 carry(server, browser);
             }
         });
-        Ok(cable)
+        Ok(relay)
     }
 }
 
@@ -51,8 +50,8 @@ impl Drop for Cable {
     }
 }
 
-/// Copies until either side has gone, which is no error.
-fn carry(from: Arc<TcpStream>, to: Arc<TcpStream>) {
+/// Copies bytes on a new thread until either side disconnects, which is not an error.
+/*>>forward*/ fn carry(from: Arc<TcpStream>, to: Arc<TcpStream>) {
     thread::spawn(move || {
         let _ = to.set_nodelay(true).and_then(|()| io::copy(&mut &*from, &mut &*to));
         let _ = to.shutdown(Shutdown::Both);
