@@ -1,7 +1,6 @@
 //! Invariants, checked after every step.
 //!
-//! A checker keeps as much of the past as it takes to notice the first step that violates an invariant
-//! ([`crate::trace::Invariant`]), and never changes what it watches.
+//! A checker keeps enough history to detect the first step that violates an invariant ([`crate::trace::Invariant`]), and never modifies the state that it checks.
 
 mod consensus;
 

@@ -1,7 +1,6 @@
-//! Events with their reasons, the fingerprint, and predicates and invariants about them.
+//! Simulation events with the reasons for decisions, the fingerprint (hash) of a trace, and predicates and invariants about a run.
 //!
-//! It must not know scenarios or the world.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on scenarios or the simulated world. Use it through the `switchyard` crate, which gives an overview of all modules; on its own it has no compatibility guarantee.
 
 pub mod trace;
 pub mod predicate;

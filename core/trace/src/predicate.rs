@@ -1,4 +1,4 @@
-//! Predicates: conditions on one moment of a run, for breakpoints, searches and the expectations of a scenario.
+//! Predicates: conditions on the state of a run at one time, for breakpoints, searches and the expectations of a scenario.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_trace::predicate; }
@@ -7,15 +7,15 @@
 //! for text in ["two leaders", "queue of w3 > 10", "task T7 finished and not (n2 is down)", "on commit", "time >= 12s"] {
 //!     assert!(Predicate::parse(text).is_ok(), "{text}");
 //! }
-//! let mistake = Predicate::parse("queue of w3 >").unwrap_err();
-//! assert_eq!(mistake.to_string(), "character 14: the text ends where a number or a metric was expected");
+//! let error = Predicate::parse("queue of w3 >").unwrap_err();
+//! assert_eq!(error.to_string(), "character 14: the text ends where a number or a metric was expected");
 //! ```
 //!
 //! # The language
 //!
-//! Sentences are joined by `and`, `or` and `not`, with parentheses; `and` binds more tightly than `or`. A sentence is one of
+//! Conditions are combined with `and`, `or`, `not` and parentheses; `and` binds more tightly than `or`. A condition is one of:
 //!
-//! | sentence | examples |
+//! | condition | examples |
 //! | --- | --- |
 //! | a comparison of metrics | `queue of w3 > 10`, `utilisation >= 0.9`, `all.wait.p99 above 250 ms`, `leaders = 1` |
 //! | a count of nodes | `two leaders` (two or more), `no leader`, `exactly 3 workers down`, `at most 1 candidate` |
@@ -23,10 +23,7 @@
 //! | the state of a task | `task T7 finished`, `task "a b" waiting` |
 //! | the latest event | `on commit`, `on leader change` |
 //!
-//! Metrics are the names that `expect` knows, and `queue of`, `running on`, `finished on`, `utilisation of`, `speed of` a
-//! worker, `term of`, `log of`, `commit of` a control node, `queue` (the central one), `time`, `events`, `leaders`,
-//! `candidates`, `followers`, `workers` and `control nodes`, the last two also with a state: `workers down`. Numbers
-//! take `s`, `ms`, `us`, `m` and `h`, and are seconds then, or `%`. A quoted word is always a name.
+//! A metric is any name that a scenario's `expect` section accepts, or one of the following. A worker has `queue of`, `running on`, `finished on`, `utilisation of` and `speed of`. A control node has `term of`, `log of` and `commit of`. The run has `queue` (the central one), `time`, `events`, `leaders`, `candidates`, `followers`, `workers` and `control nodes`; the last two may be followed by a state, as in `workers down`. A number may end in `%`, or in `s`, `ms`, `us`, `m` or `h`, which convert it to seconds. A quoted word is always a name.
 
 mod aliases;
 mod facts;
@@ -42,20 +39,20 @@ pub use names::{MetricValidator, Names};
 
 use std::fmt;
 
-// The released names.
+// Aliases kept for compatibility with earlier releases.
 pub use self::{
     EventCategories as Happened, EventCategory as Happening, ExpectationTarget as Subject, MetricValidator as Knows,
     NodeGroup as Who, ParseError as Mistake,
 };
 
-/// What is wrong with a sentence, and where.
+/// An error in a predicate, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParseError {
-    /// The first character that it is about, counted from 1.
+    /// The position of the first offending character, counted from 1.
     pub at: usize,
-    /// How many characters it is about; 0 at the end of the text.
+    /// The number of offending characters, or 0 at the end of the text.
     pub length: usize,
-    /// What is wrong and what was expected.
+    /// A description of the error and of what was expected.
     pub message: String,
 }
 
@@ -67,14 +64,14 @@ impl fmt::Display for ParseError {
 
 impl std::error::Error for ParseError {}
 
-/// A sentence.
+/// A parsed condition on a run, with its source text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Predicate {
     text: String,
     condition: Condition,
 }
 
-/// What a sentence says.
+/// The syntax tree of a predicate.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Condition {
     All(Vec<Condition>),
@@ -86,7 +83,7 @@ pub(crate) enum Condition {
     On(EventCategory),
 }
 
-/// A number that a run has at any moment.
+/// A numeric operand: a constant or a value of the run.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Quantity {
     Number(f64),
@@ -95,10 +92,10 @@ pub(crate) enum Quantity {
     Queue,
     Count(NodeGroup, Option<NodeState>),
     Gauge(Gauge, Name),
-    Figure(Name),
+    /*>>Metric*/ Figure(Name),
 }
 
-/// How two numbers are compared.
+/// A comparison operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Comparison {
     Less,
@@ -106,10 +103,10 @@ pub(crate) enum Comparison {
     Equal,
     Unequal,
     AtLeast,
-    More,
+    /*>>Greater*/ More,
 }
 
-/// A name with its place in the text.
+/// A name with its character position in the source text.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Name {
     pub text: String,
@@ -117,44 +114,43 @@ pub(crate) struct Name {
 }
 
 impl Predicate {
-    /// Reads a sentence.
+    /// Parses a predicate.
     ///
     /// # Errors
-    /// The first thing that is wrong with it, and its place.
+    /// Returns an error if `text` is not a valid predicate, with the position of the first problem.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         parse::predicate(text).map(|condition| Self { text: text.trim().to_owned(), condition })
     }
 
-    /// The sentence that something of this kind just happened.
-    pub fn on(happening: EventCategory) -> Self {
-        Self { text: format!("on {}", happening.name()), condition: Condition::On(happening) }
+    /// Creates a predicate that holds right after an event of `category`.
+    pub fn on(category: EventCategory) -> Self {
+        Self { text: format!("on {}", category.name()), condition: Condition::On(category) }
     }
 
-    /// As it was written.
+    /// Returns the source text.
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    /// Whether everything that it names is there.
+    /// Checks that every node, task and metric in the predicate exists in `names`.
     ///
     /// # Errors
-    /// The first name that nothing has, and what there is.
+    /// Returns an error if a name is unknown. The message gives the first such name and the valid alternatives.
     pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         names.check(&self.condition)
     }
 
-    /// Whether it is true, when `happened` is what happened last. What is not there (a node that never was) is nothing in
-    /// particular: no sentence about it is true.
-    pub fn holds(&self, facts: &(impl Facts + ?Sized), happened: EventCategories) -> bool {
-        self.condition.holds(facts, happened)
+    /// Returns whether the predicate is true for `facts`, where `latest_events` are the categories of the latest events. A comparison or state test on something that does not exist, such as an unknown node, is false.
+    pub fn holds(&self, facts: &(impl Facts + ?Sized), latest_events: EventCategories) -> bool {
+        self.condition.holds(facts, latest_events)
     }
 
-    /// True when it names a figure of `expect`, which costs far more to find than anything else.
-    pub fn has_figure(&self) -> bool {
+    /// Returns whether the predicate uses a metric of `expect`, which is far more expensive to evaluate than anything else.
+    /*>>has_metric*/ pub fn has_figure(&self) -> bool {
         self.condition.has_figure()
     }
 
-    /// The metric of `expect` and the number, when it is one comparison of the two.
+    /// Returns the metric's name and the number, if the predicate is a single comparison of a metric of `expect` with a number.
     #[doc(hidden)]
     pub fn metric_and_bound(&self) -> Option<(&str, f64)> {
         match &self.condition {
@@ -163,37 +159,37 @@ impl Predicate {
         }
     }
 
-    /// What it waits for, when it is true as soon as one of these happens, and only then.
-    pub fn happening(&self) -> Option<EventCategory> {
+    /// Returns the event category, if the predicate is a single `on` condition.
+    /*>>event_category*/ pub fn happening(&self) -> Option<EventCategory> {
         match self.condition {
-            Condition::On(happening) => Some(happening),
+            Condition::On(category) => Some(category),
             _ => None,
         }
     }
 }
 
 impl Condition {
-    fn has_figure(&self) -> bool {
+    /*>>has_metric*/ fn has_figure(&self) -> bool {
         match self {
-            Self::All(tests) | Self::Any(tests) => tests.iter().any(Self::has_figure),
-            Self::Not(test) => test.has_figure(),
-            Self::Compare(left, _, right) => [left, right].iter().any(|it| matches!(it, Quantity::Figure(_))),
+            Self::All(conditions) | Self::Any(conditions) => conditions.iter().any(Self::has_figure),
+            Self::Not(condition) => condition.has_figure(),
+            Self::Compare(left, _, right) => [left, right].iter().any(|operand| matches!(operand, Quantity::Figure(_))),
             Self::Node(..) | Self::Task(..) | Self::On(_) => false,
         }
     }
 
-    fn holds(&self, facts: &(impl Facts + ?Sized), happened: EventCategories) -> bool {
+    fn holds(&self, facts: &(impl Facts + ?Sized), latest_events: EventCategories) -> bool {
         match self {
-            Self::All(tests) => tests.iter().all(|test| test.holds(facts, happened)),
-            Self::Any(tests) => tests.iter().any(|test| test.holds(facts, happened)),
-            Self::Not(test) => !test.holds(facts, happened),
-            Self::Compare(left, how, right) => match (left.value(facts), right.value(facts)) {
-                (Some(left), Some(right)) => how.holds(left, right),
+            Self::All(conditions) => conditions.iter().all(|condition| condition.holds(facts, latest_events)),
+            Self::Any(conditions) => conditions.iter().any(|condition| condition.holds(facts, latest_events)),
+            Self::Not(condition) => !condition.holds(facts, latest_events),
+            Self::Compare(left, comparison, right) => match (left.value(facts), right.value(facts)) {
+                (Some(left), Some(right)) => comparison.holds(left, right),
                 _ => false,
             },
             Self::Node(name, state) => facts.node(&name.text, *state).unwrap_or(false),
             Self::Task(name, state) => facts.task(&name.text, *state).unwrap_or(false),
-            Self::On(happening) => happened.has(*happening),
+            Self::On(category) => latest_events.has(*category),
         }
     }
 }
@@ -205,7 +201,7 @@ impl Quantity {
             Self::Time => facts.time(),
             Self::Events => facts.events() as f64,
             Self::Queue => facts.queue() as f64,
-            Self::Count(who, state) => facts.count(*who, *state) as f64,
+            Self::Count(group, state) => facts.count(*group, *state) as f64,
             Self::Gauge(gauge, name) => return facts.gauge(*gauge, &name.text),
             Self::Figure(name) => return facts.metric(&name.text),
         })
@@ -225,44 +221,44 @@ impl Comparison {
     }
 }
 
-/// What a claim is about: a number, or a sentence, which is 1 when it is true and 0 when it is not.
+/// The subject of a scenario's expectation: a numeric quantity, or a predicate, which counts as 1 if true and 0 if false.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExpectationTarget(Form);
 
 #[derive(Clone, Debug, PartialEq)]
-enum Form {
+/*>>TargetKind*/ enum Form {
     Quantity(Quantity),
-    Test(Condition),
+    /*>>Condition*/ Test(Condition),
 }
 
 impl ExpectationTarget {
-    /// Reads a figure or a sentence.
+    /// Parses a metric or a predicate.
     ///
     /// # Errors
-    /// The first thing that is wrong with it, and its place.
+    /// Returns an error if `text` is neither, with the position of the first problem.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         match parse::quantity(text) {
             Ok(quantity) => Ok(Self(Form::Quantity(quantity))),
-            Err(_) => parse::predicate(text).map(|test| Self(Form::Test(test))),
+            Err(_) => parse::predicate(text).map(|condition| Self(Form::Test(condition))),
         }
     }
 
-    /// Whether everything that it names is there.
+    /// Checks that every node, task and metric in the target exists in `names`.
     ///
     /// # Errors
-    /// The first name that nothing has, and what there is.
+    /// Returns an error if a name is unknown. The message gives the first such name and the valid alternatives.
     pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         match &self.0 {
             Form::Quantity(quantity) => names.check_quantity(quantity),
-            Form::Test(test) => names.check(test),
+            Form::Test(condition) => names.check(condition),
         }
     }
 
-    /// Its number now; `None` when there is no such figure.
+    /// Returns the target's current value, or `None` if the run has no such metric.
     pub fn value(&self, facts: &(impl Facts + ?Sized)) -> Option<f64> {
         match &self.0 {
             Form::Quantity(quantity) => quantity.value(facts),
-            Form::Test(test) => Some(f64::from(u8::from(test.holds(facts, EventCategories::default())))),
+            Form::Test(condition) => Some(f64::from(u8::from(condition.holds(facts, EventCategories::default())))),
         }
     }
 }

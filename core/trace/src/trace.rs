@@ -3,6 +3,8 @@
 //! The world emits every event exactly once, in order, to a [`Sink`]. A sink may keep events ([`Trace`]), hash them
 //! ([`Fingerprint`]), or ignore them (`()`, which also lets the compiler leave out the work of making them). Every
 //! decision carries its reason as data: the rule, and the [`Candidate`]s that were compared.
+//!
+//! Many events mention the ledger, which is the control plane's authoritative record of tasks and containers.
 
 mod about;
 mod adjustment;
@@ -31,17 +33,17 @@ use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Seq, Service
 use switchyard_consensus::raft::Why as RaftWhy;
 use switchyard_consensus::{AnyNote, MessageName, Purpose};
 
-// The released names.
+// Aliases kept for compatibility with earlier releases.
 pub use self::{CandidateId as Who, DecisionReason as Why};
 
-/// A place where things happen.
+/// A participant in the simulated system, at which events occur.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Site {
     /// The client that sends the tasks of one class.
     Client(ClassId),
-    /// Where tasks enter the system.
+    /// The gateway through which tasks enter the system.
     Gateway,
     /// A node of the control plane: its copy of the ledger, and its dispatcher while it leads.
     Control(ReplicaId),
@@ -49,23 +51,23 @@ pub enum Site {
     Worker(NodeId),
 }
 
-/// One thing that happened.
+/// An event in the trace of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Event {
-    /// Its number in the trace.
+    /// The event's sequence number in the trace.
     pub seq: Seq,
-    /// When.
+    /// The simulated time of the event.
     pub at: Time,
-    /// Where.
+    /// The site at which the event occurred.
     pub site: Site,
-    /// The event that led to it; `None` for what comes from outside.
+    /// The event that caused this one, or `None` if it comes from outside the system.
     pub cause: Option<Seq>,
-    /// What.
+    /// The event's type and details.
     pub kind: EventKind,
 }
 
-/// What happened. Task, node and attempt say to whom; `why` says for what reason.
+/// The type and details of an event. The fields `task`, `node` and `attempt` identify its subject, and `why` holds the reason for a decision.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
@@ -75,17 +77,17 @@ pub enum EventKind {
     TaskArrived { task: TaskId, class: ClassId, work: Duration, priority: i32 },
     /// The ledger recorded the task: from here on it cannot be lost.
     TaskSubmitted { task: TaskId },
-    /// The dispatcher gave the task to a node, and the ledger recorded it. `attempt` is the fencing token.
+    /// The dispatcher assigned the task to a node, and the ledger recorded it. `attempt` is the fencing token.
     TaskAssigned { task: TaskId, node: NodeId, attempt: u32, why: DecisionReason },
-    /// The task is recorded and waits for so many others that are not done.
+    /// The task is recorded, and waits for its `unfinished` dependencies.
     TaskHeldBack { task: TaskId, unfinished: u32 },
-    /// The last task that this one waited for is done: it may run.
+    /// The task's last dependency is completed, so it may run.
     TaskReleased { task: TaskId },
     /// The task entered a queue: the central one at the control plane, or a worker's own.
     TaskQueued { task: TaskId, length: u32 },
     /// A worker began or resumed the task.
     TaskStarted { task: TaskId, node: NodeId, attempt: u32, remaining: Duration, why: DecisionReason },
-    /// A worker stopped the task before its end: its slice was over, or another took its place.
+    /// A worker preempted the task, because its time slice expired or another task displaced it.
     TaskPreempted {
         task: TaskId,
         node: NodeId,
@@ -94,193 +96,189 @@ pub enum EventKind {
         by: Option<TaskId>,
         why: DecisionReason,
     },
-    /// A worker did the last of the task's work.
+    /// A worker finished the task's work.
     TaskFinished { task: TaskId, node: NodeId, attempt: u32 },
-    /// The ledger recorded the task as done, once and for all.
+    /// The ledger recorded the task as completed, which is final.
     TaskCompleted { task: TaskId, node: NodeId, attempt: u32, turnaround: Duration, late: bool },
     /// The task went back to the dispatcher with a new attempt number.
     TaskRequeued { task: TaskId, attempt: u32, reason: RequeueReason },
     /// A queue was full, or nothing can ever run the task.
     TaskRejected { task: TaskId, reason: RejectReason },
-    /// The ledger or a worker refused something that carried an attempt number that is no longer the current one.
+    /// The ledger or a worker refused a message with an outdated attempt number.
     Fenced { task: TaskId, node: NodeId, attempt: u32, current: u32, what: MessageKind },
-    /// A message left for `to` and is due there later. Messages without latency are not told.
+    /// A message was sent to `to`, and is due to arrive at `due`. Messages without latency are not traced.
     MessageSent { to: Site, due: Time, what: MessageKind, task: Option<TaskId> },
     /// The message sent as event `message` arrived.
     MessageDelivered { message: Seq, what: MessageKind },
     /// The message sent as event `message` was lost.
     MessageDropped { message: Seq, what: MessageKind, reason: DropReason },
-    /// A worker stopped at once and lost what it was doing.
+    /// A worker crashed and lost its work in progress.
     NodeCrashed { node: NodeId, lost: u32 },
-    /// A worker came back, empty.
+    /// A worker restarted without its previous work.
     NodeRestarted { node: NodeId },
-    /// A worker froze, keeping what it has.
+    /// A worker was paused, and keeps its state.
     NodePaused { node: NodeId },
-    /// A frozen worker went on.
+    /// A paused worker resumed.
     NodeResumed { node: NodeId },
-    /// A worker's speed changed; thousandths.
+    /// A worker's speed changed to `speed`, in thousandths.
     NodeSlowed { node: NodeId, speed: u32 },
     /// A worker joined.
     NodeAdded { node: NodeId },
     /// A worker was taken out of service.
     NodeRemoved { node: NodeId },
-    /// The detector believes the node is down: nothing was heard of it for `silence`, and the limit is `timeout`.
+    /// The failure detector declared the node down, after hearing nothing from it for `silence`. The limit is `timeout`.
     NodeDown { node: NodeId, silence: Duration, timeout: Duration },
-    /// The detector heard of the node again.
+    /// The failure detector heard from the node again.
     NodeUp { node: NodeId },
-    /// A policy was changed while the system runs. `index` is its place in the family's table.
+    /// A policy was changed during the run. `index` is the new policy's index in its family's table.
     PolicyChanged { family: PolicyFamily, index: u8 },
-    /// The protocol of the control plane decided something, here with its reason. Programs match on these reasons, so those
-    /// of other protocols than Raft have a variant of their own, [`EventKind::Protocol`].
+    /// Raft made a decision, and `note` holds its reason. Programs match on these reasons, so other protocols have a separate variant, [`EventKind::Protocol`].
     Consensus { note: Box<RaftWhy> },
-    /// A leader has applied everything that earlier leaders may have recorded, and begins to decide. So many tasks
-    /// are not done.
+    /// A new leader has applied everything that earlier leaders may have recorded, and starts scheduling. `open` is the number of unfinished tasks.
     TookOffice { term: u64, open: u32 },
-    /// A control node no longer decides.
+    /// A control node stopped acting as the leader.
     LeftOffice { term: u64 },
-    /// A worker refused what a deposed leader of `term` wants: it has heard of the leader of the `current` one.
+    /// A worker refused a command from the deposed leader of `term`, because it has heard from the leader of term `current`.
     OrderRefused { task: TaskId, node: NodeId, attempt: u32, term: u32, current: u32, what: MessageKind },
-    /// A control node stopped at once. So many writes were not yet durable and are lost.
+    /// A control node crashed. `lost` is the number of writes that were not yet durable.
     ReplicaCrashed { lost: u32 },
-    /// A control node came back with what was durable.
+    /// A control node restarted from its durable state.
     ReplicaRestarted,
-    /// A control node froze.
+    /// A control node was paused.
     ReplicaPaused,
-    /// A frozen control node went on.
+    /// A paused control node resumed.
     ReplicaResumed,
-    /// A control node's clock runs at another rate; thousandths.
+    /// A control node's clock rate changed to `rate`, in thousandths.
     ClockChanged { rate: u32 },
-    /// A control node's disk became full, or has room again.
+    /// A control node's disk became full, or has free space again.
     DiskChanged { full: bool },
-    /// A control node's disk takes another time to make a write durable.
+    /// A control node's disk now takes `sync` to make a write durable.
     DiskSlowed { sync: Duration },
-    /// A control node was made; it is no member yet.
+    /// A control node was created. It is not yet a member of the cluster.
     ReplicaAdded,
-    /// The way from here to there loses, doubles or delays messages now.
+    /// The link from the event's site to `to` now loses, duplicates or delays messages.
     LinkImpaired { to: Site },
-    /// A control node answered a read from its copy, which has everything up to entry `index`. When the read was
-    /// asked, everything up to `recorded` was: a smaller index is an answer out of the past.
+    /// A control node answered a read from its state as of log entry `index`. Entries up to `recorded` had been recorded when the read was requested, so a smaller `index` means a stale read.
     ReadAnswered { index: u64, recorded: u64 },
-    /// A control node did not answer a read: it does not lead, or cannot be sure that it does.
+    /// A control node refused a read, because it is not the leader or cannot confirm that it is.
     ReadRefused { leader: Option<ReplicaId> },
-    /// The network was cut: so many ways from one site to another carry nothing now.
+    /// The network was cut. `ways` is the number of directed links that now deliver nothing.
     NetworkCut { ways: u32 },
-    /// The network is whole again.
+    /// The network was healed.
     NetworkHealed,
     /// The ledger has a new container, which waits for a node.
     ContainerCreated { container: ContainerId, service: ServiceId, replica: u16, version: u16 },
     /// A node was chosen for the container, and the ledger recorded it. `attempt` is the fencing token.
     ContainerPlaced { container: ContainerId, node: NodeId, attempt: u32, why: DecisionReason },
-    /// No node can be chosen for the container; what was compared says why.
+    /// No node is feasible for the container. The event's candidates give the reasons.
     ContainerUnplaced { container: ContainerId, why: DecisionReason },
     /// A node began to fetch the container's image, or waits for it, until `due`.
     ContainerPulling { container: ContainerId, node: NodeId, due: Time },
-    /// A node started the container, for so many times before.
+    /// A node started the container. `restarts` is the number of earlier starts.
     ContainerStarted { container: ContainerId, node: NodeId, restarts: u32 },
-    /// The container serves: a health check found so or, without one, its start-up time is over.
+    /// The container is healthy: a health check passed or, if it has none, its start-up time has elapsed.
     ContainerHealthy { container: ContainerId, node: NodeId },
-    /// A health check failed, so many in a row; 0 while failures do not count yet.
+    /// A health check failed. `failures` is the number of consecutive failures, or 0 while failures do not count yet.
     HealthCheckFailed { container: ContainerId, node: NodeId, failures: u32, retries: u32 },
     /// Too many checks failed in a row: the node stops the container.
     ContainerUnhealthy { container: ContainerId, node: NodeId },
     /// The container ended.
     ContainerExited { container: ContainerId, node: NodeId, exit: Exit },
-    /// The container failed for the so-manieth time in a row, and its node waits before it starts it again.
+    /// The container has failed `failures` times in a row, and its node waits for `delay` before restarting it.
     ContainerBackedOff { container: ContainerId, node: NodeId, failures: u32, delay: Duration },
-    /// The container failed and is not started again, after so many restarts.
+    /// The container failed after `restarts` restarts, and will not be restarted again.
     ContainerGivenUp { container: ContainerId, node: NodeId, restarts: u32 },
-    /// The ledger recorded that the container is to end.
+    /// The ledger recorded that the container must stop.
     ContainerStopping { container: ContainerId, reason: StopReason },
-    /// The container is gone from the ledger.
+    /// The container was removed from the ledger.
     ContainerRemoved { container: ContainerId },
-    /// The container was taken away from its node.
+    /// The container was unassigned from its node.
     ContainerDisplaced { container: ContainerId, node: NodeId, attempt: u32, reason: Displaced },
-    /// A worker refused what a deposed leader of `term` wants: it has heard of the leader of the `current` one.
+    /// A worker refused a container command from the deposed leader of `term`, because it has heard from the leader of term `current`.
     ContainerOrderRefused { container: ContainerId, node: NodeId, attempt: u32, term: u32, current: u32 },
-    /// A service is to have so many containers.
+    /// A service's desired number of containers changed to `replicas`.
     ServiceScaled { service: ServiceId, replicas: u16 },
-    /// The containers of a service are to be of another version.
+    /// A service's desired version changed to `version`.
     ServiceUpdated { service: ServiceId, version: u16 },
-    /// All containers of a service are of this version and ready; of a job, they have completed.
+    /// All containers of a service are at `version` and ready or, for a job, completed.
     ServiceSettled { service: ServiceId, version: u16 },
-    /// A node is to be emptied of containers, and gets nothing.
+    /// A node started draining: its containers will be evicted, and it receives no new work.
     NodeDraining { node: NodeId },
-    /// A container may not be moved off a node that is drained: so many of its service are ready, and `must_stay` of
-    /// them have to stay.
+    /// A container cannot be evicted from a draining node: its service has `ready` ready containers, and `must_stay` of them must remain.
     DrainBlocked { container: ContainerId, node: NodeId, ready: u16, must_stay: u16 },
-    /// A node that is drained has no container any more.
+    /// A draining node has no containers left.
     NodeDrained { node: NodeId },
-    /// A node that was drained gets work again.
+    /// A drained node accepts work again.
     NodeUncordoned { node: NodeId },
-    /// Every container is to end, those that others depend on last; or services start again.
+    /// All services are started again if `up` is true. Otherwise all containers are stopped, with dependencies last.
     ServicesSwitched { up: bool },
-    /// Something that must always hold does not.
+    /// An invariant was violated.
     Broken { violation: Violation },
     /// The task left its processor for an I/O that is done at `until`.
     TaskBlocked { task: TaskId, node: NodeId, attempt: u32, remaining: Duration, until: Time },
     /// The task's I/O is done: it waits for a processor again.
     TaskUnblocked { task: TaskId },
-    /// The discipline of this queue put every task on its highest level.
+    /// The queue's policy moved every task to its highest priority level.
     QueueBoosted,
-    /// A control node's disk calls writes durable that are not, so many at most; 0 when it tells the truth again.
+    /// A control node's disk now reports up to `writes` writes as durable although they are not. 0 ends the fault.
     DiskLies { writes: u32 },
-    /// A crash took so many writes that the disk had called durable.
+    /// A crash lost `writes` writes that the disk had reported as durable.
     DiskForgot { writes: u32 },
-    /// A control node takes so long over every message and timer; 0 when it is as fast as it was.
+    /// A control node now takes `delay` to process each message and timer. 0 restores its normal speed.
     ReplicaSlowed { delay: Duration },
     /// The ledger opened a session for a client.
     SessionOpened { session: u32 },
-    /// A client asked again for what the ledger recorded as entry `index`: it is answered as the first time.
+    /// A client repeated a submission that the ledger recorded as entry `index`, and gets the original response.
     SubmitRepeated { task: TaskId, session: u32, serial: u32, index: u64 },
-    /// The container fails its checks and goes on: it is not ready.
+    /// The container fails its checks and is marked as not ready, but keeps running.
     ContainerUnready { container: ContainerId, node: NodeId },
-    /// So many containers of the job failed that it has: the rest of it is stopped.
+    /// A job failed after `failures` container failures, and its remaining containers are stopped.
     ServiceFailed { service: ServiceId, failures: u32 },
-    /// The protocol of the control plane, another one than Raft, decided something, here with its reason.
+    /// A consensus protocol other than Raft made a decision, and `note` holds its reason.
     #[serde(rename = "consensus")]
     Protocol { note: Box<AnyNote> },
-    /// An event about resilience. Files name it as they do the others.
+    /// An event about resilience. It is serialised under the inner event's name.
     #[serde(untagged)]
     Resilience(Box<Incident>),
-    /// An event about corrupted data, named likewise.
+    /// An event about corrupted data. It is serialised under the inner event's name.
     #[serde(untagged)]
     Disk(DiskEvent),
 }
 
-/// The reason of a decision.
+/// The reason for a scheduling decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Why"))]
 pub struct DecisionReason {
     /// The rule that decided.
     pub rule: Rule,
-    /// How many candidates there were in all; the trace keeps at most [`CANDIDATES`] of them.
+    /// The total number of candidates. The trace keeps at most [`CANDIDATES`] of them.
     pub among: u32,
 }
 
-/// A rule that decided something.
+/// The rule that made a scheduling decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Rule {
-    /// The queue discipline at this place of its table.
+    /// The queue discipline with this index in its policy table.
     Queue(u8),
-    /// The balancer at this place of its table.
+    /// The load balancer with this index in its policy table.
     Balance(u8),
-    /// The placement rule at this place of its table.
+    /// The placement policy with this index in its policy table.
     Place(u8),
-    /// The slice was over.
+    /// The time slice expired.
     Slice,
-    /// The worker's queue is of the control plane's making: it runs what it was told to run.
+    /// The worker followed a command of the control plane, which determines its queue.
     Order,
-    /// An earlier leader decided, and took its reason along.
+    /// An earlier leader made the decision, and its reason is no longer available.
     Inherited,
-    /// The kube-scheduler's: of the nodes that pass all filters, the one with the largest weighted sum of scores.
+    /// The kube-scheduler chose the node with the largest weighted sum of scores among those that pass all filters.
     Kube,
-    /// The batch scheduler's: a node that holds the task's input, else the one with the most free processors.
+    /// The batch scheduler chose a node that holds the task's input, or else the one with the most free processors.
     Batch,
 }
 
-/// Which table a policy stands in.
+/// The kind of a policy, which determines the table that lists it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -292,107 +290,107 @@ pub enum PolicyFamily {
     Predict,
 }
 
-/// Why a task went back to the dispatcher.
+/// The reason why a task went back to the dispatcher.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RequeueReason {
-    /// The node it was assigned to is believed to be down.
+    /// The task's node is believed to be down.
     NodeLost,
-    /// The node it was assigned to was taken out of service.
+    /// The task's node was taken out of service.
     NodeRemoved,
-    /// The node refused it or had lost it.
+    /// The node refused the task or had lost it.
     NodeRestarted,
-    /// The central queue wanted its place for another.
+    /// The central queue preempted the task in favour of another.
     Preempted,
-    /// Its slice was over.
+    /// The task's time slice expired.
     SliceOver,
-    /// It does I/O, and is to be given out anew when that is done.
+    /// The task is doing I/O, and will be dispatched again afterwards.
     Blocked,
-    /// Its worker dropped it: it is rejected next.
+    /// The worker dropped the task, which is rejected next.
     Dropped,
 }
 
-/// Why a task was not taken in.
+/// The reason why a task was rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RejectReason {
-    /// The queue has no place left.
+    /// The queue is full.
     QueueFull,
     /// No node is large enough.
     NoNodeFits,
-    /// A task that it waits for was not taken in.
+    /// A task that this one depends on was rejected.
     DependencyRejected,
-    /// The event that is its cause has the reason.
+    /// The task was dropped. The causing event holds the reason.
     Dropped,
 }
 
-/// What a message is.
+/// The type of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum MessageKind {
-    /// Client to gateway: do this task.
+    /// A task submission, from a client to the gateway.
     Submit,
-    /// Gateway to client: it is done.
+    /// A notice that a task is done, from the gateway to a client.
     Reply,
-    /// Control plane to worker: run this task.
+    /// A command to run a task, from the control plane to a worker.
     Order,
-    /// Control plane to worker: stop this task and send it back.
+    /// A command to stop a task and return it, from the control plane to a worker.
     Recall,
-    /// Worker to control plane: this task is done.
+    /// A report that a task is done, from a worker to the control plane.
     Report,
-    /// Worker to control plane: this task was stopped, so much is left.
+    /// A report that a task was stopped, with its remaining work, from a worker to the control plane.
     Returned,
-    /// Worker to control plane: I am alive.
+    /// A heartbeat from a worker to the control plane.
     Heartbeat,
-    /// Control plane to worker or gateway: it is recorded.
+    /// An acknowledgement that a message was recorded, from the control plane to a worker or the gateway.
     Ack,
-    /// Control node to worker or gateway: I do not lead, ask another.
+    /// A redirection from a control node that is not the leader, to a worker or the gateway.
     Redirect,
-    /// Control node to worker or gateway: I lead.
+    /// An announcement of leadership, from a control node to a worker or the gateway.
     Announce,
-    /// Gateway to control plane: an operator wants something changed.
+    /// An operator's change request, from the gateway to the control plane.
     Operate,
-    /// Between control nodes: could I win an election?
+    /// Raft's pre-vote request, which checks whether the sender could win an election.
     PreVote,
-    /// Between control nodes: elect me.
+    /// Raft's request for a vote.
     RequestVote,
-    /// Between control nodes: my vote, or that you do not get it.
+    /// Raft's reply that grants or refuses a vote.
     Vote,
-    /// Between control nodes: store these entries.
+    /// Raft's request to append log entries.
     Append,
-    /// Between control nodes: whether they are stored.
+    /// Raft's reply on whether the entries were stored.
     AppendReply,
-    /// Between control nodes: I lead, and have nothing new.
+    /// A Raft leader's heartbeat, without new entries.
     LeaderBeat,
-    /// Between control nodes: a piece of a snapshot.
+    /// A chunk of a Raft snapshot.
     Snapshot,
-    /// Between control nodes: how much of it is stored.
+    /// Raft's reply on how much of a snapshot is stored.
     SnapshotReply,
-    /// Between control nodes: campaign now.
+    /// Raft's request to start an election immediately.
     TimeoutNow,
-    /// Between control nodes: what does a read have to see?
+    /// Raft's request for the log index that a read must reflect.
     ReadIndex,
-    /// Between control nodes: this.
+    /// Raft's reply with the log index that a read must reflect.
     ReadIndexReply,
-    /// Control plane to gateway: your session is closed.
+    /// A notice that a session has expired, from the control plane to the gateway.
     Expired,
-    /// Between control nodes: what another protocol than the first says, in its words.
+    /// A message of a consensus protocol other than Raft, under that protocol's name for it.
     #[serde(untagged)]
     Protocol(MessageName),
-    /// Of a client, or of a membership protocol.
+    /// A message of a client or of a membership protocol.
     #[serde(untagged)]
     Resilience(ResilienceMessage),
-    /// Between control nodes: about a corrupted entry.
+    /// A message between control nodes about a corrupted log entry.
     #[serde(untagged)]
     Repair(RepairMessage),
 }
 
 impl MessageKind {
-    /// The kinds of the first protocol, in its order: they stand for themselves, as they did when it was the only one.
-    const FIRST: [Self; 11] = [
+    /// The message kinds of Raft (protocol 0), in the order of its message table. They have their own variants because Raft was once the only protocol.
+    /*>>RAFT_KINDS*/ const FIRST: [Self; 11] = [
         Self::PreVote,
         Self::RequestVote,
         Self::Vote,
@@ -406,7 +404,7 @@ impl MessageKind {
         Self::ReadIndexReply,
     ];
 
-    /// What a message between control nodes is.
+    /// Returns the kind for the consensus message `name`.
     pub fn between_replicas(name: MessageName) -> Self {
         match name.protocol {
             0 => Self::FIRST[usize::from(name.kind)],
@@ -414,31 +412,31 @@ impl MessageKind {
         }
     }
 
-    /// What a message between control nodes is for, whatever its protocol calls it; `None` for all others.
+    /// Returns the protocol-independent purpose of a consensus message, or `None` for any other message.
     pub fn purpose(self) -> Option<Purpose> {
-        let first = || Self::FIRST.iter().position(|kind| *kind == self);
+        let raft_index = || Self::FIRST.iter().position(|kind| *kind == self);
         match self {
             Self::Protocol(name) => Some(name.purpose()),
-            _ => first().map(|kind| MessageName { protocol: 0, kind: kind as u8 }.purpose()),
+            _ => raft_index().map(|kind| MessageName { protocol: 0, kind: kind as u8 }.purpose()),
         }
     }
 }
 
-/// Why a message was lost.
+/// The reason why a message was dropped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum DropReason {
-    /// The network lost it.
+    /// The network lost the message.
     Lost,
     /// The receiver is down.
     ReceiverDown,
-    /// The way is cut.
+    /// The link is cut.
     Cut,
-    /// An input removed it.
+    /// An input removed the message.
     Taken,
-    /// Too much is on this way already, or waits at the receiver to be read.
+    /// The link or the receiver's inbox is full.
     Full,
-    /// It arrived already: a connection drops what comes twice.
+    /// The message had already arrived, and the connection discarded the duplicate.
     Duplicate,
 }

@@ -1,11 +1,6 @@
-//! Safety invariants of a replicated log, for any protocol: one leader per term, agreement on what is committed, and nothing
-//! that was answered is lost. One replica and one step are looked at a time; a protocol adds invariants of its own
-//! ([`Protocol::broken`]).
+//! Safety invariants of a replicated log, for any protocol: there is one leader per term, replicas agree on committed entries, and no acknowledged entry is lost. Each check examines one replica after one step. A [`Protocol`] can report violations of its own invariants too.
 //!
-//! Each look costs as much as changed since the last one. Three facts make that enough: a log's entry is known by its
-//! index and term, and what it says and what precedes it by a hash that was taken when it was first seen; by log
-//! matching, a leader that has the last committed entry has all before it; and of a log that only grew, the old part
-//! was looked at already.
+//! The cost of a check is proportional to the changes since the previous one. Three facts make that sufficient. An entry is identified by its index and term, and its payload and predecessor by a hash taken when it is first seen. By Log Matching, a leader that has the last committed entry has all earlier ones. If a log only grew, its old part was already checked.
 
 use crate::trace::{Invariant, Violation};
 use rustc_hash::FxHasher;
@@ -14,23 +9,23 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::SliceQueue;
 use switchyard_consensus::{Index, Payload, Protocol, Role, Status, Term};
 
-/// How many of the last entries are remembered: far more than replicas are ever apart between two snapshots.
+/// The number of recent entries that are remembered, far more than replicas ever differ by between two snapshots.
 const ENTRIES_MAX: usize = 4_096;
-/// How many of the last terms' leaders are remembered.
+/// The number of recent terms whose leader is remembered.
 const LEADERS_MAX: usize = 256;
 
-/// An entry by its term and a hash of what it says and of the entry before it.
+/// A log entry's term and a hash of its payload. In `LogChecker::entries`, the hash also covers the previous entry's term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct EntryDigest {
     term: Term,
     hash: u64,
 }
 
-/// What was last seen of a replica.
+/// The state of a replica at its last check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Hash)]
 struct ReplicaSnapshot {
     status: Status,
-    /// The term of its last entry.
+    /// The term of the replica's last log entry.
     last_term: Term,
 }
 
@@ -38,93 +33,92 @@ struct ReplicaSnapshot {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct LogChecker {
     replicas: Vec<ReplicaSnapshot>,
-    /// Who was elected in which term, ascending.
+    /// The leader elected in each term, in ascending order of term.
     leaders: SliceQueue<(Term, ReplicaId)>,
     /// Every entry that was seen in any log, by index and then by term, ascending.
     entries: SliceQueue<(Index, EntryDigest)>,
-    /// What was committed, from `committed_first` on.
+    /// The committed entries, starting at index `committed_first`.
     committed: SliceQueue<EntryDigest>,
     committed_first: Index,
-    /// The term of the leader under which the last entry was committed first.
+    /// The term in which the last committed entry was first committed.
     committed_in: Term,
 }
 
 impl LogChecker {
-    /// Looks at a replica after one of its steps; what a crash leaves behind counts as a step too.
+    /// Checks `replica` after one of its steps. The state that a crash leaves behind also counts as a step.
     ///
     /// # Errors
-    /// The invariant that the step violated.
+    /// Returns an error if the step violated an invariant.
     #[inline]
     pub fn check_replica<P: Protocol>(&mut self, id: ReplicaId, replica: &P) -> Result<(), Violation> {
         let status = replica.status();
-        let seen = ReplicaSnapshot { status, last_term: replica.term_at(status.last).unwrap_or_default() };
+        let snapshot = ReplicaSnapshot { status, last_term: replica.term_at(status.last).unwrap_or_default() };
         // Most messages change neither a role nor a log.
-        if self.replicas.get(usize::from(id.0)) != Some(&seen) {
-            return self.check_change(id, replica, seen);
+        if self.replicas.get(usize::from(id.0)) != Some(&snapshot) {
+            return self.check_change(id, replica, snapshot);
         }
-        let broken = |invariant| Violation { invariant, replica: id, term: status.term, index: Index::ZERO };
-        replica.broken().map_or(Ok(()), |invariant| Err(broken(invariant)))
+        let violation = |invariant| Violation { invariant, replica: id, term: status.term, index: Index::ZERO };
+        replica.broken().map_or(Ok(()), |invariant| Err(violation(invariant)))
     }
 
     #[inline(never)]
-    fn check_change(&mut self, id: ReplicaId, replica: &impl Protocol, seen: ReplicaSnapshot) -> Result<(), Violation> {
-        let place = usize::from(id.0);
-        let status = seen.status;
-        if self.replicas.len() <= place {
-            self.replicas.resize(place + 1, ReplicaSnapshot::default());
+    fn check_change(&mut self, id: ReplicaId, replica: &impl Protocol, snapshot: ReplicaSnapshot) -> Result<(), Violation> {
+        let position = usize::from(id.0);
+        let status = snapshot.status;
+        if self.replicas.len() <= position {
+            self.replicas.resize(position + 1, ReplicaSnapshot::default());
         }
-        let broken = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
-        let before = std::mem::replace(&mut self.replicas[place], seen);
-        let was = before.status;
+        let violation = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
+        let before = std::mem::replace(&mut self.replicas[position], snapshot);
+        let old_status = before.status;
         let last = before.status.last;
         let has_grown = replica.term_at(last) == Some(before.last_term);
-        let leads = status.role == Role::Leader;
-        let led = was.role == Role::Leader && was.term == status.term;
-        // Compaction takes entries away at the front only.
-        if leads && led && last > status.base && !has_grown {
-            return Err(broken(Invariant::LeaderAppendOnly, last));
+        let is_leader = status.role == Role::Leader;
+        let was_leader = old_status.role == Role::Leader && old_status.term == status.term;
+        // Compaction only removes entries from the front of the log.
+        if is_leader && was_leader && last > status.base && !has_grown {
+            return Err(violation(Invariant::LeaderAppendOnly, last));
         }
-        if leads && !led {
+        if is_leader && !was_leader {
             let has_led = self.leaders.last() == Some(&(status.term, id));
-            self.elect(id, status.term).map_err(|()| broken(Invariant::ElectionSafety, Index::ZERO))?;
-            let leaders = self.replicas.iter().filter(|seen| seen.status.role == Role::Leader);
+            self.elect(id, status.term).map_err(|()| violation(Invariant::ElectionSafety, Index::ZERO))?;
+            let leaders = self.replicas.iter().filter(|snapshot| snapshot.status.role == Role::Leader);
             if replica.lease().is_some() && leaders.count() > 1 {
-                return Err(broken(Invariant::OneLease, Index::ZERO));
+                return Err(violation(Invariant::OneLease, Index::ZERO));
             }
             if !self.is_complete(replica, &status, has_led) {
                 let last = self.committed_first.plus(self.committed.len()).previous();
-                return Err(broken(Invariant::LeaderCompleteness, last));
+                return Err(violation(Invariant::LeaderCompleteness, last));
             }
         }
         if replica.has_one_past() {
             let from = if has_grown { last } else { status.base };
-            self.remember(replica, from, status.last).map_err(|index| broken(Invariant::LogMatching, index))?;
+            self.remember(replica, from, status.last).map_err(|index| violation(Invariant::LogMatching, index))?;
         }
         if let Some(invariant) = replica.broken() {
-            return Err(broken(invariant, Index::ZERO));
+            return Err(violation(invariant, Index::ZERO));
         }
-        self.commit(replica, was.commit, &status).map_err(|index| broken(Invariant::StateMachineSafety, index))
+        self.commit(replica, old_status.commit, &status).map_err(|index| violation(Invariant::StateMachineSafety, index))
     }
 
-    /// Forgets what a replica was: it crashed, and its memory is gone.
+    /// Resets the recorded state of replica `id`, which crashed and lost its memory.
     pub fn crashed(&mut self, id: ReplicaId) {
-        if let Some(seen) = self.replicas.get_mut(usize::from(id.0)) {
-            *seen = ReplicaSnapshot::default();
+        if let Some(snapshot) = self.replicas.get_mut(usize::from(id.0)) {
+            *snapshot = ReplicaSnapshot::default();
         }
     }
 
-    /// A crash took writes that were not durable. A replica that needs no other's consent had counted them as committed, but
-    /// nothing after `applied` was answered.
+    /// Retracts commits after a crash lost writes that were not durable. A replica that is a quorum by itself had counted them as committed, but nothing after `applied` was acknowledged.
     pub fn withdraw(&mut self, applied: Index) {
-        let known = self.replicas.iter().map(|seen| seen.status.commit).fold(applied, Index::max);
-        self.committed.truncate(known.next().since(self.committed_first) as usize);
+        let last_committed = self.replicas.iter().map(|snapshot| snapshot.status.commit).fold(applied, Index::max);
+        self.committed.truncate(last_committed.next().since(self.committed_first) as usize);
     }
 
-    fn elect(&mut self, id: ReplicaId, term: Term) -> Result<(), ()> {
-        let place = self.leaders.partition_point(|(known, _)| *known < term);
-        match self.leaders.get(place) {
-            Some((known, leader)) if *known == term => return if *leader == id { Ok(()) } else { Err(()) },
-            _ => self.leaders.insert(place, (term, id)),
+    /*>>record_leader*/ fn elect(&mut self, id: ReplicaId, term: Term) -> Result<(), ()> {
+        let position = self.leaders.partition_point(|(leader_term, _)| *leader_term < term);
+        match self.leaders.get(position) {
+            Some((leader_term, leader)) if *leader_term == term => return if *leader == id { Ok(()) } else { Err(()) },
+            _ => self.leaders.insert(position, (term, id)),
         }
         if self.leaders.len() > LEADERS_MAX {
             self.leaders.advance();
@@ -132,8 +126,7 @@ impl LogChecker {
         Ok(())
     }
 
-    /// True when the log of the leader of `term` has the last entry that was committed in an earlier term.
-    /// A leader that `has_led` in this term before a restart must also have what it committed then.
+    /// Returns whether the new leader `replica` has the last entry that was committed in an earlier term. A leader that `has_led` in this term before a restart must also have the entries that it committed then.
     fn is_complete(&self, replica: &impl Protocol, status: &Status, has_led: bool) -> bool {
         let Some(last) = self.committed.last() else { return true };
         let index = self.committed_first.plus(self.committed.len() - 1);
@@ -141,8 +134,8 @@ impl LogChecker {
         is_later || index <= status.base || replica.term_at(index) == Some(last.term)
     }
 
-    /// Takes in the entries after `from`, and compares those that are known.
-    fn remember(&mut self, replica: &impl Protocol, from: Index, last: Index) -> Result<(), Index> {
+    /// Records the entries after `from` and compares those seen before. Returns the index of a mismatch as the error.
+    /*>>check_log_matching*/ fn remember(&mut self, replica: &impl Protocol, from: Index, last: Index) -> Result<(), Index> {
         let mut index = from.max(Index(last.0.saturating_sub(ENTRIES_MAX as u64)));
         let mut previous = replica.term_at(index);
         while index < last {
@@ -151,14 +144,14 @@ impl LogChecker {
                 previous = replica.term_at(index);
                 continue;
             };
-            // The entry before is part of what two logs must share; after a cut it may not be known any more.
-            let known = EntryDigest {
+            // Two logs must also agree on the previous entry, whose term may be unknown after the log was cut.
+            let entry_digest = EntryDigest {
                 term: entry.term,
                 hash: hash_of(&(digest(&entry.payload), previous.replace(entry.term))),
             };
             match self.entries.last() {
-                Some(&(last, _)) if last >= index => self.compare(index, known, last.since(index) as usize)?,
-                _ => self.entries.push((index, known)),
+                Some(&(last, _)) if last >= index => self.compare(index, entry_digest, last.since(index) as usize)?,
+                _ => self.entries.push((index, entry_digest)),
             }
         }
         while self.entries.len() > 2 * ENTRIES_MAX {
@@ -167,45 +160,44 @@ impl LogChecker {
         Ok(())
     }
 
-    /// Compares an entry with the known one of its index and term, or takes it in. While no index has two terms, that one stands
-    /// `back` places before the last.
+    /// Compares an entry with the recorded one of the same index and term, or records it. As long as no index has two terms, the recorded entry is `offset_from_end` positions before the last.
     #[inline]
-    fn compare(&mut self, index: Index, known: EntryDigest, back: usize) -> Result<(), Index> {
-        if self.entries.len().checked_sub(back + 1).and_then(|place| self.entries.get(place)) == Some(&(index, known)) {
+    fn compare(&mut self, index: Index, entry_digest: EntryDigest, offset_from_end: usize) -> Result<(), Index> {
+        if self.entries.len().checked_sub(offset_from_end + 1).and_then(|position| self.entries.get(position)) == Some(&(index, entry_digest)) {
             Ok(())
         } else {
-            self.search_and_compare(index, known)
+            self.search_and_compare(index, entry_digest)
         }
     }
 
     #[cold]
-    fn search_and_compare(&mut self, index: Index, known: EntryDigest) -> Result<(), Index> {
-        match self.entries.binary_search_by_key(&(index, known.term), |(at, other)| (*at, other.term)) {
-            Ok(place) if self.entries[place].1 != known => return Err(index),
+    fn search_and_compare(&mut self, index: Index, entry_digest: EntryDigest) -> Result<(), Index> {
+        match self.entries.binary_search_by_key(&(index, entry_digest.term), |(at, other)| (*at, other.term)) {
+            Ok(position) if self.entries[position].1 != entry_digest => return Err(index),
             Ok(_) => {}
-            Err(place) => self.entries.insert(place, (index, known)),
+            Err(position) => self.entries.insert(position, (index, entry_digest)),
         }
         Ok(())
     }
 
-    /// Takes in what a replica has committed since it had committed `before`, and compares what others have too.
-    fn commit(&mut self, replica: &impl Protocol, before: Index, now: &Status) -> Result<(), Index> {
-        let mut index = self.committed_first.max(now.base.next()).max(before.next());
-        while index <= now.commit {
+    /// Records the entries that `replica` committed after index `before`, and compares those that others committed too.
+    /*>>check_commits*/ fn commit(&mut self, replica: &impl Protocol, before: Index, status: &Status) -> Result<(), Index> {
+        let mut index = self.committed_first.max(status.base.next()).max(before.next());
+        while index <= status.commit {
             let Some(entry) = replica.entry(index) else { break };
-            let known = EntryDigest { term: entry.term, hash: digest(&entry.payload) };
-            let place = index.since(self.committed_first) as usize;
-            match self.committed.get(place) {
-                Some(other) if *other != known => return Err(index),
+            let entry_digest = EntryDigest { term: entry.term, hash: digest(&entry.payload) };
+            let position = index.since(self.committed_first) as usize;
+            match self.committed.get(position) {
+                Some(other) if *other != entry_digest => return Err(index),
                 Some(_) => {}
                 None => {
-                    // A snapshot brought this replica further than any log that was seen: begin anew from here.
-                    if place > self.committed.len() {
+                    // A snapshot took this replica beyond every log seen so far, so restart the record here.
+                    if position > self.committed.len() {
                         self.committed.truncate(0);
                         self.committed_first = index;
                     }
-                    self.committed.push(known);
-                    self.committed_in = now.term;
+                    self.committed.push(entry_digest);
+                    self.committed_in = status.term;
                 }
             }
             index = index.next();
@@ -218,16 +210,16 @@ impl LogChecker {
     }
 }
 
-/// Out of line, so that the derived hash has one caller, is inlined there, and keeps its state in a register.
+/// Hashes a payload. Kept out of line so that the derived `Hash` has one caller, is inlined there, and keeps its state in a register.
 #[inline(never)]
 fn digest(payload: &Payload<impl Hash>) -> u64 {
     hash_of(payload)
 }
 
 #[inline]
-fn hash_of(what: &impl Hash) -> u64 {
+fn hash_of(value: &impl Hash) -> u64 {
     let mut hasher = FxHasher::default();
-    what.hash(&mut hasher);
+    value.hash(&mut hasher);
     hasher.finish()
 }
 
@@ -239,8 +231,8 @@ mod tests {
 
     type Replica = Raft<u32, ()>;
 
-    /// A replica in `term` whose log has these terms and commands, with the first `commit` of them committed.
-    fn replica(id: u8, term: u64, leads: bool, log: &[(u64, u32)], commit: u64) -> Replica {
+    /// Builds a replica in `term` whose `log` has the given terms and commands, of which the first `commit` are committed.
+    fn replica(id: u8, term: u64, is_leader: bool, log: &[(u64, u32)], commit: u64) -> Replica {
         let mut storage = Storage::<u32, ()> { current_term: Term(term), ..Storage::default() };
         let entry = |&(term, command): &(u64, u32)| Entry {
             term: Term(term),
@@ -249,7 +241,7 @@ mod tests {
         storage.log.append(Index::ZERO, log.iter().map(entry).collect());
         let voters = (0..3).map(ReplicaId).fold(ReplicaSet::EMPTY, ReplicaSet::with);
         let boot = Boot { id: ReplicaId(id), params: Params::paper(), membership: Membership::of(voters), storage };
-        let role = if leads {
+        let role = if is_leader {
             SettingRole::Leader { matched: Vec::new(), next: Vec::new() }
         } else {
             SettingRole::Follower { leader: None }
@@ -257,10 +249,10 @@ mod tests {
         Raft::in_setting(boot, Setting { role, commit_index: Index(commit) }, &mut Outbox::default())
     }
 
-    /// What the last of these looks finds.
-    fn found(looks: &[(u8, Replica)]) -> Option<Invariant> {
+    /// Checks the replica states in order, and returns the invariant that the last one violates. The others must pass.
+    /*>>last_violation*/ fn found(states: &[(u8, Replica)]) -> Option<Invariant> {
         let mut checker = LogChecker::default();
-        let (last, others) = looks.split_last().expect("there are looks");
+        let (last, others) = states.split_last().expect("there are looks");
         for (id, replica) in others {
             assert_eq!(checker.check_replica(ReplicaId(*id), replica), Ok(()));
         }
@@ -270,50 +262,50 @@ mod tests {
     #[test]
     fn replicas_that_agree_break_nothing() {
         let log = [(1, 10), (1, 11), (2, 12)];
-        let looks = [
+        let states = [
             (0, replica(0, 1, true, &log[..2], 1)),
             (1, replica(1, 1, false, &log[..2], 1)),
             (2, replica(2, 2, true, &log, 1)),
             (1, replica(1, 2, false, &log, 3)),
             (2, replica(2, 2, true, &log, 3)),
         ];
-        assert_eq!(found(&looks), None);
+        assert_eq!(found(&states), None);
     }
 
     #[test]
     fn two_leaders_in_one_term_are_found() {
-        let looks = [(0, replica(0, 2, true, &[], 0)), (1, replica(1, 2, true, &[], 0))];
-        assert_eq!(found(&looks), Some(Invariant::ElectionSafety));
+        let states = [(0, replica(0, 2, true, &[], 0)), (1, replica(1, 2, true, &[], 0))];
+        assert_eq!(found(&states), Some(Invariant::ElectionSafety));
     }
 
     #[test]
     fn a_leader_that_cuts_its_log_is_found() {
-        let looks = [(0, replica(0, 2, true, &[(1, 1), (2, 2)], 0)), (0, replica(0, 2, true, &[(1, 1)], 0))];
-        assert_eq!(found(&looks), Some(Invariant::LeaderAppendOnly));
+        let states = [(0, replica(0, 2, true, &[(1, 1), (2, 2)], 0)), (0, replica(0, 2, true, &[(1, 1)], 0))];
+        assert_eq!(found(&states), Some(Invariant::LeaderAppendOnly));
     }
 
     #[test]
     fn logs_that_differ_at_the_same_term_and_before_it_are_found() {
-        let same_place = [(0, replica(0, 1, false, &[(1, 1)], 0)), (1, replica(1, 1, false, &[(1, 2)], 0))];
-        assert_eq!(found(&same_place), Some(Invariant::LogMatching));
+        let same_index = [(0, replica(0, 1, false, &[(1, 1)], 0)), (1, replica(1, 1, false, &[(1, 2)], 0))];
+        assert_eq!(found(&same_index), Some(Invariant::LogMatching));
         let before = [(0, replica(0, 3, false, &[(1, 1), (3, 3)], 0)), (1, replica(1, 3, false, &[(2, 1), (3, 3)], 0))];
         assert_eq!(found(&before), Some(Invariant::LogMatching));
     }
 
     #[test]
     fn a_leader_without_what_is_committed_is_found() {
-        let looks = [(0, replica(0, 1, true, &[(1, 1), (1, 2)], 2)), (1, replica(1, 2, true, &[(1, 1)], 1))];
-        assert_eq!(found(&looks), Some(Invariant::LeaderCompleteness));
+        let states = [(0, replica(0, 1, true, &[(1, 1), (1, 2)], 2)), (1, replica(1, 2, true, &[(1, 1)], 1))];
+        assert_eq!(found(&states), Some(Invariant::LeaderCompleteness));
     }
 
     #[test]
     fn different_commits_at_one_index_are_found() {
-        let looks = [(0, replica(0, 2, false, &[(1, 1), (1, 2)], 2)), (1, replica(1, 2, false, &[(1, 1), (2, 3)], 2))];
-        assert_eq!(found(&looks), Some(Invariant::StateMachineSafety));
+        let states = [(0, replica(0, 2, false, &[(1, 1), (1, 2)], 2)), (1, replica(1, 2, false, &[(1, 1), (2, 3)], 2))];
+        assert_eq!(found(&states), Some(Invariant::StateMachineSafety));
     }
 
     #[test]
-    fn after_a_crash_the_same_replica_may_have_less() {
+    fn replica_may_have_a_shorter_log_after_a_crash() {
         let mut checker = LogChecker::default();
         assert_eq!(checker.check_replica(ReplicaId(0), &replica(0, 2, true, &[(1, 1), (2, 2)], 1)), Ok(()));
         checker.crashed(ReplicaId(0));

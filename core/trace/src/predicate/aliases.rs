@@ -1,13 +1,14 @@
-//! Aliases of metrics: a plain name for each released key that is obscure. Input may use either.
+//! Aliases of metrics. Each obscure key that is kept for compatibility (the released name) has a clearer plain name. Input may use either.
 
-/// The places of the two spellings in a pair.
+/// The index of the plain name in a pair of spellings.
 const PLAIN: usize = 0;
+/// The index of the released name in a pair of spellings.
 const RELEASED: usize = 1;
 
-/// First segments.
+/// The plain and released spellings of a key's first segment.
 const GROUPS: [[&str; 2]; 2] = [["tasks.", "tally."], ["alerts.", "alarms."]];
 
-/// Last segments, each with the start of the keys in which it is renamed.
+/// The plain and released spellings of a key's last segment, each with the prefix of the keys that it applies to.
 const ENDINGS: [(&str, [&str; 2]); 13] = [
     ("", ["p99.9", "p999"]),
     ("", ["missed_deadlines", "missed"]),
@@ -24,7 +25,7 @@ const ENDINGS: [(&str, [&str; 2]); 13] = [
     ("queues.", ["longest_starvation", "starved"]),
 ];
 
-/// The starts of the columns of races and sweeps, such as `wait_mean`, each with the start of its key.
+/// The prefixes of column names in races and sweeps, such as `wait_mean`, each with the prefix of the corresponding key.
 const COLUMNS: [(&str, &str); 12] = [
     ("turnaround_", "all.turnaround."),
     ("wait_", "all.wait."),
@@ -40,16 +41,15 @@ const COLUMNS: [(&str, &str); 12] = [
     ("availability_", "availability."),
 ];
 
-/// The released key of a metric: `control.offices` for `control.leaders_elected`, and `all.wait.mean` for `wait_mean`. Any other
-/// name is returned as it is.
+/// Returns the released key of a metric: `control.offices` for `control.leaders_elected`, and `all.wait.mean` for `wait_mean`. Any other name is returned unchanged.
 pub fn released_name(name: &str) -> String {
-    // A name with a dot may begin with a class, such as `clients_eu`.
-    let of_column = |(start, key): &(&str, &str)| Some(format!("{key}{}", name.strip_prefix(start)?));
-    let key = COLUMNS.iter().filter(|_| !name.contains('.')).find_map(of_column);
+    // A dotted name is not a column, though it may begin with a task class such as `clients_eu`.
+    let column_key = |(prefix, key): &(&str, &str)| Some(format!("{key}{}", name.strip_prefix(prefix)?));
+    let key = COLUMNS.iter().filter(|_| !name.contains('.')).find_map(column_key);
     rename_ending(&rename_group(key.as_deref().unwrap_or(name), PLAIN, RELEASED), PLAIN, RELEASED)
 }
 
-/// The name under which a released key is shown: the inverse of [`released_name`].
+/// Returns the display name of a released key. This is the inverse of [`released_name`].
 pub fn plain_name(key: &str) -> String {
     rename_group(&rename_ending(key, RELEASED, PLAIN), RELEASED, PLAIN)
 }
@@ -61,8 +61,8 @@ fn rename_group(name: &str, from: usize, to: usize) -> String {
 
 fn rename_ending(name: &str, from: usize, to: usize) -> String {
     let renamed = ENDINGS.iter().find_map(|(group, pair)| {
-        let start = name.strip_suffix(pair[from])?;
-        (start.starts_with(group) && (start.is_empty() || start.ends_with('.'))).then(|| start.to_owned() + pair[to])
+        let prefix = name.strip_suffix(pair[from])?;
+        (prefix.starts_with(group) && (prefix.is_empty() || prefix.ends_with('.'))).then(|| prefix.to_owned() + pair[to])
     });
     renamed.unwrap_or_else(|| name.to_owned())
 }
@@ -72,13 +72,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_column_of_a_race_leads_to_its_key() {
+    fn race_column_maps_to_its_metric_key() {
         let keys = ["wait_mean", "clients_goodput", "clients_eu.late", "cost_used"].map(released_name);
         assert_eq!(keys, ["all.wait.mean", "clients.goodput", "clients_eu.late", "cost_used"]);
     }
 
     #[test]
-    fn both_spellings_lead_to_each_other() {
+    fn plain_and_released_names_round_trip() {
         for (plain, key) in [
             ("control.leaders_elected", "control.offices"),
             ("tasks.remapped", "tally.moved"),

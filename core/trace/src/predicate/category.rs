@@ -1,4 +1,4 @@
-//! Event kinds that a breakpoint can wait for, or the playhead can jump to.
+//! Categories of events that a breakpoint can wait for, or that the timeline can jump to.
 
 use crate::trace::{Event, EventKind};
 use switchyard_consensus::{Milestone, Role};
@@ -6,27 +6,27 @@ use switchyard_consensus::{Milestone, Role};
 /// A kind of event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum EventCategory {
-    /// A control node campaigns.
+    /// A control node becomes a candidate in an election.
     Election,
     /// A control node becomes the leader.
     #[default]
     LeaderChange,
     /// A leader finds that a quorum has an entry.
     Commit,
-    /// A message is lost, or a task is not taken in.
+    /// A message is lost, or a task is rejected.
     Drop,
-    /// The ledger records a task as done.
+    /// The control plane records a task as completed.
     Completion,
     /// A task is done after its deadline.
     DeadlineMiss,
     /// A safety property is violated.
     Violation,
-    /// A node stops at once.
+    /// A node crashes.
     Crash,
 }
 
 impl EventCategory {
-    /// All of them.
+    /// All categories.
     pub const ALL: [Self; 8] = [
         Self::Election,
         Self::LeaderChange,
@@ -38,7 +38,7 @@ impl EventCategory {
         Self::Crash,
     ];
 
-    /// How a sentence calls it.
+    /// Returns the category's name in predicates.
     pub fn name(self) -> &'static str {
         match self {
             Self::Election => "election",
@@ -52,8 +52,8 @@ impl EventCategory {
         }
     }
 
-    /// Whether an event is one.
-    pub fn is(self, event: &Event) -> bool {
+    /// Returns whether `event` belongs to this category.
+    /*>>matches*/ pub fn is(self, event: &Event) -> bool {
         EventCategories::of(event).has(self)
     }
 
@@ -62,19 +62,19 @@ impl EventCategory {
     }
 }
 
-/// The kinds of what happened.
+/// A set of event categories.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EventCategories(u8);
 
 impl From<EventCategory> for EventCategories {
-    fn from(happening: EventCategory) -> Self {
-        Self(happening.bit())
+    fn from(category: EventCategory) -> Self {
+        Self(category.bit())
     }
 }
 
 impl EventCategories {
-    /// The kinds of one event; a late completion is two.
-    pub fn of(event: &Event) -> Self {
+    /// Returns the categories of `event`. A late completion has two.
+    /*>>from_event*/ pub fn of(event: &Event) -> Self {
         let kinds: &[EventCategory] = match &event.kind {
             EventKind::Consensus { .. } | EventKind::Protocol { .. } => match event.kind.milestone() {
                 Some(Milestone::Became(Role::Candidate, _)) => &[EventCategory::Election],
@@ -92,14 +92,14 @@ impl EventCategories {
         Self(kinds.iter().fold(0, |bits, kind| bits | kind.bit()))
     }
 
-    /// These and others.
+    /// Returns the union of `self` and `other`.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// True when one of this kind is among them.
-    pub fn has(self, happening: EventCategory) -> bool {
-        self.0 & happening.bit() != 0
+    /// Returns whether the set contains `category`.
+    pub fn has(self, category: EventCategory) -> bool {
+        self.0 & category.bit() != 0
     }
 }

@@ -1,35 +1,35 @@
 //! The interface through which predicates query a run.
 
-/// Something that knows the facts of one moment.
+/// The state of a run at one time, as queried by predicates.
 pub trait Facts {
-    /// Seconds since the start.
+    /// Returns the simulated time in seconds.
     fn time(&self) -> f64;
-    /// How many events there were.
+    /// Returns the number of events so far.
     fn events(&self) -> u64;
-    /// How many tasks wait in the central queue.
+    /// Returns the number of tasks in the central queue.
     fn queue(&self) -> u64;
-    /// How many there are, or how many are so.
-    fn count(&self, who: NodeGroup, state: Option<NodeState>) -> u64;
-    /// Whether a node is so; `None` when there is no such node, or nodes of its kind never are.
+    /// Returns the number of nodes in `group`, counting only those in `state` if it is given.
+    fn count(&self, group: NodeGroup, state: Option<NodeState>) -> u64;
+    /// Returns whether node `name` is in `state`, or `None` if the node does not exist or the state does not apply to its kind.
     fn node(&self, name: &str, state: NodeState) -> Option<bool>;
-    /// A number of one node; `None` when it has none.
+    /// Returns the value of `gauge` for node `name`, or `None` if it has none.
     fn gauge(&self, gauge: Gauge, name: &str) -> Option<f64>;
-    /// Whether a task is so; `None` when it never arrived.
+    /// Returns whether task `name` is in `state`, or `None` if it has not arrived.
     fn task(&self, name: &str, state: TaskState) -> Option<bool>;
-    /// A figure by the name that `expect` gives it.
+    /// Returns the value of a metric by its name in a scenario's `expect` section.
     fn metric(&self, name: &str) -> Option<f64>;
 }
 
 /// Nodes of one kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeGroup {
-    /// Those that run tasks.
+    /// The nodes that run tasks.
     Workers,
-    /// Those that keep the ledger.
+    /// The control plane's nodes, which keep the record of all tasks.
     Control,
 }
 
-/// How a node may be.
+/// A state of a node that a predicate can test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub enum NodeState {
@@ -38,9 +38,9 @@ pub enum NodeState {
     Paused,
     Slow,
     Removed,
-    /// A worker that the detector takes for dead.
+    /// A worker that the failure detector considers dead.
     Suspected,
-    /// A worker that gets nothing.
+    /// A worker that receives no new work.
     Draining,
     /// A worker that runs something.
     Busy,
@@ -52,8 +52,8 @@ pub enum NodeState {
 }
 
 impl NodeState {
-    /// The words for it, the first the usual one.
-    pub(super) const WORDS: [(&'static str, Self); 18] = [
+    /// The keywords for each state. The first for a state is the preferred one.
+    /*>>KEYWORDS*/ pub(super) const WORDS: [(&'static str, Self); 18] = [
         ("up", Self::Up),
         ("down", Self::Down),
         ("crashed", Self::Down),
@@ -75,27 +75,27 @@ impl NodeState {
     ];
 }
 
-/// How a task may be.
+/// A state of a task that a predicate can test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub enum TaskState {
-    /// A client has sent it; so it stays.
+    /// A client has sent the task. Once true, this stays true.
     Arrived,
-    /// The ledger knows it, and it does not run.
+    /// The control plane has recorded the task, and it is not running.
     Waiting,
-    /// A worker has it in hand.
+    /// A worker is running the task.
     Running,
-    /// The ledger recorded it as done; so it stays.
+    /// The control plane has recorded the task as completed. Once true, this stays true.
     Finished,
-    /// It was not taken in; so it stays.
+    /// The task was rejected. Once true, this stays true.
     Rejected,
-    /// It is past its deadline and not done, or was done after it.
+    /// The task is unfinished past its deadline, or was completed after it.
     Late,
 }
 
 impl TaskState {
-    /// The words for it.
-    pub(super) const WORDS: [(&'static str, Self); 8] = [
+    /// The keywords for each state.
+    /*>>KEYWORDS*/ pub(super) const WORDS: [(&'static str, Self); 8] = [
         ("arrived", Self::Arrived),
         ("waiting", Self::Waiting),
         ("running", Self::Running),
@@ -107,31 +107,31 @@ impl TaskState {
     ];
 }
 
-/// A number that one node has.
+/// A numeric property of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub enum Gauge {
-    /// How many tasks wait at a worker.
+    /// The number of tasks waiting at a worker.
     Queue,
-    /// How many tasks run on it.
+    /// The number of tasks running on a worker.
     Running,
-    /// How many it finished.
+    /// The number of tasks that a worker has finished.
     Finished,
-    /// The share of its time that it was busy.
+    /// The fraction of time that a worker was busy.
     Utilisation,
-    /// Seconds of work in one second.
+    /// A worker's speed, in seconds of work per second.
     Speed,
     /// The latest term that a control node has seen.
     Term,
-    /// The last entry of its log.
+    /// The index of the last entry in a control node's log.
     Log,
-    /// The last entry that it knows to be committed.
+    /// The index of the last entry that a control node knows to be committed.
     Commit,
 }
 
 impl Gauge {
-    /// The words for it.
-    pub(super) const WORDS: [(&'static str, Self); 8] = [
+    /// The keyword for each gauge.
+    /*>>KEYWORDS*/ pub(super) const WORDS: [(&'static str, Self); 8] = [
         ("queue", Self::Queue),
         ("running", Self::Running),
         ("finished", Self::Finished),
@@ -142,7 +142,7 @@ impl Gauge {
         ("commit", Self::Commit),
     ];
 
-    /// Whose number it is.
+    /// Returns the kind of node that has this gauge.
     pub(super) fn node_group(self) -> NodeGroup {
         match self {
             Self::Term | Self::Log | Self::Commit => NodeGroup::Control,

@@ -4,6 +4,9 @@ use super::facts::NodeGroup;
 use super::{Condition, Name, ParseError, Quantity};
 use switchyard_base::hint::{hint, short};
 
+/// The maximum number of valid names that an error message lists or picks a suggestion from.
+const SUGGESTIONS_MAX: usize = 24;
+
 /// The names that exist in a run.
 #[derive(Default)]
 pub struct Names<'a> {
@@ -11,7 +14,7 @@ pub struct Names<'a> {
     pub workers: Vec<String>,
     /// The control nodes.
     pub control: Vec<String>,
-    /// Named tasks; the others go by their numbers.
+    /// The tasks with explicit names. Other tasks are referred to by number, such as `T7`.
     pub tasks: Vec<String>,
     /// The validator of metric names; without one, they are not checked.
     pub figures: Option<MetricValidator<'a>>,
@@ -21,23 +24,23 @@ pub struct Names<'a> {
 pub type MetricValidator<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
 
 impl Names<'_> {
-    /// These and other nodes.
+    /// Adds the names of further workers and control nodes, skipping duplicates.
     #[must_use]
     pub fn and(mut self, workers: impl IntoIterator<Item = String>, control: impl IntoIterator<Item = String>) -> Self {
-        let more = |known: &mut Vec<String>, name: String| {
-            if !known.contains(&name) {
-                known.push(name);
+        let add_unique = |valid_names: &mut Vec<String>, name: String| {
+            if !valid_names.contains(&name) {
+                valid_names.push(name);
             }
         };
-        workers.into_iter().for_each(|name| more(&mut self.workers, name));
-        control.into_iter().for_each(|name| more(&mut self.control, name));
+        workers.into_iter().for_each(|name| add_unique(&mut self.workers, name));
+        control.into_iter().for_each(|name| add_unique(&mut self.control, name));
         self
     }
 
-    pub(super) fn check(&self, test: &Condition) -> Result<(), ParseError> {
-        match test {
-            Condition::All(tests) | Condition::Any(tests) => tests.iter().try_for_each(|test| self.check(test)),
-            Condition::Not(test) => self.check(test),
+    pub(super) fn check(&self, condition: &Condition) -> Result<(), ParseError> {
+        match condition {
+            Condition::All(conditions) | Condition::Any(conditions) => conditions.iter().try_for_each(|condition| self.check(condition)),
+            Condition::Not(condition) => self.check(condition),
             Condition::Compare(left, _, right) => {
                 self.check_quantity(left)?;
                 self.check_quantity(right)
@@ -55,34 +58,34 @@ impl Names<'_> {
                 NodeGroup::Control => self.node(name, &self.control, "control node"),
             },
             Quantity::Figure(name) => match &self.figures {
-                Some(knows) => knows(&name.text).map_err(|message| error_at(name, message)),
+                Some(validate) => validate(&name.text).map_err(|message| error_at(name, message)),
                 None => Ok(()),
             },
             _ => Ok(()),
         }
     }
 
-    fn node(&self, name: &Name, known: &[String], what: &str) -> Result<(), ParseError> {
-        if known.contains(&name.text) {
+    /*>>check_node*/ fn node(&self, name: &Name, valid_names: &[String], node_kind: &str) -> Result<(), ParseError> {
+        if valid_names.contains(&name.text) {
             return Ok(());
         }
-        let known: Vec<_> = known.iter().map(String::as_str).take(24).collect();
-        let there = if known.is_empty() {
+        let valid_names: Vec<_> = valid_names.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
+        let alternatives = if valid_names.is_empty() {
             "there is none".to_owned()
         } else {
-            format!("expected one of {}{}", known.join(", "), hint(&name.text, &known))
+            format!("expected one of {}{}", valid_names.join(", "), hint(&name.text, &valid_names))
         };
-        Err(error_at(name, format!("there is no {what} {:?}: {there}", short(&name.text))))
+        Err(error_at(name, format!("there is no {node_kind} {:?}: {alternatives}", short(&name.text))))
     }
 
-    fn task(&self, name: &Name) -> Result<(), ParseError> {
+    /*>>check_task*/ fn task(&self, name: &Name) -> Result<(), ParseError> {
         let numbered = name.text.strip_prefix('T').is_some_and(|number| number.parse::<u32>().is_ok_and(|n| n > 0));
         if numbered || self.tasks.contains(&name.text) {
             return Ok(());
         }
-        let known: Vec<_> = self.tasks.iter().map(String::as_str).take(24).collect();
-        let near = hint(&name.text, &known);
-        let message = format!("there is no task {:?}: expected a name such as T7{near}", short(&name.text));
+        let valid_names: Vec<_> = self.tasks.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
+        let suggestion = hint(&name.text, &valid_names);
+        let message = format!("there is no task {:?}: expected a name such as T7{suggestion}", short(&name.text));
         Err(error_at(name, message))
     }
 }

@@ -1,13 +1,17 @@
 //! The recursive descent parser of predicates: one function for each line of the grammar.
 //!
 //! ```text
-//! any      = all { "or" all }
-//! all      = one { "and" one }
-//! one      = "not" one | "(" any ")" | "task" NAME ["is"] STATE | "on" EVENT | amount | sentence
-//! amount   = ("no" | ["at least" | "at most" | "exactly" | "more than" | "fewer than"] NUMBER) kind
-//! sentence = NAME ["is"] STATE | quantity sign quantity
-//! quantity = NUMBER | "time" | "events" | "queue" | GAUGE ("of" | "on") NAME | kind | FIGURE
-//! kind     = "leaders" | "candidates" | "followers" | "workers" [STATE] | "control nodes" [STATE]
+//! disjunction         = conjunction { "or" conjunction }
+//! conjunction         = operand { "and" operand }
+//! operand             = "not" operand | "(" disjunction ")" | "task" NAME ["is"] STATE
+//!                     | "on" EVENT | count_condition | state_or_comparison
+//! count_condition     = ("no" | ["at least" | "at most" | "exactly" | "more than"
+//!                     | "fewer than"] NUMBER) node_count
+//! state_or_comparison = NAME ["is"] STATE | quantity comparison quantity
+//! quantity            = NUMBER | "time" | "events" | "queue" | GAUGE ("of" | "on") NAME
+//!                     | node_count | METRIC
+//! node_count          = "leaders" | "candidates" | "followers" | "workers" [STATE]
+//!                     | "control nodes" [STATE]
 //! ```
 
 use super::category::EventCategory;
@@ -16,7 +20,7 @@ use super::token::{Token, TokenKind, UNITS, tokens};
 use super::{Comparison, Condition, Name, ParseError, Quantity, released_name};
 use switchyard_base::hint::{hint, short};
 
-/// The deepest nesting of sentences.
+/// The maximum nesting depth of conditions.
 const DEPTH_MAX: usize = 64;
 
 const NUMBERS: [&str; 11] = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
@@ -31,11 +35,11 @@ pub(super) fn quantity(text: &str) -> ParseResult<Quantity> {
     parse_all(text, Parser::quantity)
 }
 
-fn parse_all<T>(text: &str, read: impl FnOnce(&mut Parser) -> ParseResult<T>) -> ParseResult<T> {
+fn parse_all<T>(text: &str, rule: impl FnOnce(&mut Parser) -> ParseResult<T>) -> ParseResult<T> {
     let mut parser = Parser { tokens: tokens(text)?, next: 0, end: text.trim_end().chars().count() + 1, depth: 0 };
-    let read = read(&mut parser)?;
+    let parsed = rule(&mut parser)?;
     match parser.tokens.get(parser.next) {
-        None => Ok(read),
+        None => Ok(parsed),
         Some(_) => Err(parser.unexpected("\"and\", \"or\" or the end")),
     }
 }
@@ -43,7 +47,7 @@ fn parse_all<T>(text: &str, read: impl FnOnce(&mut Parser) -> ParseResult<T>) ->
 struct Parser {
     tokens: Vec<Token>,
     next: usize,
-    /// The place after the last character.
+    /// The position after the last character.
     end: usize,
     depth: usize,
 }
@@ -54,20 +58,20 @@ impl Parser {
         if self.depth > DEPTH_MAX {
             return Err(self.error(format!("conditions are nested at most {DEPTH_MAX} deep")));
         }
-        let mut tests = vec![self.conjunction()?];
+        let mut conditions = vec![self.conjunction()?];
         while self.take("or") {
-            tests.push(self.conjunction()?);
+            conditions.push(self.conjunction()?);
         }
         self.depth -= 1;
-        Ok(single(tests, Condition::Any))
+        Ok(single(conditions, Condition::Any))
     }
 
     fn conjunction(&mut self) -> ParseResult<Condition> {
-        let mut tests = vec![self.operand()?];
+        let mut conditions = vec![self.operand()?];
         while self.take("and") {
-            tests.push(self.operand()?);
+            conditions.push(self.operand()?);
         }
-        Ok(single(tests, Condition::All))
+        Ok(single(conditions, Condition::All))
     }
 
     fn operand(&mut self) -> ParseResult<Condition> {
@@ -75,29 +79,29 @@ impl Parser {
         while self.take("not") {
             negated = !negated;
         }
-        let test = if self.take("(") {
-            let test = self.disjunction()?;
+        let condition = if self.take("(") {
+            let condition = self.disjunction()?;
             self.expect(")")?;
-            test
+            condition
         } else if self.take("task") {
             let name = self.name("the name of a task")?;
             self.take("is");
             Condition::Task(name, self.choice("a state of a task", &TaskState::WORDS)?)
         } else if self.take("on") {
             Condition::On(self.event_category()?)
-        } else if let Some(test) = self.amount()? {
-            test
+        } else if let Some(condition) = self.amount()? {
+            condition
         } else {
             self.sentence()?
         };
-        Ok(if negated { Condition::Not(Box::new(test)) } else { test })
+        Ok(if negated { Condition::Not(Box::new(condition)) } else { condition })
     }
 
     fn event_category(&mut self) -> ParseResult<EventCategory> {
-        for happening in EventCategory::ALL {
+        for category in EventCategory::ALL {
             let start = self.next;
-            if happening.name().split(' ').all(|word| self.take(word)) {
-                return Ok(happening);
+            if category.name().split(' ').all(|word| self.take(word)) {
+                return Ok(category);
             }
             self.next = start;
         }
@@ -105,10 +109,10 @@ impl Parser {
         Err(self.unexpected(&format!("one of {}", names.join(", "))))
     }
 
-    /// So many of a kind; `None` when the text does not begin like that.
-    fn amount(&mut self) -> ParseResult<Option<Condition>> {
+    /// Parses a count of nodes, such as `at least 2 leaders`. Returns `None` if the input does not begin with one.
+    /*>>count_condition*/ fn amount(&mut self) -> ParseResult<Option<Condition>> {
         let start = self.next;
-        let how = if self.phrase(["at", "least"]) {
+        let operator = if self.phrase(["at", "least"]) {
             Some(Comparison::AtLeast)
         } else if self.phrase(["at", "most"]) {
             Some(Comparison::AtMost)
@@ -121,44 +125,44 @@ impl Parser {
         } else {
             None
         };
-        let count = if how.is_none() && self.take("no") {
+        let count = if operator.is_none() && self.take("no") {
             Some((Comparison::Equal, 0.0))
         } else {
-            // A number alone means: so many, or more.
-            self.number().map(|number| (how.unwrap_or(Comparison::AtLeast), number))
+            // A bare number means "at least".
+            self.number().map(|number| (operator.unwrap_or(Comparison::AtLeast), number))
         };
-        let (Some((how, number)), Some(kind)) = (count, self.kind()) else {
-            if how.is_some() || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no")) {
+        let (Some((operator, number)), Some(kind)) = (count, self.kind()) else {
+            if operator.is_some() || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no")) {
                 return Err(self.unexpected("a count, such as 2 leaders or 3 workers down"));
             }
             self.next = start;
             return Ok(None);
         };
-        Ok(Some(Condition::Compare(kind, how, Quantity::Number(number))))
+        Ok(Some(Condition::Compare(kind, operator, Quantity::Number(number))))
     }
 
-    fn sentence(&mut self) -> ParseResult<Condition> {
-        // How a node is, when a name and a state follow one another.
+    /*>>state_or_comparison*/ fn sentence(&mut self) -> ParseResult<Condition> {
+        // A name followed by a state tests that node's state.
         let start = self.next;
-        let of_kind =
+        let is_worker_count =
             ["worker", "workers"].iter().any(|kind| self.tokens.get(start).is_some_and(|token| token.is(kind)));
-        if !of_kind && let Some(name) = self.any_name() {
-            let is = self.take("is");
-            let is_not = is && self.take("not");
+        if !is_worker_count && let Some(name) = self.any_name() {
+            let has_is = self.take("is");
+            let is_not = has_is && self.take("not");
             if let Some(state) = self.word_of(&NodeState::WORDS) {
-                let test = Condition::Node(name, state);
-                return Ok(if is_not { Condition::Not(Box::new(test)) } else { test });
+                let condition = Condition::Node(name, state);
+                return Ok(if is_not { Condition::Not(Box::new(condition)) } else { condition });
             }
             self.next = start;
         }
         let left = self.quantity()?;
-        let how = self.comparison()?;
-        Ok(Condition::Compare(left, how, self.quantity()?))
+        let operator = self.comparison()?;
+        Ok(Condition::Compare(left, operator, self.quantity()?))
     }
 
     fn comparison(&mut self) -> ParseResult<Comparison> {
-        let is = self.take("is");
-        let how = if self.take("<")
+        let has_is = self.take("is");
+        let operator = if self.take("<")
             || self.take("below")
             || self.phrase(["less", "than"])
             || self.phrase(["fewer", "than"])
@@ -170,14 +174,14 @@ impl Parser {
             Comparison::AtLeast
         } else if self.take(">") || self.take("above") || self.phrase(["more", "than"]) {
             Comparison::More
-        } else if self.take("!=") || is && self.take("not") {
+        } else if self.take("!=") || has_is && self.take("not") {
             Comparison::Unequal
-        } else if self.take("=") || is {
+        } else if self.take("=") || has_is {
             Comparison::Equal
         } else {
             return Err(self.unexpected("a comparison such as > 10"));
         };
-        Ok(how)
+        Ok(operator)
     }
 
     fn quantity(&mut self) -> ParseResult<Quantity> {
@@ -206,7 +210,7 @@ impl Parser {
         }
     }
 
-    fn kind(&mut self) -> Option<Quantity> {
+    /*>>node_count*/ fn kind(&mut self) -> Option<Quantity> {
         let state = if self.take("leaders") || self.take("leader") {
             NodeState::Leader
         } else if self.take("candidates") || self.take("candidate") {
@@ -226,29 +230,29 @@ impl Parser {
     fn number(&mut self) -> Option<f64> {
         let number = match &self.tokens.get(self.next)?.kind {
             TokenKind::Number(value) => *value,
-            TokenKind::Word(word) => NUMBERS.iter().position(|known| known == word)? as f64,
+            TokenKind::Word(word) => NUMBERS.iter().position(|keyword| keyword == word)? as f64,
             _ => return None,
         };
         self.next += 1;
         Some(number * self.word_of(&UNITS).unwrap_or(1.0))
     }
 
-    /// A word that stands for something.
-    fn word_of<T: Copy>(&mut self, words: &[(&str, T)]) -> Option<T> {
+    /// Consumes the next token if it is one of `keywords`, and returns the associated value.
+    /*>>take_keyword*/ fn word_of<T: Copy>(&mut self, keywords: &[(&str, T)]) -> Option<T> {
         let TokenKind::Word(word) = &self.tokens.get(self.next)?.kind else { return None };
-        let (_, meaning) = words.iter().find(|(known, _)| known == word)?;
+        let (_, meaning) = keywords.iter().find(|(keyword, _)| keyword == word)?;
         self.next += 1;
         Some(*meaning)
     }
 
-    fn choice<T: Copy>(&mut self, what: &str, words: &[(&str, T)]) -> ParseResult<T> {
-        self.word_of(words).ok_or_else(|| {
-            let known: Vec<_> = words.iter().map(|(word, _)| *word).collect();
-            let near = match self.tokens.get(self.next).map(|token| &token.kind) {
-                Some(TokenKind::Word(word)) => hint(word, &known),
+    /*>>expect_keyword*/ fn choice<T: Copy>(&mut self, expected: &str, keywords: &[(&str, T)]) -> ParseResult<T> {
+        self.word_of(keywords).ok_or_else(|| {
+            let alternatives: Vec<_> = keywords.iter().map(|(word, _)| *word).collect();
+            let suggestion = match self.tokens.get(self.next).map(|token| &token.kind) {
+                Some(TokenKind::Word(word)) => hint(word, &alternatives),
                 _ => String::new(),
             };
-            self.unexpected(&format!("{what}, one of {}{near}", known.join(", ")))
+            self.unexpected(&format!("{expected}, one of {}{suggestion}", alternatives.join(", ")))
         })
     }
 
@@ -260,8 +264,8 @@ impl Parser {
         Some(name)
     }
 
-    fn name(&mut self, what: &str) -> ParseResult<Name> {
-        self.any_name().ok_or_else(|| self.unexpected(what))
+    fn name(&mut self, expected: &str) -> ParseResult<Name> {
+        self.any_name().ok_or_else(|| self.unexpected(expected))
     }
 
     fn take(&mut self, word: &str) -> bool {
@@ -270,7 +274,7 @@ impl Parser {
         taken
     }
 
-    fn phrase(&mut self, words: [&str; 2]) -> bool {
+    /*>>take_phrase*/ fn phrase(&mut self, words: [&str; 2]) -> bool {
         let start = self.next;
         let taken = words.iter().all(|word| self.take(word));
         if !taken {
@@ -279,15 +283,15 @@ impl Parser {
         taken
     }
 
-    fn expect(&mut self, sign: &str) -> ParseResult<()> {
-        if self.take(sign) { Ok(()) } else { Err(self.unexpected(&format!("{sign:?}"))) }
+    fn expect(&mut self, symbol: &str) -> ParseResult<()> {
+        if self.take(symbol) { Ok(()) } else { Err(self.unexpected(&format!("{symbol:?}"))) }
     }
 
     fn unexpected(&self, expected: &str) -> ParseError {
         let found = self.tokens.get(self.next).map(|token| match &token.kind {
             TokenKind::Word(text) | TokenKind::Name(text) => format!("{:?} was found", short(text)),
             TokenKind::Number(value) => format!("the number {value} was found"),
-            TokenKind::Sign(sign) => format!("{sign:?} was found"),
+            TokenKind::Sign(symbol) => format!("{symbol:?} was found"),
         });
         let found = found.unwrap_or_else(|| "the text ends".to_owned());
         self.error(format!("{found} where {expected} was expected"))
@@ -304,13 +308,13 @@ impl Parser {
 impl Token {
     fn is(&self, word: &str) -> bool {
         match &self.kind {
-            TokenKind::Word(own) => own == word,
-            TokenKind::Sign(own) => *own == word,
+            TokenKind::Word(text) => text == word,
+            TokenKind::Sign(text) => *text == word,
             _ => false,
         }
     }
 }
 
-fn single(mut tests: Vec<Condition>, several: fn(Vec<Condition>) -> Condition) -> Condition {
-    if tests.len() == 1 { tests.remove(0) } else { several(tests) }
+/*>>combine*/ fn single(mut conditions: Vec<Condition>, connective: fn(Vec<Condition>) -> Condition) -> Condition {
+    if conditions.len() == 1 { conditions.remove(0) } else { connective(conditions) }
 }

@@ -6,7 +6,7 @@ use switchyard_base::hint::short;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Token {
     pub kind: TokenKind,
-    /// The first character, counted from 1.
+    /// The position of the first character, counted from 1.
     pub at: usize,
     pub length: usize,
 }
@@ -14,14 +14,14 @@ pub(super) struct Token {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum TokenKind {
     Word(String),
-    /// In quotes.
+    /// A quoted name.
     Name(String),
     Number(f64),
-    Sign(&'static str),
+    /*>>Symbol*/ Sign(&'static str),
 }
 
-/// Signs, those that begin like others first.
-const SIGNS: [(&str, &str); 14] = [
+/// Each symbol's spelling and canonical form. Longer spellings come before their prefixes.
+/*>>SYMBOLS*/ const SIGNS: [(&str, &str); 14] = [
     ("<=", "<="),
     (">=", ">="),
     ("==", "="),
@@ -38,23 +38,23 @@ const SIGNS: [(&str, &str); 14] = [
     ("!", "not"),
 ];
 
-/// What a number may end with.
+/// The unit suffixes of numbers, with their scale factors.
 pub(super) const UNITS: [(&str, f64); 8] =
     [("s", 1.0), ("ms", 1e-3), ("us", 1e-6), ("µs", 1e-6), ("m", 60.0), ("min", 60.0), ("h", 3_600.0), ("%", 0.01)];
 
 pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
     let chars: Vec<char> = text.chars().collect();
     let mut tokens = Vec::new();
-    let mut place = 0;
-    while place < chars.len() {
-        if chars[place].is_whitespace() {
-            place += 1;
+    let mut index = 0;
+    while index < chars.len() {
+        if chars[index].is_whitespace() {
+            index += 1;
             continue;
         }
         let (kind, length) =
-            token(&chars[place..]).map_err(|message| ParseError { at: place + 1, length: 1, message })?;
-        tokens.push(Token { kind, at: place + 1, length });
-        place += length;
+            token(&chars[index..]).map_err(|message| ParseError { at: index + 1, length: 1, message })?;
+        tokens.push(Token { kind, at: index + 1, length });
+        index += length;
     }
     Ok(tokens)
 }
@@ -67,16 +67,16 @@ fn token(rest: &[char]) -> Result<(TokenKind, usize), String> {
         };
         return Ok((TokenKind::Name(rest[1..=end].iter().collect()), end + 2));
     }
-    for (sign, meaning) in SIGNS {
-        if sign.chars().eq(rest.iter().copied().take(sign.chars().count())) {
-            return Ok((TokenKind::Sign(meaning), sign.chars().count()));
+    for (spelling, canonical) in SIGNS {
+        if spelling.chars().eq(rest.iter().copied().take(spelling.chars().count())) {
+            return Ok((TokenKind::Sign(canonical), spelling.chars().count()));
         }
     }
-    let is_inside = |c: &char| c.is_alphanumeric() || "._-%/:".contains(*c);
+    let is_word_char = |c: &char| c.is_alphanumeric() || "._-%/:".contains(*c);
     if !(first.is_alphanumeric() || first == '.' || first == '-' || first == '_') {
         return Err(format!("there is no meaning to {first:?} here"));
     }
-    let length = rest.iter().take_while(|c| is_inside(c)).count();
+    let length = rest.iter().take_while(|c| is_word_char(c)).count();
     let word: String = rest[..length].iter().collect();
     let is_number =
         first.is_ascii_digit() || ((first == '.' || first == '-') && rest.get(1).is_some_and(char::is_ascii_digit));

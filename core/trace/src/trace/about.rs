@@ -7,14 +7,14 @@ use switchyard_consensus::{AnyNote, Milestone, Reason as _};
 impl From<AnyNote> for EventKind {
     fn from(note: AnyNote) -> Self {
         match note {
-            AnyNote::Raft(why) => Self::Consensus { note: Box::new(why) },
+            AnyNote::Raft(reason) => Self::Consensus { note: Box::new(reason) },
             other => Self::Protocol { note: Box::new(other) },
         }
     }
 }
 
 impl EventKind {
-    /// What a decision of the control plane's protocol means, whichever protocol it is; `None` for all other events.
+    /// Returns the protocol-independent meaning of a consensus decision, or `None` for any other event.
     pub fn milestone(&self) -> Option<Milestone> {
         match self {
             Self::Consensus { note } => Some(note.milestone()),
@@ -23,12 +23,12 @@ impl EventKind {
         }
     }
 
-    /// What it says about resilience.
+    /// Returns the inner `Incident` of a resilience event, or `None` for any other event.
     pub fn incident(&self) -> Option<Incident> {
         if let Self::Resilience(incident) = self { Some(**incident) } else { None }
     }
 
-    /// The task that it is about.
+    /// Returns the task that the event concerns, if any.
     pub fn task(&self) -> Option<TaskId> {
         match *self {
             Self::TaskArrived { task, .. }
@@ -55,7 +55,7 @@ impl EventKind {
         }
     }
 
-    /// The container that it is about.
+    /// Returns the container that the event concerns, if any.
     pub fn container(&self) -> Option<ContainerId> {
         match *self {
             Self::ContainerCreated { container, .. }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use switchyard_base::ids::{NodeId, ServiceId, TaskId};
 
-/// An event about the size of the cluster or the place of its data. `pool` is a place among the scenario's pools.
+/// An event about the size of the cluster or the placement of its data. `pool` is an index into the scenario's node pools.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
@@ -20,29 +20,29 @@ pub enum Adjustment {
         basis: ScaleBasis,
         limit: Option<ScaleLimit>,
     },
-    /// Nodes are ordered for so many containers and tasks that fit nowhere; for none, to keep the pool's minimum.
+    /// New nodes are requested for `pending` containers and tasks that fit nowhere or, if `pending` is 0, to keep the pool's minimum size.
     NodesOrdered { pool: u8, nodes: u16, pending: u32 },
-    /// One node is ordered that costs less than so many others.
+    /// One cheaper node is requested to replace `replaces` others.
     ReplacementOrdered { pool: u8, replaces: u16 },
     /// A node of a pool is drained, and then removed.
     NodeRetiring { node: NodeId, reason: Retirement },
-    /// Its drain took too long: it stays.
+    /// The node is kept because draining it took too long.
     NodeKept { node: NodeId },
-    /// The nodes that are to hold data have changed; so many copies are to be made.
+    /// The set of nodes that should hold data changed, and `copies` shard copies must be made.
     RebalancePlanned { nodes: u16, copies: u32 },
     /// A shard is being copied.
     ShardCopying { shard: u32, from: NodeId, to: NodeId },
-    /// One end of the copy failed; it is begun anew.
+    /// The source or destination of a shard copy failed, so the copy starts again.
     ShardCopyAborted { shard: u32, from: NodeId, to: NodeId },
-    /// The shard map names a new holder, in the place of another or of a copy that was lost.
+    /// The shard map now lists `to` as a holder of the shard, replacing `from` or a lost replica.
     ShardMoved { shard: u32, from: Option<NodeId>, to: NodeId },
-    /// The last copies of so many shards went with a node.
+    /// The last replicas of `shards` shards were lost with a node.
     ShardsLost { node: NodeId, shards: u32 },
     /// A read came to a node that does not have its shard, and goes back to the dispatcher.
     ReadMisdirected { task: TaskId, shard: u32 },
 }
 
-/// What a recommendation comes from.
+/// The source of an autoscaler's recommendation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -53,28 +53,28 @@ pub enum ScaleBasis {
     Schedule,
 }
 
-/// What keeps an autoscaler from following a recommendation.
+/// A limit that keeps an autoscaler from following a recommendation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ScaleLimit {
-    /// An earlier recommendation within the window.
+    /// An earlier recommendation within the stabilisation window.
     Window,
-    /// The largest change of a period.
+    /// The scaling policy's maximum change per period.
     Policy,
-    /// `min` or `max`.
+    /// The autoscaler's `min` or `max` number of replicas.
     Bounds,
 }
 
-/// Why a node of a pool goes.
+/// The reason why a node is removed from its pool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Retirement {
-    /// What it holds fits elsewhere.
+    /// The node's workload fits on other nodes.
     Unneeded,
     /// A cheaper node has joined.
     Replaced,
-    /// Its provider takes it back.
+    /// The provider is reclaiming the spot node.
     SpotNotice,
 }

@@ -2,48 +2,48 @@
 
 use serde::Serialize;
 
-/// How a container ended.
+/// The reason why a container exited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Exit {
-    /// Its work was done.
+    /// The container finished its work.
     Completed,
-    /// It failed.
+    /// The container failed.
     Error,
-    /// It failed its health check and was stopped by its node.
+    /// The container failed its health check and was stopped by its node.
     Unhealthy,
-    /// It was told to.
+    /// The container was ordered to stop.
     Told,
 }
 
-/// Why a container is to end.
+/// The reason why a container is ordered to stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum StopReason {
-    /// There are more than there are to be.
+    /// The service has more containers than desired.
     Scaled,
-    /// One of another version takes its place.
+    /// A container of another version replaces this one.
     Updated,
-    /// Everything is being stopped.
+    /// All services are being stopped.
     Down,
-    /// Its node is being drained: it is placed again.
+    /// The container's node is being drained. The container will be rescheduled.
     Evicted,
-    /// One of a higher priority takes its place: it is placed again.
+    /// A container with a higher priority preempts this one, which will be rescheduled.
     Preempted,
-    /// Its job has failed.
+    /// The container's job has failed.
     JobFailed,
 }
 
 impl StopReason {
-    /// True when the container is placed again afterwards.
-    pub fn comes_back(self) -> bool {
+    /// Returns whether the container is rescheduled after it stops.
+    /*>>is_rescheduled*/ pub fn comes_back(self) -> bool {
         matches!(self, Self::Evicted | Self::Preempted)
     }
 }
 
-/// Why a container was taken away from its node.
+/// The reason why a container was unassigned from its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -52,6 +52,6 @@ pub enum Displaced {
     NodeLost,
     /// The node was taken out of service.
     NodeRemoved,
-    /// The node came back empty.
+    /// The node restarted and lost its containers.
     NodeRestarted,
 }

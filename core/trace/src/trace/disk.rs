@@ -1,33 +1,33 @@
-//! The events of disks that corrupt what they hold.
+//! The events of data corruption on disks.
 
 use serde::{Deserialize, Serialize};
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 
-/// An event about corrupted data. `index` is a place in the log of the control node where it happens.
+/// An event about corrupted data. `index` is a log index on the control node where the event occurs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
 #[allow(missing_docs)]
 pub enum DiskEvent {
-    /// The disk corrupted an entry. The node does not know.
+    /// The disk silently corrupted a log entry.
     EntryCorrupted { index: u64 },
-    /// A node without checksums read a corrupted entry, and believes it.
+    /// A node without checksums read a corrupted entry and treats it as valid.
     EntryMisread { index: u64 },
-    /// A node that starts found a corrupted entry; this is the first.
+    /// A starting node detected corruption. `index` is the first corrupted entry.
     ChecksumFailed { index: u64, reaction: Checksums },
-    /// The node cut so many entries off its log, from this one on.
+    /// The node removed `entries` entries from its log, starting at `index`.
     LogTruncated { index: u64, entries: u64 },
     /// A peer's copy replaced the corrupted entry.
     EntryRepaired { index: u64, from: ReplicaId },
-    /// A peer's snapshot replaced the log up to this entry.
+    /// A peer's snapshot replaced the log up to `index`.
     SnapshotFetched { index: u64, from: ReplicaId },
     /// The leader does not have the corrupted entry, so it was never committed.
     EntryUncommitted { index: u64, leader: ReplicaId },
-    /// A worker's disk corrupted so many results. The worker does not know.
+    /// A worker's disk silently corrupted `results` task results.
     ResultsCorrupted { node: NodeId, results: u32 },
-    /// A worker that starts found a corrupted result, and does not report it.
+    /// A starting worker detected a corrupted result, and does not report it.
     ResultDiscarded { task: TaskId, node: NodeId },
-    /// The ledger recorded the task as done with a corrupted result.
+    /// The control plane recorded the task as completed with a corrupted result.
     WrongResultAccepted { task: TaskId, node: NodeId },
 }
 
@@ -36,14 +36,14 @@ pub enum DiskEvent {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RepairMessage {
-    /// Who has this entry?
+    /// A request for an intact copy of an entry.
     RepairRequest,
-    /// The entry, a snapshot that contains it, or that it was never committed.
+    /// A reply with the entry, a snapshot that contains it, or a notice that it was never committed.
     RepairReply,
 }
 
 impl DiskEvent {
-    /// The task that it is about.
+    /// Returns the task that the event concerns, if any.
     pub fn task(&self) -> Option<TaskId> {
         match *self {
             Self::ResultDiscarded { task, .. } | Self::WrongResultAccepted { task, .. } => Some(task),

@@ -7,7 +7,7 @@ use std::hash::{Hash, Hasher};
 
 /// A hash of a whole trace: equal on every host for equal runs, and different with near certainty for others.
 ///
-/// Words are folded in one by one, each in 64 bits whatever the host's word is.
+/// Integers are hashed one at a time as 64-bit words, regardless of the host's word size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fingerprint(u64);
 
@@ -18,7 +18,7 @@ impl Default for Fingerprint {
 }
 
 impl Fingerprint {
-    /// The hash so far.
+    /// Returns the hash of the events so far.
     pub fn value(self) -> u64 {
         // The finalizer of SplitMix64: every bit of the state reaches every bit of the value.
         let mut z = self.0;
@@ -90,7 +90,7 @@ impl Hasher for Fingerprint {
 }
 
 impl Fingerprint {
-    /// Folds in one event with what was compared for it.
+    /// Adds `event` and the candidates of its decision to the hash.
     #[inline]
     pub fn take(&mut self, event: &Event, candidates: &[Candidate]) {
         event.hash(self);
@@ -99,7 +99,7 @@ impl Fingerprint {
         }
     }
 
-    /// A sink that hashes each event on its way to `sink`. A pair of sinks would copy it.
+    /// Returns a sink that hashes each event and then passes it to `sink`. Unlike a pair of sinks, it does not clone the event.
     pub fn before(&mut self, sink: &mut impl Sink) -> impl Sink {
         Fingerprinted(self, sink)
     }

@@ -8,7 +8,7 @@ use switchyard_base::ids::{NodeId, RequestId, TaskId};
 use switchyard_policies::guard::Circuit;
 use switchyard_policies::heal::Remedy;
 
-/// An event about resilience. `guard`, `admit` and `heal` are places in the tables of those families.
+/// An event about resilience. `guard`, `admit` and `heal` are indices into the tables of client-side guard, admission and self-healing policies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
@@ -16,53 +16,53 @@ use switchyard_policies::heal::Remedy;
 pub enum Incident {
     /// A client has a new request. Each attempt at it is a task.
     RequestStarted { request: RequestId, client: u32 },
-    /// A guard lets the request wait at its client.
+    /// A guard policy holds the request back at its client.
     RequestHeld { request: RequestId, guard: u8 },
     /// The client tries again, or sends a hedged copy.
     RequestRetried { request: RequestId, attempt: u32, hedged: bool },
     /// An attempt failed. It has no task if it never left the client.
     AttemptFailed { request: RequestId, task: Option<TaskId>, reason: Failure },
-    /// The client has its answer.
+    /// The client received the response.
     RequestAnswered { request: RequestId, task: TaskId, attempts: u32, latency: Duration },
-    /// The client gives up, after so many attempts.
+    /// The client gives up after `attempts` attempts.
     RequestFailed { request: RequestId, reason: Failure, attempts: u32, guard: Option<u8> },
-    /// So much work went into an answer that no client waited for, or into an error.
+    /// The amount `work` was spent on a response that no client was waiting for, or on an error.
     WorkWasted { task: TaskId, work: Duration },
-    /// The server will not run the task, or not to its end. So many tasks wait.
+    /// The server drops the task before starting or finishing it. `queue` is the number of waiting tasks.
     TaskDropped { task: TaskId, reason: Failure, admit: Option<u8>, queue: u32 },
     /// A client's circuit breaker changes its state.
     CircuitChanged { client: u32, state: Circuit },
-    /// A member's probes of a worker went unanswered.
+    /// A worker did not answer the probes of a peer in the membership protocol.
     NodeSuspected { node: NodeId },
-    /// A member refutes that it is down.
+    /// A node refutes the suspicion that it is down.
     SuspicionRefuted { incarnation: u32 },
-    /// A worker is going to crash.
+    /// A worker is predicted to crash.
     FailurePredicted { node: NodeId, after: Duration },
-    /// A healing rule acts.
+    /// A self-healing policy applies `remedy`.
     Healed { heal: u8, remedy: Remedy },
-    /// The alarm at this place of the scenario fires; its metric in thousandths.
+    /// The scenario's alarm with index `alarm` fires. `value` is its metric in thousandths.
     AlarmFired { alarm: u16, value: u32 },
-    /// Its rule has ceased to hold.
+    /// The alarm's condition no longer holds.
     AlarmResolved { alarm: u16 },
-    /// One cause takes so many units down.
+    /// A common cause takes down `units` redundant units.
     CommonFailure { units: u32 },
-    /// A spare serves; it lacks the writes of so long.
+    /// A spare takes over. `lost` is the period whose writes it lacks.
     TookOver { node: NodeId, lost: Duration },
-    /// Fewer units serve than are needed.
+    /// Fewer redundant units are serving than are needed.
     OutageBegan { serving: u32, needed: u32 },
-    /// Enough units serve again.
+    /// Enough redundant units are serving again.
     OutageEnded { length: Duration },
-    /// An input changed this part of the scenario.
+    /// An input changed `part` of the scenario.
     Reconfigured { part: Part },
-    /// An event about autoscalers or data. Files name it as they do the others.
+    /// An event about autoscalers or data. It is serialised under the inner event's name.
     #[serde(untagged)]
     Elastic(Adjustment),
-    /// An event about a batch job, named likewise.
+    /// An event about a batch job. It is serialised under the inner event's name.
     #[serde(untagged)]
     Batch(JobEvent),
 }
 
-/// What [`Incident::Reconfigured`] is about.
+/// The part of a scenario that an [`Incident::Reconfigured`] event changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ReconfiguredPart"))]
 #[serde(rename_all = "snake_case")]
@@ -83,20 +83,20 @@ pub enum Part {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ResilienceMessage {
-    /// Client to gateway: withdraws an attempt.
+    /// The cancellation of an attempt, from a client to the gateway.
     Cancel,
-    /// Between members: asks for an answer.
+    /// A liveness probe from one member to another.
     Probe,
-    /// Between members: asks to probe a third one.
+    /// A request that a member probe a third member.
     ProbeRequest,
-    /// Between members: answers a probe.
+    /// The response to a probe.
     ProbeAck,
-    /// Between members: heartbeat counters.
+    /// Heartbeat counters, gossiped between members.
     Gossip,
 }
 
 impl Incident {
-    /// The task that it is about.
+    /// Returns the task that the event concerns, if any.
     #[inline(never)]
     pub fn task(&self) -> Option<TaskId> {
         match *self {

@@ -1,7 +1,6 @@
 //! An in-memory trace: the newest events, each with the candidates of its decision.
 //!
-//! Events stand in chunks that never change once they are full, so that copies of a trace share them: the branches of a
-//! session have one past, and it is kept once.
+//! Events are stored in chunks that are immutable once full, so clones of a trace share them. The common history of a session's branches is therefore stored only once.
 
 use super::{Candidate, Event, Sink};
 use std::collections::VecDeque;
@@ -9,34 +8,34 @@ use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 
-/// How many events a full chunk has.
+/// The number of events in a full chunk.
 const CHUNK: usize = 2_048;
 
 /// The newest events of a run, a bounded number of them.
 #[derive(Clone, Debug)]
 pub struct Trace {
-    /// Oldest first. Invariant: each has [`CHUNK`] events.
+    /// The full chunks, oldest first. Invariant: each has [`CHUNK`] events.
     full: VecDeque<Arc<Chunk>>,
     /// The newest events: fewer than [`CHUNK`].
     open: Chunk,
-    /// How many events of the oldest chunk are forgotten.
+    /// The number of events at the front of the stored chunks that count as evicted.
     skipped: usize,
     capacity: usize,
 }
 
-/// Events in a row.
+/// A sequence of consecutive events, with their candidates.
 #[derive(Clone, Debug, Default)]
 struct Chunk {
     events: Vec<Event>,
-    /// Where the candidates of each event end.
+    /// The end offset in `candidates` for each event.
     ends: Vec<u32>,
     candidates: Vec<Candidate>,
 }
 
 impl Chunk {
-    fn candidates_of(&self, place: usize) -> &[Candidate] {
-        let start = place.checked_sub(1).map_or(0, |before| self.ends[before]);
-        &self.candidates[start as usize..self.ends[place] as usize]
+    fn candidates_of(&self, index: usize) -> &[Candidate] {
+        let start = index.checked_sub(1).map_or(0, |before| self.ends[before]);
+        &self.candidates[start as usize..self.ends[index] as usize]
     }
 
     fn truncate(&mut self, keep: usize) {
@@ -45,7 +44,7 @@ impl Chunk {
         self.candidates.truncate(self.ends.last().map_or(0, |end| *end as usize));
     }
 
-    /// The same without its events, its room kept.
+    /// Returns the chunk with its events removed and its allocations kept.
     fn emptied(mut self) -> Self {
         self.truncate(0);
         self
@@ -53,49 +52,49 @@ impl Chunk {
 }
 
 impl Trace {
-    /// An empty trace that keeps the newest `capacity` events.
+    /// Creates an empty trace that retains the newest `capacity` events.
     pub fn new(capacity: usize) -> Self {
         Self { full: VecDeque::new(), open: Chunk::default(), skipped: 0, capacity: capacity.max(1) }
     }
 
-    /// The number of the oldest event that is still known.
+    /// Returns the sequence number of the oldest retained event.
     pub fn first(&self) -> Seq {
         if self.is_empty() { Seq(0) } else { self.at(0).seq }
     }
 
-    /// How many events are known.
+    /// Returns the number of retained events.
     pub fn len(&self) -> usize {
         self.full.len() * CHUNK + self.open.events.len() - self.skipped
     }
 
-    /// True when nothing happened yet.
+    /// Returns whether the trace has no events.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The event with this number, when it is still known.
+    /// Returns the event with sequence number `seq`, if it is retained.
     pub fn get(&self, seq: Seq) -> Option<&Event> {
-        self.index_of(seq).map(|place| self.at(place))
+        self.index_of(seq).map(|index| self.at(index))
     }
 
-    /// The events, oldest first.
+    /// Returns the retained events, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Event> + ExactSizeIterator {
         self.since(Seq(0))
     }
 
-    /// The events from `seq` on, oldest first.
+    /// Returns the events from `seq` onwards, oldest first.
     pub fn since(&self, seq: Seq) -> impl DoubleEndedIterator<Item = &Event> + ExactSizeIterator {
         let skip = (seq.0.saturating_sub(self.first().0) as usize).min(self.len());
-        (skip..self.len()).map(|place| self.at(place))
+        (skip..self.len()).map(|index| self.at(index))
     }
 
-    /// The events before `seq`, oldest first.
+    /// Returns the events before `seq`, oldest first.
     pub fn until(&self, seq: Seq) -> impl DoubleEndedIterator<Item = &Event> + ExactSizeIterator {
         let take = (seq.0.saturating_sub(self.first().0) as usize).min(self.len());
-        (0..take).map(|place| self.at(place))
+        (0..take).map(|index| self.at(index))
     }
 
-    /// The number of the first known event at or after `at`; one past the last when there is none.
+    /// Returns the sequence number of the first retained event at or after `at`, or one past the last if there is none.
     pub fn first_at(&self, at: Time) -> Seq {
         let mut low = 0;
         let mut high = self.len();
@@ -106,16 +105,16 @@ impl Trace {
         Seq(self.first().0 + low as u64)
     }
 
-    /// What was compared for the decision of this event, the chosen first.
+    /// Returns the candidates that were compared for the decision in event `seq`, the chosen one first.
     pub fn candidates(&self, seq: Seq) -> impl Iterator<Item = &Candidate> {
-        let found = self.index_of(seq).map(|place| {
-            let (chunk, place) = self.chunk(place);
-            chunk.candidates_of(place)
+        let found = self.index_of(seq).map(|index| {
+            let (chunk, index) = self.chunk(index);
+            chunk.candidates_of(index)
         });
         found.unwrap_or_default().iter()
     }
 
-    /// Forgets every event from `seq` on: another future begins there.
+    /// Removes all events from `seq` onwards, so that a different continuation can be recorded.
     pub fn truncate(&mut self, seq: Seq) {
         let keep = (seq.0.saturating_sub(self.first().0) as usize).min(self.len()) + self.skipped;
         let chunks = keep / CHUNK;
@@ -131,39 +130,39 @@ impl Trace {
     }
 
     fn index_of(&self, seq: Seq) -> Option<usize> {
-        let place = seq.0.checked_sub(self.first().0)? as usize;
-        (place < self.len()).then_some(place)
+        let index = seq.0.checked_sub(self.first().0)? as usize;
+        (index < self.len()).then_some(index)
     }
 
-    fn at(&self, place: usize) -> &Event {
-        let (chunk, place) = self.chunk(place);
-        &chunk.events[place]
+    fn at(&self, index: usize) -> &Event {
+        let (chunk, index) = self.chunk(index);
+        &chunk.events[index]
     }
 
-    /// The chunk of the event at `place` of those that are known, and its place there.
-    fn chunk(&self, place: usize) -> (&Chunk, usize) {
-        let place = place + self.skipped;
-        match self.full.get(place / CHUNK) {
-            Some(chunk) => (chunk, place % CHUNK),
-            None => (&self.open, place % CHUNK),
+    /// Returns the chunk that holds the retained event at `index`, and the event's offset in that chunk.
+    fn chunk(&self, index: usize) -> (&Chunk, usize) {
+        let index = index + self.skipped;
+        match self.full.get(index / CHUNK) {
+            Some(chunk) => (chunk, index % CHUNK),
+            None => (&self.open, index % CHUNK),
         }
     }
 
-    /// Makes a new chunk of the newest events, and room for others.
+    /// Moves the open chunk to the full ones and starts a new one.
     #[cold]
     fn close(&mut self) {
         // The dropped chunk is reused unless a clone shares it.
-        let gone = (self.skipped >= CHUNK).then(|| self.full.pop_front()).flatten();
-        if gone.is_some() {
+        let evicted = (self.skipped >= CHUNK).then(|| self.full.pop_front()).flatten();
+        if evicted.is_some() {
             self.skipped -= CHUNK;
         }
-        let room = gone.and_then(|chunk| Arc::try_unwrap(chunk).ok()).map(Chunk::emptied);
-        let room = room.unwrap_or_else(|| Chunk {
+        let recycled = evicted.and_then(|chunk| Arc::try_unwrap(chunk).ok()).map(Chunk::emptied);
+        let next_chunk = recycled.unwrap_or_else(|| Chunk {
             events: Vec::with_capacity(CHUNK.min(self.capacity)),
             ends: Vec::with_capacity(CHUNK.min(self.capacity)),
             candidates: Vec::new(),
         });
-        self.full.push_back(Arc::new(std::mem::replace(&mut self.open, room)));
+        self.full.push_back(Arc::new(std::mem::replace(&mut self.open, next_chunk)));
     }
 }
 
@@ -194,7 +193,7 @@ mod tests {
         Event { seq: Seq(seq), at: Time(seq), site: Site::Gateway, cause: None, kind }
     }
 
-    /// Event n compares n modulo 4 nodes.
+    /// Emits the events in `seqs`. Event n has n modulo 4 candidates.
     fn fill(trace: &mut Trace, seqs: std::ops::Range<u64>) {
         for seq in seqs {
             let candidates: Vec<_> = (0..seq % 4).map(|score| Candidate::node(NodeId(9), score as i64)).collect();
@@ -228,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn another_future_leaves_the_copies_alone() {
+    fn truncating_a_trace_does_not_affect_its_clones() {
         let chunk = CHUNK as u64;
         let mut trace = Trace::new(4 * CHUNK);
         fill(&mut trace, 0..6 * chunk + 50);

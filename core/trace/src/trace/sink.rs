@@ -2,18 +2,18 @@
 
 use super::{Candidate, Event, Fingerprint};
 
-/// False where the size of the code matters more than its speed: on a page.
-const INLINES: bool = cfg!(inline_hot_paths);
+/// Whether hot paths are inlined. They are not in the web pages, where code size matters more than speed.
+/*>>INLINE_HOT_PATHS*/ const INLINES: bool = cfg!(inline_hot_paths);
 
-/// Where events go.
+/// A consumer of simulation events.
 pub trait Sink {
-    /// False when events are ignored: then the world does not even make them.
+    /// Whether the sink uses events. If not, the simulation does not even construct them.
     const ON: bool = true;
 
-    /// Takes an event and what was compared for its decision.
+    /// Consumes `event` and the candidates that were compared for its decision.
     fn emit(&mut self, event: Event, candidates: &[Candidate]);
 
-    /// This sink as the world takes it. One that only hashes gives its fingerprint instead of itself.
+    /// Returns this sink in the type-erased form that the simulation uses. A sink that only hashes returns its fingerprint instead of itself.
     #[doc(hidden)]
     fn as_any_sink(&mut self) -> AnySink<'_>
     where
@@ -46,7 +46,7 @@ impl<A: Sink, B: Sink> Sink for (&mut A, &mut B) {
     }
 }
 
-/// Takes events and keeps none: for replaying to a moment whose past is already known.
+/// A sink that accepts events and drops them, for replaying to a time whose history is already recorded.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Discard;
 
@@ -54,16 +54,16 @@ impl Sink for Discard {
     fn emit(&mut self, _event: Event, _candidates: &[Candidate]) {}
 }
 
-/// A sink of any kind behind one type, so that the world is compiled once, and not for each of them.
+/// A type-erased sink, so that the simulation is compiled once instead of once per sink type.
 #[doc(hidden)]
 pub struct AnySink<'a> {
-    /// False when events are ignored.
+    /// Whether the sink uses events.
     pub on: bool,
     target: Target<'a>,
 }
 
 enum Target<'a> {
-    /// The only sink of most runs. It can hash an event from its parts, so that the event is never built.
+    /// A fingerprint, which is the only sink in most runs. It can hash an event from its parts, so that the event is never built.
     Fingerprint(&'a mut Fingerprint),
     Other(&'a mut dyn Emit),
 }
@@ -86,7 +86,7 @@ impl<'a> AnySink<'a> {
         sink.emit(event, candidates);
     }
 
-    /// The fingerprint, where nothing else takes the events.
+    /// Returns the fingerprint, if it is the only consumer of events.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fingerprint(&mut self) -> Option<&mut Fingerprint> {
         match &mut self.target {
@@ -96,7 +96,7 @@ impl<'a> AnySink<'a> {
     }
 }
 
-/// What a sink does with an event, without the constant that keeps [`Sink`] from being a trait object.
+/// The dyn-compatible part of [`Sink`], without its associated constant.
 trait Emit {
     fn emit(&mut self, event: Event, candidates: &[Candidate]);
 }

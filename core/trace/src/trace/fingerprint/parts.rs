@@ -1,8 +1,6 @@
-//! The hash of an event from its parts, inlined where the event happens: its head, its kind, its candidates.
+//! Hashes an event from its parts (header, kind and candidates), inlined at the point where the event is emitted.
 //!
-//! The kind is known there, so nothing is left but the folding of its words: no event is built, matched or dropped. These functions
-//! repeat what `derive(Hash)` does, which cannot be forced inline. [`Fingerprint::take`] is the definition. The golden
-//! fingerprints hold both to the same values: their test uses these functions natively, and `take` in wasm.
+//! The kind is a compile-time constant there, so only the hashing remains: no event is built, matched or dropped. These functions duplicate `derive(Hash)`, which cannot be forced inline. [`Fingerprint::take`] is the reference implementation. The golden fingerprint test keeps both in agreement: it uses these functions natively, and `take` in wasm.
 
 use super::Fingerprint;
 use crate::trace::{Candidate, EventKind, MessageKind, Site};
@@ -16,14 +14,14 @@ use switchyard_consensus::AnyNote;
 const CONSENSUS: isize = 26;
 const PROTOCOL: isize = 77;
 
-/// Folds in each value. A tuple's `hash` would not be inlined.
+/// Hashes each value in turn. A tuple's `hash` would not be inlined.
 macro_rules! fold {
     ($hash:ident: $($value:expr),+) => {{ $($value.hash($hash);)+ }};
 }
 
 #[doc(hidden)]
 impl Fingerprint {
-    /// The fields of an event before its kind.
+    /// Hashes the fields of an event that precede its kind.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_head(&mut self, seq: Seq, at: Time, site: Site, cause: Option<Seq>) {
         fold!(self: seq, at);
@@ -31,44 +29,44 @@ impl Fingerprint {
         fold!(self: cause);
     }
 
-    /// Any kind. Those that every task or message has are inlined.
+    /// Hashes an event's kind. The kinds that occur for every task or message are inlined.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_kind(&mut self, kind: EventKind) {
         let tag = discriminant(&kind);
         match kind {
             EventKind::TaskArrived { task, class, work, priority } => fold!(self: tag, task, class, work, priority),
             EventKind::TaskSubmitted { task } => fold!(self: tag, task),
-            EventKind::TaskAssigned { task, node, attempt, why } => fold!(self: tag, task, node, attempt, why),
+            EventKind::TaskAssigned { task, node, attempt, why: reason } => fold!(self: tag, task, node, attempt, reason),
             EventKind::TaskQueued { task, length } => fold!(self: tag, task, length),
-            EventKind::TaskStarted { task, node, attempt, remaining, why } => {
-                fold!(self: tag, task, node, attempt, remaining, why);
+            EventKind::TaskStarted { task, node, attempt, remaining, why: reason } => {
+                fold!(self: tag, task, node, attempt, remaining, reason);
             }
             EventKind::TaskFinished { task, node, attempt } => fold!(self: tag, task, node, attempt),
             EventKind::TaskCompleted { task, node, attempt, turnaround, late } => {
                 fold!(self: tag, task, node, attempt, turnaround, late);
             }
-            EventKind::MessageSent { to, due, what, task } => {
+            EventKind::MessageSent { to, due, what: message_kind, task } => {
                 fold!(self: tag);
                 self.hash_site(to);
                 fold!(self: due);
-                self.hash_message_kind(what);
+                self.hash_message_kind(message_kind);
                 fold!(self: task);
             }
-            EventKind::MessageDelivered { message, what } => {
+            EventKind::MessageDelivered { message, what: message_kind } => {
                 fold!(self: tag, message);
-                self.hash_message_kind(what);
+                self.hash_message_kind(message_kind);
             }
             other => return *self = self.with(other),
         }
-        // These kinds own nothing, and the call that drops them would need them in memory.
+        // The inlined kinds own no heap data, and calling their destructor would force them into memory.
         std::mem::forget(kind);
     }
 
-    /// The kind that tells of a protocol's decision, without its box.
+    /// Hashes the event kind for a consensus protocol's `note`, without boxing the note.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_note(&mut self, note: &AnyNote) {
         match note {
-            AnyNote::Raft(why) => fold!(self: CONSENSUS, why),
+            AnyNote::Raft(reason) => fold!(self: CONSENSUS, reason),
             other => fold!(self: PROTOCOL, other),
         }
     }
@@ -92,14 +90,14 @@ impl Fingerprint {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn hash_message_kind(&mut self, what: MessageKind) {
-        match what {
-            MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => *self = self.with(what),
-            _ => fold!(self: discriminant(&what)),
+    fn hash_message_kind(&mut self, message_kind: MessageKind) {
+        match message_kind {
+            MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => *self = self.with(message_kind),
+            _ => fold!(self: discriminant(&message_kind)),
         }
     }
 
-    /// Out of line and by value, so that the hash stays in a register on both sides of the call.
+    /// Returns the fingerprint with `value` hashed in. Out of line and by value, so that the hash stays in a register on both sides of the call.
     #[inline(never)]
     fn with(mut self, value: impl Hash) -> Self {
         value.hash(&mut self);
