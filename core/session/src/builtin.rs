@@ -6,13 +6,11 @@ use switchyard_scenario::Scenario;
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
-        /// Every built-in scenario, in the order in which the chooser shows them: its key and its text. The first is
-        /// what the page opens on.
+        /// The key and YAML source of every built-in scenario, in the order of the web page's scenario chooser. The page opens with the first one.
         pub const SCENARIOS: &[(&str, &str)] =
             &[$(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml"))),+];
 
-        /// The key of every built-in scenario and the title that its text gives it, in the same order. They are copied
-        /// when this is compiled: who shows titles needs none of the texts.
+        /// The key and title of every built-in scenario, in the order of [`SCENARIOS`]. The titles are extracted at compile time, so code that only shows titles does not link in the YAML sources.
         pub const TITLES: &[(&str, &str)] = &[$(($key, {
             const TEXT: &str = switchyard_base::static_text!("scenarios/", $key, ".yaml");
             const BYTES: [u8; title(TEXT).len()] = to_array(title(TEXT));
@@ -202,7 +200,7 @@ table! {
     "share-taken-back",
 }
 
-/// What stands behind `title:` in a scenario's text, without quotes.
+/// Returns the value of `title:` in a scenario's YAML source, without quotes.
 const fn title(text: &str) -> &[u8] {
     let mut rest = text.as_bytes();
     while let [_, next @ ..] = rest {
@@ -213,7 +211,7 @@ const fn title(text: &str) -> &[u8] {
             }
             return match title.split_at(end).0 {
                 [b'"', inner @ .., b'"'] | [b'\'', inner @ .., b'\''] => inner,
-                bare => bare,
+                unquoted => unquoted,
             };
         }
         rest = next;
@@ -221,37 +219,37 @@ const fn title(text: &str) -> &[u8] {
     panic!("every built-in scenario has a title")
 }
 
-/// Bytes on their own, without the text around them.
+/// Copies `bytes` into an array, so that the result does not refer to the surrounding text.
 const fn to_array<const N: usize>(bytes: &[u8]) -> [u8; N] {
     let mut copy = [0; N];
     copy.copy_from_slice(bytes);
     copy
 }
 
-/// The scenario with this key.
+/// Returns the built-in scenario named `key`.
 pub fn scenario(key: &str) -> Option<Scenario> {
-    let (_, text) = SCENARIOS.iter().find(|(known, _)| *known == key)?;
+    let (_, text) = SCENARIOS.iter().find(|(entry_key, _)| *entry_key == key)?;
     Some(Scenario::parse(text).expect("a test reads every built-in scenario"))
 }
 
-/// The scenario that the page opens on.
+/// Returns the scenario that the web page opens with.
 pub fn opening() -> Scenario {
     scenario(TITLES[0].0).expect("it is in the table")
 }
 
-/// The key of the built-in scenario that this is, if it is one and unchanged.
+/// Returns the key of the built-in scenario that equals `scenario`, if there is one.
 pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
     find(scenario, Scenario::eq)
 }
 
-/// The same for a copy with another summary, such as one that was stored before a correction.
+/// Returns the key of the built-in scenario that has the same title as `scenario` and runs identically. Unlike [`key_of`], this accepts a copy with another summary, such as one stored before a correction.
 #[doc(hidden)]
 pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
-    find(scenario, |known, copy| known.title == copy.title && known.runs_like(copy))
+    find(scenario, |builtin, copy| builtin.title == copy.title && builtin.runs_like(copy))
 }
 
-fn find(scenario: &Scenario, is_it: fn(&Scenario, &Scenario) -> bool) -> Option<&'static str> {
-    let alike = |text: &str| !scenario.title.is_empty() && text.contains(scenario.title.as_str());
-    let same = |text: &str| Scenario::parse(text).is_ok_and(|known| is_it(&known, scenario));
-    SCENARIOS.iter().find(|(_, text)| alike(text) && same(text)).map(|(key, _)| *key)
+fn find(scenario: &Scenario, is_match: fn(&Scenario, &Scenario) -> bool) -> Option<&'static str> {
+    let contains_title = |text: &str| !scenario.title.is_empty() && text.contains(scenario.title.as_str());
+    let parses_to_match = |text: &str| Scenario::parse(text).is_ok_and(|builtin| is_match(&builtin, scenario));
+    SCENARIOS.iter().find(|(_, text)| contains_title(text) && parses_to_match(text)).map(|(key, _)| *key)
 }

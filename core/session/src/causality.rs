@@ -1,9 +1,6 @@
 //! Causality: the happened-before order of a trace, and the chain of causes from an event back to an input.
 //!
-//! Both are read off a trace that is kept, and never change it. An event names the one that led to it; messages lead from
-//! where they were sent to where they arrive; and what happens at one place happens after what happened there before
-//! (Lamport, "Time, clocks, and the ordering of events in a distributed system", 1978). A [`cone`] is that order around
-//! one event, a [`chain`] the one thread through it that explains.
+//! Both are computed from the retained trace and never modify it. Three rules order events: an event follows its recorded cause, a message is delivered after it is sent, and the events at one site (a node or the client) happen in sequence (Lamport, "Time, clocks, and the ordering of events in a distributed system", 1978). A [`cone`] is the causal past and future of one event. A [`chain`] is the single path of causes that explains an event.
 
 mod cone;
 mod kinds;
@@ -13,5 +10,5 @@ mod chain;
 pub use chain::{Chain, EdgeKind, Link, Origin, cause, chain};
 pub use cone::{Cone, cone};
 
-// The released name.
+// Alias kept for compatibility with earlier releases.
 pub use self::EdgeKind as How;

@@ -1,8 +1,6 @@
-//! Message complexity by cluster size: a scenario with more or fewer workers under the same load for each,
-//! and the messages that it sends per second.
+//! Message complexity by cluster size. Scales a scenario to more or fewer workers at the same load per worker, and counts the messages sent per second.
 //!
-//! Heartbeats grow with the workers, messages about tasks with the tasks, and consensus with neither: what is decided at
-//! once goes into the log together. Measured, not computed: the scenario runs for a short while.
+//! Heartbeats grow with the number of workers and task messages with the number of tasks. Consensus messages grow with neither, because simultaneous decisions are batched in the log. The rates are measured in a short run, not computed.
 
 use switchyard_base::clock::{Duration, SECOND, Time};
 
@@ -10,88 +8,87 @@ use switchyard_scenario::{Arrivals, Problem, Scenario};
 use switchyard_trace::trace::{Candidate, Event, EventKind, MessageKind, Sink, Site};
 use switchyard_world::world::World;
 
-/// The fewest and the most workers that a scenario is scaled to.
+/// The minimum and maximum number of workers that a scenario is scaled to.
 pub const WORKERS: [u16; 2] = [5, 5_000];
 
 /// Messages that are sent in a second of simulated time.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct MessageCost {
-    /// With so many workers.
+    /// The number of workers in the measured run.
     pub workers: u16,
-    /// From workers that are alive.
+    /// Heartbeats per second from live workers.
     pub heartbeats: f64,
-    /// About tasks, from the client's submission to its answer.
+    /// Task messages per second, from the client's submission to the response.
     pub tasks: f64,
-    /// Between the nodes of the control plane.
+    /// Messages per second between the nodes of the control plane.
     pub consensus: f64,
 }
 
 impl MessageCost {
-    /// All of them.
+    /// Returns the total number of messages per second.
     pub fn all(&self) -> f64 {
         self.heartbeats + self.tasks + self.consensus
     }
 }
 
-/// The scenario with so many workers in all, kinds in the same proportion, and with the same load for each. Steps of the
-/// script about workers that are not there any more are left out, and so is what was expected of a run of another size.
+/// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and the same load per worker. Drops script steps that refer to removed workers, and the expectations, which apply only to the original size.
 pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
-    let had = worker_count(scenario).max(1);
+    let original_count = worker_count(scenario).max(1);
     let mut scaled = scenario.clone();
-    let mut seen = 0;
-    let mut given = 0;
+    let mut original_so_far = 0;
+    let mut assigned = 0;
     for spec in &mut scaled.nodes {
-        // Each kind ends where its share of all ends: rounding adds up to the whole.
-        seen += u32::from(spec.count);
-        let until = seen * u32::from(workers) / had;
-        spec.count = (until - given) as u16;
-        given = until;
+        // Round the cumulative counts, so that the rounded counts add up to `workers`.
+        original_so_far += u32::from(spec.count);
+        let scaled_so_far = original_so_far * u32::from(workers) / original_count;
+        spec.count = (scaled_so_far - assigned) as u16;
+        assigned = scaled_so_far;
     }
     scaled.nodes.retain(|spec| spec.count > 0);
-    let factor = f64::from(workers) / f64::from(had);
+    let factor = f64::from(workers) / f64::from(original_count);
     for arrivals in scaled.workload.iter_mut().filter_map(|source| source.arrivals.as_mut()) {
         *arrivals = faster(arrivals, factor);
     }
     scaled.expect.clear();
     while let Err(Problem { path, .. }) = World::new(&scaled) {
-        let place = path.strip_prefix("script.").and_then(|rest| rest.split('.').next()?.parse::<usize>().ok());
-        match place.filter(|place| *place < scaled.script.len()) {
-            Some(place) => drop(scaled.script.remove(place)),
+        let index = path.strip_prefix("script.").and_then(|rest| rest.split('.').next()?.parse::<usize>().ok());
+        match index.filter(|index| *index < scaled.script.len()) {
+            Some(index) => drop(scaled.script.remove(index)),
             None => break,
         }
     }
     scaled
 }
 
-/// How many workers a scenario has.
+/// Returns the number of workers in `scenario`.
 pub fn worker_count(scenario: &Scenario) -> u32 {
     scenario.nodes.iter().map(|spec| u32::from(spec.count)).sum()
 }
 
-/// What the scenario costs with so many workers: messages between `from` and `from + over`.
+/// Measures the message rates between `from` and `from + duration`, with `scenario` scaled to `workers` workers.
 ///
 /// # Errors
-/// The first thing that is wrong with the scenario.
-pub fn measure(scenario: &Scenario, workers: u16, from: Time, over: Duration) -> Result<MessageCost, Problem> {
+/// Returns an error if the scenario is invalid. The error is the first problem found.
+pub fn measure(scenario: &Scenario, workers: u16, from: Time, duration: Duration) -> Result<MessageCost, Problem> {
     let mut world = World::new(&scaled(scenario, workers))?;
     world.run(from, &mut ());
     let mut count = MessageCounter::default();
-    world.run(from + over, &mut count);
-    let each = |count: u64| count as f64 * SECOND as f64 / over.0.max(1) as f64;
+    world.run(from + duration, &mut count);
+    let per_second = |count: u64| count as f64 * SECOND as f64 / duration.0.max(1) as f64;
     Ok(MessageCost {
         workers,
-        heartbeats: each(count.heartbeats),
-        tasks: each(count.tasks),
-        consensus: each(count.consensus),
+        heartbeats: per_second(count.heartbeats),
+        tasks: per_second(count.tasks),
+        consensus: per_second(count.consensus),
     })
 }
 
-fn faster(arrivals: &Arrivals, factor: f64) -> Arrivals {
-    let shorter = |gap: Duration| Duration(((gap.0 as f64 / factor) as u64).max(1));
+/*>>scale_rate*/ fn faster(arrivals: &Arrivals, factor: f64) -> Arrivals {
+    let scale_gap = |gap: Duration| Duration(((gap.0 as f64 / factor) as u64).max(1));
     match arrivals.clone() {
         Arrivals::Poisson { rate } => Arrivals::Poisson { rate: rate * factor },
-        Arrivals::Deterministic { every } => Arrivals::Deterministic { every: shorter(every) },
-        Arrivals::Uniform { low, high } => Arrivals::Uniform { low: shorter(low), high: shorter(high) },
+        Arrivals::Deterministic { every } => Arrivals::Deterministic { every: scale_gap(every) },
+        Arrivals::Uniform { low, high } => Arrivals::Uniform { low: scale_gap(low), high: scale_gap(high) },
         Arrivals::Bursty { rate, on, off } => Arrivals::Bursty { rate: rate * factor, on, off },
         Arrivals::Diurnal { rate, swing, period } => Arrivals::Diurnal { rate: rate * factor, swing, period },
     }
@@ -133,15 +130,15 @@ mod tests {
     }
 
     #[test]
-    fn the_default_scenario_runs_at_every_size_and_pays_for_heartbeats_by_the_worker() {
+    fn default_scenario_runs_at_every_size_with_heartbeats_proportional_to_workers() {
         let scenario = builtin::scenario("playground").unwrap();
         let from = Time(3 * SECOND);
-        let over = Duration(2 * SECOND);
-        let costs = [5, 50, 500].map(|workers| measure(&scenario, workers, from, over).unwrap());
+        let duration = Duration(2 * SECOND);
+        let costs = [5, 50, 500].map(|workers| measure(&scenario, workers, from, duration).unwrap());
         for cost in costs {
-            // One a second each, at moments of their own.
-            let each = cost.heartbeats / f64::from(cost.workers);
-            assert!((each - 1.0).abs() < 0.11, "{cost:?}");
+            // Each worker sends one heartbeat per second, at its own offset.
+            let per_worker = cost.heartbeats / f64::from(cost.workers);
+            assert!((per_worker - 1.0).abs() < 0.11, "{cost:?}");
             assert!(cost.tasks > 0.0);
             assert!(cost.consensus > 0.0);
         }

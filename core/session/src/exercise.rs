@@ -1,35 +1,23 @@
-//! Exercises: what a learner has to bring about in a scenario, and a short code that proves it.
+//! Exercises: goals that a learner has to achieve in a scenario, and short completion codes that prove success.
 //!
-//! An exercise is a scenario, the inputs that may be given, and sentences ([`switchyard_trace::predicate`]) about the run: those that
-//! must become true one after the other, those that never may, and those that must hold at its end. Grading replays the
-//! scenario with the inputs, so the answer is the same wherever it is asked.
+//! An exercise consists of a scenario, the allowed inputs, and predicates ([`switchyard_trace::predicate`]) about the run: some must become true in order, some must never be true, and some must hold at the end. Grading replays the scenario with the inputs, so the result is the same on every machine.
 //!
-//! A code exercise ([`Coding`]) asks for a script in place of inputs. It gives no code: the script is what is handed in.
+//! A code exercise ([`Coding`]) asks for a script instead of inputs. It has no completion code, because the script itself is submitted.
 //!
-//! # What a code proves
+//! # Guarantees of a completion code
 //!
-//! A code carries the inputs themselves. The verifier replays them, offline, and sees the exercise solved or not; there
-//! is no secret in it, and none is needed. It proves that these inputs solve this exercise. It does not prove who found
-//! them: codes can be copied, as answers can. A code with a student's id holds only for that id, which also chooses the seed
-//! ([`Assignment::for_student`]).
+//! A code contains the inputs themselves. The verifier replays them offline and checks that they solve the exercise, so no secret is involved or needed. A code does not prove who found the inputs, since it can be copied like any answer. A code with a student ID is valid only for that ID, which also selects the seed ([`Assignment::for_student`]).
 //!
-//! # For how long
+//! # Validity across releases
 //!
-//! For ever, though exercises are improved and the simulation is corrected. A forger can write a fingerprint or a hash into a
-//! code, so a verifier trusts nothing but what it replays:
+//! Codes stay valid indefinitely, even when exercises are improved and the simulation is corrected. A forger can write any fingerprint (the hash of a run's events) or checksum into a code, so the verifier trusts only its own replay:
 //!
-//! 1. The inputs are replayed in the version of the exercise that the code names, as it was released. When they solve
-//!    that, the code holds, whether the run is the one that the code was given for or not.
-//! 2. When they do not, and the run is that one, the code is no proof.
-//! 3. When the run is another one, the program has changed since. Its random draws differ, or an event comes a little
-//!    earlier. Then the inputs are replayed in runs that are near: the same tasks with other random draws, and the inputs a little
-//!    earlier or later. The code holds when they solve one that does not solve itself.
-//! 4. `tests/released` keeps codes of every release. When a correction moves a figure so far that one of them does not hold,
-//!    the bound in the released version of its exercise moves with the figure.
+//! 1. The inputs are replayed in the released version of the exercise that the code names. If they solve it, the code is valid, whether or not the fingerprint matches.
+//! 2. If they do not solve it and the fingerprint matches, the code is rejected.
+//! 3. If the fingerprint differs, the program has changed since: its random draws differ, or an event comes slightly earlier. The inputs are then replayed in nearby runs, which have the same tasks but other random draws, and the inputs slightly earlier or later. The code is valid if the inputs solve a nearby run that is unsolved without them.
+//! 4. `tests/released` keeps codes from every release. If a correction shifts a metric so far that one of them fails, the bound in the released version of its exercise is shifted with the metric.
 //!
-//! The code is `SY1.EXERCISE.CONTENT`, with `EXERCISE-2` for the second version of an exercise; the content is base64url of
-//! four bytes of the fingerprint, the inputs as raw deflated JSON, and four bytes of a hash of all that and the exercise's
-//! name. With an id, `@`, the id and a line break stand before the JSON.
+//! A code has the form `SY1.EXERCISE.CONTENT`, with `EXERCISE-2` for the second version of an exercise. The content is the base64url encoding of four bytes of the fingerprint, the inputs as raw deflated JSON, and four bytes of a hash of all that and the exercise's name. If there is a student ID, the JSON is preceded by `@`, the ID and a line break.
 
 mod file;
 mod assignment;
@@ -53,12 +41,12 @@ use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
 
-// The released name.
+// Alias kept for compatibility with earlier releases.
 pub use self::RuleViolation as Foul;
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
-        /// Every exercise, in the order of the lessons: its key and its text.
+        /// The key and YAML source of every exercise, in the order of the lessons.
         pub const EXERCISES: &[(&str, &str)] =
             &[$(($key, switchyard_base::static_text!("learn/exercises/", $key, ".yaml"))),+];
     };
@@ -91,55 +79,55 @@ table! {
     "monitoring",
 }
 
-/// Something to bring about.
+/// The rules of an exercise: a scenario, the allowed inputs and the goals.
 #[derive(Clone, Debug)]
 pub struct Exercise {
-    /// Its key in [`EXERCISES`].
+    /// The exercise's key in [`EXERCISES`].
     pub key: &'static str,
-    /// Counts its releases: codes name the one that they are for.
+    /// The released version of the exercise. A completion code names the version that it solves.
     pub version: u32,
-    /// Where it happens.
+    /// The scenario in which the exercise runs.
     pub scenario: Scenario,
-    /// What may be done, by the names of inputs.
+    /// The names of the allowed inputs.
     pub may: Vec<String>,
-    /// How often, at most.
+    /// The maximum number of inputs.
     pub inputs_max: usize,
-    /// What must become true, one after the other.
+    /// Predicates that must become true in this order.
     pub reach: Vec<Predicate>,
-    /// What must never be true.
+    /// Predicates that must never be true.
     pub never: Vec<Predicate>,
-    /// What must be true in the end.
+    /// Predicates that must be true at the end of the run.
     pub end: Vec<Predicate>,
 }
 
-/// How far inputs came.
+/// The progress that a sequence of inputs made towards an exercise's goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grade {
-    /// When the sentences of [`Exercise::reach`] became true, as far as they did.
+    /// The times at which the predicates of [`Exercise::reach`] became true, for those that did.
     pub reached: Vec<Time>,
-    /// The first sentence of [`Exercise::never`] that was true, by its place, and when.
+    /// The index of the first predicate of [`Exercise::never`] that became true, and the time at which it did.
     pub broken: Option<(usize, Time)>,
-    /// Which sentences of [`Exercise::end`] hold in the end.
+    /// Whether each predicate of [`Exercise::end`] holds at the end of the run.
     pub end: Vec<bool>,
     /// The hash of the whole run.
     pub fingerprint: u64,
 }
 
-/// Why inputs are not looked at.
+/// The reason why inputs are rejected without a grade.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RuleViolation {
-    /// There are more than may be.
+    /// The number of inputs exceeds the contained limit.
     TooMany(usize),
-    /// This one is none that may be given.
+    /// The named input is not allowed.
     MayNot(String),
-    /// The scenario does not take them.
+    /// The scenario does not accept the inputs.
     Wrong(Problem),
 }
 
 impl std::fmt::Display for RuleViolation {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Self::TooMany(most) => write!(f, "more than {most} inputs"),
+            Self::TooMany(max) => write!(f, "more than {max} inputs"),
             Self::MayNot(name) => write!(f, "the exercise is to be solved without {name}"),
             Self::Wrong(problem) => write!(f, "{problem}"),
         }
@@ -147,24 +135,24 @@ impl std::fmt::Display for RuleViolation {
 }
 
 impl Grade {
-    /// Whether nothing is missing.
+    /// Returns whether all goals of `exercise` are met.
     pub fn is_solved(&self, exercise: &Exercise) -> bool {
         self.reached.len() == exercise.reach.len() && self.broken.is_none() && self.end.iter().all(|holds| *holds)
     }
 }
 
-/// The exercise with this key.
+/// Returns the built-in exercise named `key`.
 pub fn exercise(key: &str) -> Option<Exercise> {
-    let (key, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
+    let (key, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
     Some(read(key, text).expect("a test reads every exercise"))
 }
 
-/// The exercise that this scenario belongs to, in its latest version that has it.
+/// Returns the exercise that uses `scenario`, in the latest version that does.
 pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
     released::current().chain(released::all()).find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
 }
 
-/// The rules for a run of `scenario`, if that is the exercise's with its own seed or a student's.
+/// Returns `exercise` adapted to a run of `scenario`, if that is the exercise's scenario with its default seed or one of `student_seeds`.
 fn for_run(mut exercise: Exercise, student_seeds: &[u64], scenario: &Scenario) -> Option<Exercise> {
     if student_seeds.contains(&scenario.seed) {
         exercise.scenario.seed = scenario.seed;
@@ -172,19 +160,19 @@ fn for_run(mut exercise: Exercise, student_seeds: &[u64], scenario: &Scenario) -
     exercise.scenario.runs_like(scenario).then_some(exercise)
 }
 
-/// Reads an exercise.
+/// Parses an exercise from the contents of its file.
 ///
 /// # Errors
-/// What is wrong with it, in words.
+/// Returns an error if `text` is not a valid exercise.
 pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
     ExerciseFile::parse(text)?.to_exercise(key, builtin::SCENARIOS)
 }
 
-/// The kinds of what happened in one step, and the hash of all of them.
+/// An event sink that collects the event categories of the current step and the fingerprint of the whole run.
 #[derive(Default)]
 struct StepSink {
     fingerprint: Fingerprint,
-    happened: EventCategories,
+    /*>>categories*/ happened: EventCategories,
 }
 
 impl Sink for StepSink {
@@ -195,57 +183,57 @@ impl Sink for StepSink {
 }
 
 impl Exercise {
-    /// How far these inputs come.
+    /// Replays the scenario with `inputs` and returns their progress towards the goals.
     ///
     /// # Errors
-    /// Why they are not looked at.
+    /// Returns an error if the exercise or its scenario does not allow the inputs.
     pub fn grade(&self, inputs: &[Step]) -> Result<Grade, RuleViolation> {
         self.grade_with(&Additions::default(), inputs)
     }
 
-    /// The same where its scenario has later keys, as that of an [`Assignment`] may.
+    /// Grades `inputs` like [`Self::grade`], with the scenario keys added after 0.1.0, which an [`Assignment`] may use.
     #[doc(hidden)]
     pub fn grade_with(&self, additions: &Additions, inputs: &[Step]) -> Result<Grade, RuleViolation> {
         self.grade_in(additions, inputs, crate::start::world)
     }
 
-    /// The same in a world that is made in this way.
+    /// Grades `inputs` in the world that `create_world` builds.
     fn grade_in(
         &self,
         additions: &Additions,
         inputs: &[Step],
-        world: impl FnOnce(&RunConfig) -> Result<World, Problem>,
+        create_world: impl FnOnce(&RunConfig) -> Result<World, Problem>,
     ) -> Result<Grade, RuleViolation> {
         self.check_inputs(inputs)?;
-        let mut played = RunConfig::new(self.scenario.clone(), additions.clone());
-        played.scenario.script.extend_from_slice(inputs);
-        let mut world = world(&played).map_err(RuleViolation::Wrong)?;
+        let mut config = RunConfig::new(self.scenario.clone(), additions.clone());
+        config.scenario.script.extend_from_slice(inputs);
+        let mut world = create_world(&config).map_err(RuleViolation::Wrong)?;
         let mut grade = Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
-        let mut watch = StepSink::default();
+        let mut sink = StepSink::default();
         loop {
             let before = world.next_seq();
-            watch.happened = EventCategories::default();
-            let over = world.run_some(Time::NEVER, 1, &mut watch);
-            // Before the inputs may begin, nothing counts.
+            sink.happened = EventCategories::default();
+            let is_finished = world.run_some(Time::NEVER, 1, &mut sink);
+            // Goals are only checked after steps that emitted an event.
             if world.next_seq() > before {
-                self.check_goals(&world, watch.happened, &mut grade);
+                self.check_goals(&world, sink.happened, &mut grade);
             }
-            if over {
+            if is_finished {
                 break;
             }
         }
         world.check_scripts().map_err(RuleViolation::Wrong)?;
-        grade.end = self.end.iter().map(|sentence| sentence.holds(&world, EventCategories::default())).collect();
-        grade.fingerprint = watch.fingerprint.value();
+        grade.end = self.end.iter().map(|predicate| predicate.holds(&world, EventCategories::default())).collect();
+        grade.fingerprint = sink.fingerprint.value();
         Ok(grade)
     }
 
-    /// Whether these are inputs that may be given, as often.
+    /// Checks that the number and kinds of `inputs` are allowed.
     fn check_inputs(&self, inputs: &[Step]) -> Result<(), RuleViolation> {
         if inputs.len() > self.inputs_max {
             return Err(RuleViolation::TooMany(self.inputs_max));
         }
-        // A code is untrusted input, and its replay has no bound but the exercise's own length.
+        // Reject scripts: a completion code is untrusted, and only the exercise's length bounds its replay.
         if inputs.iter().any(|step| step.input.has_script()) {
             return Err(RuleViolation::MayNot(switchyard_policies::script::KEY.to_owned()));
         }
@@ -255,20 +243,20 @@ impl Exercise {
         }
     }
 
-    fn check_goals(&self, world: &World, happened: EventCategories, grade: &mut Grade) {
+    fn check_goals(&self, world: &World, categories: EventCategories, grade: &mut Grade) {
         if let Some(next) = self.reach.get(grade.reached.len())
-            && next.holds(world, happened)
+            && next.holds(world, categories)
         {
             grade.reached.push(world.now());
         }
         if grade.broken.is_none() {
-            let broken = self.never.iter().position(|sentence| sentence.holds(world, happened));
-            grade.broken = broken.map(|place| (place, world.now()));
+            let violated = self.never.iter().position(|predicate| predicate.holds(world, categories));
+            grade.broken = violated.map(|index| (index, world.now()));
         }
     }
 }
 
-/// How scripts call an input.
+/// Returns the name of `input` in a scenario's script.
 fn input_name(input: &Input) -> String {
     match serde_json::to_value(input) {
         Ok(serde_json::Value::Object(fields)) => fields.keys().next().cloned().unwrap_or_default(),

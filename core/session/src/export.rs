@@ -1,7 +1,6 @@
 //! Output formats of a run: summaries, tables, traces and database rows.
 //!
-//! Each format is one file here and writes to any [`std::io::Write`]; where it is written is the caller's business.
-//! Formats that follow a run are sinks: they take the events as they come and keep no more than they need.
+//! Each format has its own module and writes to any [`std::io::Write`] that the caller provides. Streaming formats are event sinks: they process events as they occur and retain only what they need.
 
 pub mod alert_rules;
 mod batch;
@@ -38,7 +37,7 @@ use switchyard_trace::trace::{Fingerprint, Violation};
 use switchyard_world::expect::{Claim, claims};
 use switchyard_world::view::{ClassView, ContainerView, Metrics, ServiceView, Tally, View, WorkerView};
 
-/// The end of a run: what `switchyard run --format json` prints.
+/// The results of a run, as printed by `switchyard run --format json`.
 #[derive(Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Report<'a> {
@@ -46,38 +45,38 @@ pub struct Report<'a> {
     pub title: &'a str,
     /// The scenario's seed.
     pub seed: u64,
-    /// When the run ended, or was looked at.
+    /// The time at which the run ended or the report was taken.
     pub now: Time,
-    /// How many events there were.
+    /// The number of events.
     pub events: u64,
-    /// The hash of them all: equal on every host.
+    /// The hash of all events, which is the same on every host.
     pub fingerprint: String,
-    /// Figures of the whole.
+    /// The metrics of the whole run.
     pub metrics: &'a Metrics,
-    /// Figures of each class of tasks.
+    /// The metrics of each task class.
     pub classes: &'a [ClassView],
-    /// Where the tasks stand.
+    /// The number of tasks in each state.
     pub tally: &'a Tally,
     /// The workers.
     pub workers: &'a [WorkerView],
     /// The services.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub services: &'a [ServiceView],
-    /// Their containers.
+    /// The containers of the services.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub containers: &'a [ContainerView],
-    /// The rule of the protocol that is broken on purpose.
+    /// The consensus protocol's rule that the scenario deliberately breaks, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mistake: Option<&'static str>,
     /// The first safety violation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub broken: Option<Violation>,
-    /// The scenario's claims, and what became of them.
+    /// The scenario's expectations and their results.
     pub claims: Vec<Claim>,
 }
 
 impl<'a> Report<'a> {
-    /// The report of a moment.
+    /// Creates a report of the state in `view`.
     pub fn new(scenario: &'a Scenario, view: &'a View, facts: &dyn Facts, fingerprint: Fingerprint) -> Self {
         Self {
             title: &scenario.title,
@@ -97,33 +96,33 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// True when every claim of the scenario is met.
+    /// Returns whether every expectation of the scenario is met.
     pub fn is_met(&self) -> bool {
         self.claims.iter().all(Claim::is_met)
     }
 }
 
-/// Seconds for a table: exact, and empty for what did not happen.
+/// Formats a time as exact seconds for a table cell, or as an empty string for `None`.
 fn seconds_cell(at: Option<Time>) -> String {
     at.map_or_else(String::new, |at| Seconds(at).to_string())
 }
 
-/// A time as the shortest number of seconds that means it.
+/// A time that displays as the shortest decimal number of seconds that represents it.
 struct Seconds(Time);
 
 impl Seconds {
-    /// Its letters, written into `room`; `None` beyond 15 digits. Up to those the number with the fewest is the exact one, and
-    /// a float has it too.
-    fn digits<'a>(&self, room: &'a mut [u8; 16]) -> Option<&'a [u8]> {
+    /// Writes the number into `buffer` and returns the used part, or `None` if it has more than 15 digits. Up to 15 digits, the exact decimal is also the shortest representation of the corresponding `f64`.
+    fn digits<'a>(&self, buffer: &'a mut [u8; 16]) -> Option<&'a [u8]> {
+        /// The index of the decimal point in the buffer, which leaves six digits for the microseconds.
         const POINT: usize = 9;
         let mut rest = Some(self.0.0).filter(|micros| *micros < 1_000_000_000_000_000)?;
-        let mut start = room.len();
+        let mut start = buffer.len();
         while rest > 0 || start >= POINT {
             start -= 1;
-            (room[start], rest) = if start == POINT { (b'.', rest) } else { (b'0' + (rest % 10) as u8, rest / 10) };
+            if start == POINT { buffer[start] = b'.'; } else { buffer[start] = b'0' + (rest % 10) as u8; rest /= 10; }
         }
-        let last = room[POINT + 1..].iter().rposition(|digit| *digit != b'0');
-        Some(&room[start..last.map_or(POINT, |last| POINT + 2 + last)])
+        let last = buffer[POINT + 1..].iter().rposition(|digit| *digit != b'0');
+        Some(&buffer[start..last.map_or(POINT, |last| POINT + 2 + last)])
     }
 }
 
@@ -136,7 +135,7 @@ impl fmt::Display for Seconds {
     }
 }
 
-/// The underlying I/O error, so that the caller can detect a closed pipe.
+/// Returns the underlying I/O error, so that the caller can detect a closed pipe.
 fn io_error(error: csv::Error) -> std::io::Error {
     match error.into_kind() {
         csv::ErrorKind::Io(error) => error,

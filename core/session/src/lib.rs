@@ -1,7 +1,6 @@
-//! Runs that are rewound, branched, shared, raced, graded and exported; the built-in scenarios.
+//! Rewinds, branches, shares, compares, grades and exports simulation runs, and provides the built-in scenarios.
 //!
-//! It must not know importers.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on the importers. Use it through the `switchyard` crate, which gives an overview of all modules; on its own it has no compatibility guarantee.
 
 pub mod builtin;
 mod start;

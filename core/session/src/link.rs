@@ -1,9 +1,6 @@
-//! Links that carry a run: the scenario, what was done to it in each branch, and the moment that was looked at.
+//! Shareable links that encode a run: the scenario, the user's inputs in each branch, and the time being viewed.
 //!
-//! `v2.640.eNqd...`: the format's version, how many characters follow, and those characters: base64url of JSON packed
-//! by zlib, whose checksum tells a changed link from a good one, as the count tells a cut one. A built-in scenario
-//! that is unchanged goes by its key, which keeps its links short. The link stands in a page's fragment, so no
-//! server ever sees it.
+//! A link such as `v2.640.eNqd...` consists of the format version, the payload's length and the payload, which is zlib-compressed JSON in base64url. The zlib checksum detects an altered link, and the length detects a truncated one. An unchanged built-in scenario is referenced by its key, which keeps its links short. The link is stored in a URL's fragment, so it is never sent to a server.
 
 pub use switchyard_base::limit::LINK_LIMIT;
 
@@ -21,43 +18,44 @@ use switchyard_base::hint;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Additions, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text};
 
-/// The format's version, as links spell it ...
+/// The prefix of the current link format.
 const FORMAT: &str = "v2";
-/// ... and the older one that is read, too.
+/// The prefix of the previous link format, which can still be read.
 const FORMAT_1: &str = "v1";
 
-/// The most words about the view, and the longest of them in bytes.
-const VIEW_MAX: (usize, usize) = (16, 64);
+/// The maximum number of entries in a link's view state.
+const VIEW_ENTRIES_MAX: usize = 16;
+/// The maximum length of a key or value in a link's view state, in bytes.
+const VIEW_BYTES_MAX: usize = 64;
 
-/// The most paths that one lane sets: each has the scenario read anew.
-const SETS_MAX: usize = 32;
+/// The maximum number of overrides in one lane of a race. Each causes the scenario to be parsed again.
+/*>>OVERRIDES_MAX*/ const SETS_MAX: usize = 32;
 
-/// What a link of version 0.1.0 carries; [`RunLink`] has the rest.
+/// The contents of a link as of version 0.1.0. [`RunLink`] adds the later scenario keys.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     /// The scenario.
     pub scenario: Scenario,
-    /// What was done by hand: every branch.
+    /// The branches of the run, with the user's inputs in each.
     pub tree: Tree,
-    /// The moment that was looked at.
+    /// The simulated time being viewed.
     pub at: Time,
-    /// The trace's hash at that moment, when the maker of the link gave one: a run that comes to another is not the
-    /// run that was shared.
+    /// The hash of the trace at time `at`, if the link's creator included it. A replay with another hash is not the run that was shared.
     pub fingerprint: Option<u64>,
-    /// Hashes on the way there, by which a run that comes to another one sees since when.
+    /// Intermediate hashes, which locate the point at which a replay diverges from the shared run.
     pub marks: Vec<Mark>,
-    /// The policies of the lanes that raced; none when there was no race.
+    /// The policies of each lane (competing configuration) of a race. Empty if there was no race.
     pub lanes: Vec<Policies>,
-    /// By lane, the paths and values that it sets beside its policies; empty when no lane does.
+    /// Each lane's `(path, value)` overrides other than its policies. Empty if no lane has any.
     pub lane_sets: Vec<Vec<(String, String)>>,
-    /// What was shown of it, in the page's own words.
+    /// The state of the user interface, as keys and values that the web page defines.
     pub view: BTreeMap<String, String>,
     /// The version of the program that made the link.
     pub engine: String,
 }
 
 impl Link {
-    /// A link to the start of a scenario.
+    /// Creates a link to the start of `scenario`.
     pub fn to(scenario: Scenario) -> Self {
         Self {
             scenario,
@@ -72,8 +70,8 @@ impl Link {
         }
     }
 
-    /// A link to the present moment of a session, with everything that is known of it.
-    pub fn of(session: &Session) -> Self {
+    /// Creates a link to the current time of `session`, with all its branches and hashes.
+    /*>>from_session*/ pub fn of(session: &Session) -> Self {
         Self {
             tree: session.tree(),
             at: session.now(),
@@ -83,20 +81,20 @@ impl Link {
         }
     }
 
-    /// What was done by hand in the branch that was looked at.
+    /// Returns the user's inputs in the branch being viewed.
     pub fn inputs(&self) -> &[Step] {
         self.tree.branches.get(self.tree.present).map_or(&[], |branch| &branch.inputs)
     }
 
-    /// The session that was shared, and where it left the one that the maker of the link had; `None` when it is the same.
+    /// Replays the shared session. Also returns where the replay diverged from the run of the link's creator, or `None` if it did not.
     ///
     /// # Errors
-    /// The first thing that is wrong with the scenario.
+    /// Returns an error if the scenario is invalid. The error is the first problem found.
     pub fn open(self) -> Result<(Session, Option<Departure>), Problem> {
         RunLink::from(self).open()
     }
 
-    /// Whether a script decides in any of its branches or lanes.
+    /// Returns whether any of the link's branches or lanes uses a scripted policy.
     pub fn has_script(&self) -> bool {
         let mut inputs = self.tree.branches.iter().flat_map(|branch| &branch.inputs);
         self.scenario.has_script()
@@ -104,19 +102,19 @@ impl Link {
             || self.lanes.iter().any(Policies::has_script)
     }
 
-    /// The link's text, without `#`.
+    /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
         Packed::of(self).text()
     }
 }
 
-/// All that a link carries.
+/// The complete contents of a link.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct RunLink {
-    /// The scenario, and what was done and shown.
+    /// The scenario, the user's inputs and the view state.
     pub link: Link,
-    /// The later keys of the scenario.
+    /// The scenario keys added after 0.1.0.
     pub additions: Additions,
 }
 
@@ -127,54 +125,54 @@ impl From<Link> for RunLink {
 }
 
 impl RunLink {
-    /// A link to the start of a run.
+    /// Creates a link to the start of the run that `config` describes.
     pub fn to(config: RunConfig) -> Self {
         Self { link: Link::to(config.scenario), additions: config.additions }
     }
 
-    /// As [`Link::of`].
-    pub fn of(session: &Session) -> Self {
+    /// Creates a link to the current time of `session`, with all its branches and hashes.
+    /*>>from_session*/ pub fn of(session: &Session) -> Self {
         Self { link: Link::of(session), additions: session.config().additions.clone() }
     }
 
-    /// A link to the present branch of a session alone, at a moment with its fingerprint.
-    pub fn of_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
+    /// Creates a link to only the current branch of `session`, at time `at` with the given `fingerprint`.
+    /*>>from_branch*/ pub fn of_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
         let Self { link, additions } = Self::to(session.config().clone());
         Self { link: Link { tree: Tree::lone(session.inputs().to_vec()), at, fingerprint, ..link }, additions }
     }
 
-    /// The configuration, with the inputs of the present branch at the end of its script.
+    /// Returns the run's configuration, with the inputs of the current branch appended to its script.
     pub fn to_config(&self) -> RunConfig {
         config_with_inputs(&self.link.scenario, &self.additions, self.link.inputs())
     }
 
-    /// As [`Link::open`].
+    /// Replays the shared session and reports any divergence, like [`Link::open`].
     ///
     /// # Errors
-    /// As there.
+    /// Returns an error if the scenario is invalid. The error is the first problem found.
     pub fn open(self) -> Result<(Session, Option<Departure>), Problem> {
         let Link { scenario, tree, at, fingerprint, marks, .. } = self.link;
         let session = Session::from_config_and_tree(RunConfig::new(scenario, self.additions), tree, at)?;
-        let same = fingerprint.is_none_or(|hash| hash == session.fingerprint().value());
-        let departure = (!same).then(|| session.departure(&marks));
-        Ok((session, departure))
+        let is_same_run = fingerprint.is_none_or(|hash| hash == session.fingerprint().value());
+        let divergence = (!is_same_run).then(|| session.departure(&marks));
+        Ok((session, divergence))
     }
 
-    /// The link's text, without `#`.
+    /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
         Packed { additions: self.additions.clone(), ..Packed::of(&self.link) }.text()
     }
 
-    /// Reads a link: its text with or without `#`, or a whole address.
+    /// Decodes a link from its text, with or without `#`, or from a whole URL.
     ///
     /// # Errors
-    /// As for [`decode`].
+    /// Returns an error if the link is truncated, altered or of an unknown version, or if its scenario is invalid.
     pub fn decode(text: &str) -> Result<Self, LinkError> {
         read(text)
     }
 }
 
-/// Why a link cannot be followed, in a sentence for the person who has it.
+/// An error in decoding a link, as a message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkError(pub String);
 
@@ -186,7 +184,7 @@ impl fmt::Display for LinkError {
 
 impl std::error::Error for LinkError {}
 
-/// What is packed, in this format and in the older one.
+/// The JSON payload of a link, in both the current and the previous format.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Packed {
@@ -197,21 +195,22 @@ struct Packed {
     scenario: Option<Scenario>,
     #[serde(skip_serializing_if = "Additions::is_empty")]
     additions: Additions,
-    /// In format 1 only: what was done in the one branch that its links had.
+    /// The user's inputs in format 1, whose links had a single branch. Unused in the current format.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     inputs: Vec<Step>,
-    /// None stands for one in which nothing was done.
+    /// The branches. An empty list means one branch without inputs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     branches: Vec<PackedBranch>,
     #[serde(skip_serializing_if = "is_first")]
     branch: usize,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    beside: Option<usize>,
+    /// The index of the branch that is compared with the current one.
+#[serde(rename = "beside", skip_serializing_if = "Option::is_none")]
+compared: Option<usize>,
     #[serde(skip_serializing_if = "is_start")]
     at: Time,
     #[serde(skip_serializing_if = "Option::is_none")]
     fingerprint: Option<String>,
-    /// Pairs of an event's number and a hash.
+    /// Intermediate hashes, as pairs of an event's sequence number and a hash.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     marks: Vec<(u64, u32)>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -231,8 +230,9 @@ struct PackedBranch {
     parent: Option<usize>,
     #[serde(skip_serializing_if = "is_start")]
     from: Time,
-    #[serde(skip_serializing_if = "is_start")]
-    known: Time,
+    /// The time up to which the branch has been simulated.
+#[serde(skip_serializing_if = "is_start")]
+known: Time,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     inputs: Vec<Step>,
 }
@@ -241,12 +241,12 @@ fn is_start(at: &Time) -> bool {
     *at == Time::ZERO
 }
 
-fn is_first(place: &usize) -> bool {
-    *place == 0
+fn is_first(index: &usize) -> bool {
+    *index == 0
 }
 
 impl Packed {
-    fn of(link: &Link) -> Self {
+    /*>>from_link*/ fn of(link: &Link) -> Self {
         let builtin = builtin::key_of(&link.scenario);
         let branch = |branch: &SharedBranch| PackedBranch {
             name: branch.name.clone(),
@@ -255,16 +255,16 @@ impl Packed {
             known: branch.known_until,
             inputs: branch.inputs.clone(),
         };
-        let bare = link.tree == Tree::lone(Vec::new());
+        let is_default_tree = link.tree == Tree::lone(Vec::new());
         Self {
             engine: link.engine.clone(),
             scenario: builtin.is_none().then(|| link.scenario.clone()),
             builtin: builtin.map(str::to_owned),
             additions: Additions::default(),
             inputs: Vec::new(),
-            branches: link.tree.branches.iter().filter(|_| !bare).map(branch).collect(),
+            branches: link.tree.branches.iter().filter(|_| !is_default_tree).map(branch).collect(),
             branch: link.tree.present,
-            beside: link.tree.beside,
+            compared: link.tree.beside,
             at: link.at,
             fingerprint: link.fingerprint.map(|hash| format!("{hash:016x}")),
             marks: link.marks.iter().map(|mark| (mark.seq.0, mark.hash)).collect(),
@@ -279,7 +279,7 @@ impl Packed {
         format!("{FORMAT}.{}.{text}", text.len())
     }
 
-    /// The same in the present format.
+    /// Converts a payload of version `format` to the current format.
     fn migrated(self, format: &str) -> Result<Self, LinkError> {
         match format {
             FORMAT_1 => Ok(Self {
@@ -292,16 +292,16 @@ impl Packed {
         }
     }
 
-    /// Its branches, if they hang together.
+    /// Takes the branches and checks that they form a valid tree.
     fn tree(&mut self) -> Result<Tree, LinkError> {
         let mut branches = Vec::new();
-        for (place, packed) in std::mem::take(&mut self.branches).into_iter().enumerate() {
-            let path = format!("branches.{place}");
-            let long = packed.name.as_ref().is_some_and(|name| name.chars().count() > NAME_MAX);
-            if long {
+        for (index, packed) in std::mem::take(&mut self.branches).into_iter().enumerate() {
+            let path = format!("branches.{index}");
+            let is_too_long = packed.name.as_ref().is_some_and(|name| name.chars().count() > NAME_MAX);
+            if is_too_long {
                 return Err(invalid_content(format!("{path}.name: a branch's name has at most {NAME_MAX} characters")));
             }
-            if packed.parent.is_some() != (place > 0) || packed.parent.is_some_and(|parent| parent >= place) {
+            if packed.parent.is_some() != (index > 0) || packed.parent.is_some_and(|parent| parent >= index) {
                 return Err(invalid_content(format!(
                     "{path}.parent: every branch but the first hangs on an earlier one"
                 )));
@@ -316,13 +316,13 @@ impl Packed {
         if count > BRANCHES_MAX {
             return Err(invalid_content(format!("branches: there are {count}, and at most {BRANCHES_MAX}")));
         }
-        let beside = self.beside;
-        if self.branch >= count || beside.is_some_and(|beside| beside >= count || beside == self.branch) {
+        let compared = self.compared;
+        if self.branch >= count || compared.is_some_and(|compared| compared >= count || compared == self.branch) {
             return Err(invalid_content(format!(
                 "branch, beside: two of {count} branches were expected, counted from 0"
             )));
         }
-        Ok(Tree { branches, present: self.branch, beside })
+        Ok(Tree { branches, present: self.branch, beside: compared })
     }
 }
 
@@ -330,34 +330,32 @@ fn invalid_content(problem: impl fmt::Display) -> LinkError {
     LinkError(format!("the link's content is wrong: {problem}"))
 }
 
-/// The text of a link to a run of one branch, without `#`.
+/// Returns the text of a link to a run with a single branch, without `#`.
 pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Option<u64>) -> String {
     Link { tree: Tree::lone(inputs.to_vec()), at, fingerprint, ..Link::to(scenario.clone()) }.encode()
 }
 
-/// True when a text is meant as a link, even a damaged one: with or without `#`, or as an address that ends in one, which may
-/// have a few words before it. A document is none, although it begins with a comment or cites a link.
+/// Returns whether `text` looks like a link, even a damaged one: a fragment with or without `#`, or a URL that ends in one, possibly after a few words. A YAML or JSON document is not a link, even if it begins with a comment or quotes a link.
 pub fn is_link(text: &str) -> bool {
     let text = text.trim();
-    let counted = |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
+    let starts_with_length = |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
     if let Some(fragment) = text.strip_prefix('#') {
-        // Mail breaks a long link into lines. A document has a colon after its first key.
-        let is_wrapped = !text.contains(':') && format_of(fragment).is_some_and(|(_, rest)| counted(rest));
+        // Email wraps a long link over several lines. A document would have a colon after its first key.
+        let is_wrapped = !text.contains(':') && format_of(fragment).is_some_and(|(_, rest)| starts_with_length(rest));
         return is_wrapped || !text.contains(char::is_whitespace);
     }
     let (before, fragment) = text.rsplit_once('#').unwrap_or(("", text));
-    // A shortcut of Windows has one line before its address.
+    // A Windows shortcut file has one line before its URL.
     let is_document = text.starts_with('{') || before.contains('#') || before.matches('\n').count() > 1;
     text.starts_with("http://")
         || text.starts_with("https://")
-        || !is_document && format_of(fragment).is_some_and(|(_, rest)| counted(rest))
+        || !is_document && format_of(fragment).is_some_and(|(_, rest)| starts_with_length(rest))
 }
 
-/// Reads a link: its text with or without `#`, or a whole address.
+/// Decodes a link from its text, with or without `#`, or from a whole URL.
 ///
 /// # Errors
-/// Why the link cannot be followed: cut, changed, of another version, or with a scenario that does not run. It refuses
-/// a link that only [`RunLink::decode`] can hold.
+/// Returns an error if the link is truncated, altered or of an unknown version, if its scenario is invalid, or if it has scenario keys that only [`RunLink::decode`] supports.
 pub fn decode(text: &str) -> Result<Link, LinkError> {
     let RunLink { link, additions } = read(text)?;
     if additions.is_empty() {
@@ -407,13 +405,12 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
     if packed.marks.len() > MARKS_MAX {
         return Err(invalid_content(format!("marks: there are at most {MARKS_MAX}")));
     }
-    if packed.lane_sets.iter().any(|sets| sets.len() > SETS_MAX) {
+    if packed.lane_sets.iter().any(|overrides| overrides.len() > SETS_MAX) {
         return Err(invalid_content(format!("lane_sets: there are at most {SETS_MAX}")));
     }
-    let (words, length) = VIEW_MAX;
-    let long = packed.view.iter().any(|(key, word)| key.len() > length || word.len() > length);
-    if packed.view.len() > words || long {
-        return Err(invalid_content(format!("view: there are at most {words} words of {length} bytes")));
+    let is_too_long = packed.view.iter().any(|(key, value)| key.len() > VIEW_BYTES_MAX || value.len() > VIEW_BYTES_MAX);
+if packed.view.len() > VIEW_ENTRIES_MAX || is_too_long {
+return Err(invalid_content(format!("view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes")));
     }
     let link = Link {
         scenario,
@@ -429,13 +426,13 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
     Ok(RunLink { link, additions })
 }
 
-/// The format that a fragment names, if it is one that is read, and what follows.
+/// Splits `fragment` into its format version and the rest, if the version is supported.
 fn format_of(fragment: &str) -> Option<(&'static str, &str)> {
     let (version, rest) = fragment.split_once('.')?;
     [FORMAT, FORMAT_1].into_iter().find(|format| *format == version).map(|format| (format, rest))
 }
 
-/// The format, and the characters that hold the content.
+/// Returns a link's format version and its encoded payload.
 fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     let fail = |message: String| Err(LinkError(message));
     let fragment = text.trim().rsplit('#').next().unwrap_or_default();
@@ -474,7 +471,7 @@ pub fn unpack(payload: &str) -> Result<String, TINFLStatus> {
 }
 
 fn config_with_inputs(scenario: &Scenario, additions: &Additions, inputs: &[Step]) -> RunConfig {
-    let mut played = scenario.clone();
-    played.script.extend_from_slice(inputs);
-    RunConfig::new(played, additions.clone())
+    let mut extended = scenario.clone();
+    extended.script.extend_from_slice(inputs);
+    RunConfig::new(extended, additions.clone())
 }

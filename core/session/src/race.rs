@@ -1,14 +1,10 @@
-//! A race: the same tasks under 2 to 6 settings, run in lockstep, with the results side by side.
+//! Races. A race runs the same tasks under 2 to 6 settings, called lanes, in lockstep and compares the results.
 //!
-//! The lanes of a race differ in policies and in whatever else is set, never in their tasks. Named random streams see to
-//! that (common random numbers: [`switchyard_base::rng`]), and it is checked as the tasks arrive. So a difference between two lanes
-//! is their settings' doing, and the same task can be compared with itself: the spread of these differences is far smaller
-//! than that of the figures (Law, Simulation Modeling and Analysis, section 11.2).
+//! Lanes differ in policies and other overrides, but never in their tasks. Named random streams ensure this (common random numbers: [`switchyard_base::rng`]), and it is checked as the tasks arrive. Any difference between two lanes is therefore caused by their settings, and each task can be compared across lanes. These paired differences vary far less than the metrics themselves (Law, Simulation Modeling and Analysis, section 11.2).
 //!
-//! With several seeds every figure is a mean over independent runs, with the interval that holds the true mean in 95 of 100
-//! races. A lane's figures are those that [`World`] gives at the end of its run.
+//! If there are several seeds, each metric is a mean over independent runs, with a 95% confidence interval. A lane's metrics are those that [`World`] reports at the end of its run.
 //!
-//! A lane that leaves work undone does not win by it: see [`shortfalls`].
+//! A lane cannot win by leaving work undone: see [`shortfalls`].
 
 mod setting;
 mod metric;
@@ -54,14 +50,14 @@ use switchyard_scenario::{RunConfig, Scenario};
 #[cfg(doc)]
 use switchyard_world::world::World;
 
-// The released name.
+// Alias kept for compatibility with earlier releases.
 pub use self::WorkerAction as Doing;
 
-/// Steps of a run between two words about how far it is.
+/// The number of simulation steps between progress reports.
 #[cfg(not(target_arch = "wasm32"))]
 const PROGRESS_STEPS: u64 = 20_000;
 
-/// A race that goes on when it is told to.
+/// A race that the caller advances incrementally.
 ///
 /// ```
 /// # mod switchyard { pub use {switchyard_session::race, switchyard_scenario as scenario}; }
@@ -83,25 +79,25 @@ const PROGRESS_STEPS: u64 = 20_000;
 pub struct Race {
     lanes: Vec<LaneConfig>,
     seeds: u32,
-    /// What came of the seeds that are done.
+    /// The results of the finished seeds.
     outcomes: Vec<HeatOutcome>,
-    /// The seed that runs; `None` when all are done.
+    /// The runs of all lanes with the current seed, or `None` once all seeds are finished.
     heat: Option<Heat>,
 }
 
 impl Race {
-    /// A race of a lane for each setting, at its start, once for each of `seeds` seeds from the scenario's own on.
+    /// Creates a race with a lane for each setting. It runs with `seeds` consecutive seeds, starting at the scenario's.
     ///
     /// # Errors
-    /// The first thing that is wrong: with the number of lanes or seeds, or with a lane, by its name and path.
+    /// Returns an error if the number of lanes or seeds is out of range, or if a lane is invalid. The error names the first invalid lane and the path of its problem.
     pub fn new(base: &Scenario, settings: &[Setting], seeds: u32) -> Result<Self, Refused> {
         Self::from_config(&base.clone().into(), settings, seeds)
     }
 
-    /// The same for all that a scenario file can say.
+    /// Creates a race from a `RunConfig`, including the scenario keys added after 0.1.0.
     ///
     /// # Errors
-    /// As for [`Race::new`].
+    /// Returns an error if the lanes or seeds are invalid, as for [`Race::new`].
     pub fn from_config(base: &RunConfig, settings: &[Setting], seeds: u32) -> Result<Self, Refused> {
         setting::check_seeds(seeds)?;
         let lanes = lane_configs(base, settings)?;
@@ -109,10 +105,10 @@ impl Race {
         Ok(Self { lanes, seeds, outcomes: Vec::new(), heat })
     }
 
-    /// Goes on for about so many steps of each lane; true when the race is over.
+    /// Advances each lane by about `steps` steps, and returns whether the race is finished.
     ///
     /// # Errors
-    /// When two lanes turn out not to have the same tasks, or a script stops one.
+    /// Returns an error if two lanes turn out to have different tasks, or if a script stops a lane.
     pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
         let Some(heat) = &mut self.heat else { return Ok(true) };
         if !heat.advance(&self.lanes, steps)? {
@@ -128,14 +124,13 @@ impl Race {
         Ok(self.heat.is_none())
     }
 
-    /// The whole race from its start, with its seeds on all cores; `tell` hears how much is over, 0 to 1. The table is the one
-    /// that [`Race::advance`] leads to.
+    /// Runs the whole race from the start, with the seeds spread over all cores, and passes the progress from 0 to 1 to `on_progress`. The table is the same as with [`Race::advance`].
     ///
     /// # Errors
-    /// As for [`Race::advance`].
+    /// Returns an error if a lane fails, as for [`Race::advance`].
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn finish(self, tell: &(dyn Fn(f64) + Sync)) -> Result<Table, Refused> {
-        self.finish_with_percentiles(tell).map(|(table, _)| table)
+    pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, Refused> {
+        self.finish_with_percentiles(on_progress).map(|(table, _)| table)
     }
 
     /// Runs the race like [`Race::finish`], and also returns each lane's percentiles over the seeds.
@@ -143,30 +138,30 @@ impl Race {
     #[cfg(not(target_arch = "wasm32"))]
     pub fn finish_with_percentiles(
         self,
-        tell: &(dyn Fn(f64) + Sync),
+        on_progress: &(dyn Fn(f64) + Sync),
     ) -> Result<(Table, Vec<LanePercentiles>), Refused> {
         let lanes = &self.lanes;
-        let first = self.lanes[0].config.scenario.seed;
-        let heat = |place: usize, tell: &dyn Fn(f64)| {
-            let mut heat = Heat::new(lanes, first.wrapping_add(place as u64))?;
+        let first_seed = self.lanes[0].config.scenario.seed;
+        let run_seed = |seed_index: usize, on_progress: &dyn Fn(f64)| {
+            let mut heat = Heat::new(lanes, first_seed.wrapping_add(seed_index as u64))?;
             while !heat.advance(lanes, PROGRESS_STEPS)? {
-                tell(heat.progress(lanes));
+                on_progress(heat.progress(lanes));
             }
             Ok(heat.outcome(lanes))
         };
-        let outcomes = parallel::run_all(self.seeds as usize, heat, tell)?;
+        let outcomes = parallel::run_all(self.seeds as usize, run_seed, on_progress)?;
         let percentiles =
-            |lane| (0..FIGURES.len()).map(|figure| Percentiles::new(table::values(&outcomes, lane, figure))).collect();
+            |lane| (0..FIGURES.len()).map(|metric| Percentiles::new(table::values(&outcomes, lane, metric))).collect();
         Ok((Table::new(lanes, &outcomes), (0..lanes.len()).map(percentiles).collect()))
     }
 
-    /// How much of the race is over, 0 to 1.
+    /// Returns the finished fraction of the race, from 0 to 1.
     pub fn progress(&self) -> f64 {
         let current = self.heat.as_ref().map_or(0.0, |heat| heat.progress(&self.lanes));
         (self.outcomes.len() as f64 + current) / f64::from(self.seeds)
     }
 
-    /// What came of it, over the seeds that are done.
+    /// Returns the results of the seeds that are finished.
     pub fn table(&self) -> Table {
         Table::new(&self.lanes, &self.outcomes)
     }

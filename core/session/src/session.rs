@@ -1,12 +1,8 @@
 //! A session: an interactive run of a scenario that can go forward and back, take input, and branch.
 //!
-//! Going back is restoring a checkpoint and simulating forward, so a moment is the same however it was reached.
-//! Checkpoints are sparse and bounded in number: when there are too many, every other one goes. What was seen once
-//! stays known: the trace of a branch reaches to the furthest moment simulated, and simulating it again only hashes.
+//! Going back restores a checkpoint and simulates forward, so the state at a given time does not depend on how it was reached. Checkpoints are sparse and bounded in number: when there are too many, every other one is dropped. A branch's trace extends to the furthest time simulated, and simulating that range again only hashes the events.
 //!
-//! An input given by hand happens at the next microsecond, after everything of this one. So a run is told by its
-//! scenario and its inputs with their times, and a scenario with the inputs written into its script is the same run.
-//! That is also all that undo remembers of a branch: everything else is simulated again, or still known.
+//! A user input takes effect at the next microsecond, after all events of the current one. A run is therefore determined by its scenario and its timed inputs, and a scenario with those inputs in its script gives the same run. Undo stores only that much of a branch; everything else is still cached or is simulated again.
 
 mod branch;
 mod spans;
@@ -22,9 +18,9 @@ mod shared;
 pub use comparison::BranchPoint;
 pub use contrast::{Contrast, Differs, contrast};
 
-// The released names.
+// Aliases kept for compatibility with earlier releases.
 pub use self::{BranchPoint as Parting, SharedBranch as Offshoot};
-/// The released name of [`UserAction`].
+/// An alias of [`UserAction`], kept for compatibility with earlier releases.
 pub use history::UserAction as Deed;
 pub use history::{UNDO_MAX, UserAction};
 pub use shared::{Departure, MARKS_MAX, Mark, SharedBranch, Tree};
@@ -41,77 +37,77 @@ use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::{Event, EventKind, Fingerprint, Trace};
 use switchyard_world::view::{FunnelView, Span, TaskDetail, VertexProgress, VertexView, View};
 
-/// The most events that the trace of a branch keeps.
+/// The maximum number of events that the trace of a branch retains.
 pub const EVENTS_MAX: usize = 200_000;
 
 /// A run of a scenario with its past and its branches.
 pub struct Session {
     config: Rc<RunConfig>,
-    /// The number of the scenario: another one for each that was put in its place.
+    /// The ID of the current run. Each replacement of the scenario gets a new one.
     run: u32,
     branches: Vec<Branch>,
-    /// The numbers of the next branch, the next edition and the next run.
+    /// The counters for branch IDs, trace revisions and run IDs.
     next: NextIds,
-    /// The place of the present branch among `branches`.
+    /// The index of the current branch in `branches`.
     current: usize,
-    /// The present moment of the present branch.
+    /// The state of the current branch at the current time.
     snapshot: Snapshot,
     history: UndoHistory,
-    /// The branch that the present one is compared with.
+    /// The branch that the current one is compared with.
     comparison: Option<Comparison>,
-    /// How many events each branch keeps.
+    /// The maximum number of events that each branch retains.
     events_max: usize,
 }
 
-/// Numbers that were not yet given.
+/// Counters for allocating IDs.
 #[derive(Clone, Copy, Debug, Default)]
 struct NextIds {
     branch: u32,
-    edition: u64,
+    /*>>revision*/ edition: u64,
     run: u32,
 }
 
 impl NextIds {
-    fn edition(&mut self) -> u64 {
+    /*>>next_revision*/ fn edition(&mut self) -> u64 {
         self.edition += 1;
         self.edition
     }
 }
 
-/// Why something was not done: in words for the person who wanted it.
+/// The reason why an action was rejected, as a message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rejected(pub String);
 
 impl Session {
-    /// A session at the start of a scenario.
+    /// Creates a session at the start of `scenario`.
     ///
     /// # Errors
-    /// The first thing that is wrong with the scenario, with its path.
+    /// Returns an error if the scenario is invalid. The error is the first problem found, with its path.
     pub fn new(scenario: Scenario) -> Result<Self, Problem> {
         Self::keeping(scenario, EVENTS_MAX)
     }
 
-    /// A session that keeps no more than so many events of each branch: the newest that were seen.
+    /// Creates a session that retains only the newest `events_max` events of each branch.
     ///
     /// # Errors
-    /// As for [`Session::new`].
-    pub fn keeping(scenario: Scenario, events: usize) -> Result<Self, Problem> {
-        Self::from_config_keeping(scenario.into(), events)
+    /// Returns an error if the scenario is invalid, as for [`Session::new`].
+    /*>>with_event_limit*/ pub fn keeping(scenario: Scenario, events_max: usize) -> Result<Self, Problem> {
+        Self::from_config_keeping(scenario.into(), events_max)
     }
 
-    /// A session at the start of all that a scenario file can say.
+    /// Creates a session from a `RunConfig`, including the scenario keys added after 0.1.0.
     ///
     /// # Errors
-    /// As for [`Session::new`].
+    /// Returns an error if the scenario is invalid, as for [`Session::new`].
     pub fn from_config(config: RunConfig) -> Result<Self, Problem> {
         Self::from_config_keeping(config, EVENTS_MAX)
     }
 
-    /// The same, with the bound of [`Session::keeping`].
+    /// Creates a session from a `RunConfig` that retains only the newest `events_max` events of each branch.
     ///
     /// # Errors
-    /// As for [`Session::new`].
-    pub fn from_config_keeping(config: RunConfig, events_max: usize) -> Result<Self, Problem> {
+    /// Returns an error if the scenario is invalid, as for [`Session::new`].
+    /*>>from_config_with_event_limit*/ pub fn from_config_keeping(config: RunConfig, events_max: usize) -> Result<Self, Problem> {
         let snapshot = Snapshot::start(&config)?;
         let first = Branch::new(BranchId(0), 0, snapshot.clone(), events_max);
         Ok(Self {
@@ -127,58 +123,57 @@ impl Session {
         })
     }
 
-    /// The present moment.
+    /// Returns the current simulated time.
     pub fn now(&self) -> Time {
         self.snapshot.world.now()
     }
 
-    /// Why the kube-scheduler's rules placed something where they did, or could not, by the event that told so; see
-    /// [`switchyard_world::world::World::funnel`].
+    /// Returns the kube-scheduler's filter and score results for the successful or failed placement in event `seq`; see [`switchyard_world::world::World::funnel`].
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         self.snapshot.world.funnel(seq)
     }
 
-    /// True when [`Session::funnel`] knows the reasons of this event.
+    /// Returns whether [`Session::funnel`] has results for event `seq`.
     pub fn has_funnel(&self, seq: Seq) -> bool {
         self.snapshot.world.has_funnel(seq)
     }
 
-    /// The events that [`Session::funnel`] knows the reasons of, oldest first.
+    /// Returns the events for which [`Session::funnel`] has results, oldest first.
     pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
         self.snapshot.world.funnels()
     }
 
-    /// What the kube-scheduler's rules would make of a waiting task now; see [`World::prospect`].
+    /// Returns how the kube-scheduler would place the waiting `task` now; see [`World::prospect`].
     pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
         self.snapshot.world.prospect(task)
     }
 
-    /// The tasks that wait for others, or others for them; see [`World::graph`].
+    /// Returns the tasks that have dependencies or dependants; see [`World::graph`].
     pub fn graph(&self) -> Vec<VertexView> {
         self.snapshot.world.graph()
     }
 
-    /// True when some task waits for another.
+    /// Returns whether any task depends on another.
     pub fn has_graph(&self) -> bool {
         self.snapshot.world.has_graph()
     }
 
-    /// How far each of them is, in the same order; see [`World::graph_progress`].
+    /// Returns the progress of each task of [`Session::graph`], in the same order; see [`World::graph_progress`].
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         self.snapshot.world.graph_progress()
     }
 
-    /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
+    /// Returns the run's end time, or [`Time::NEVER`] if the scenario sets none.
     pub fn until(&self) -> Time {
         self.snapshot.world.until()
     }
 
-    /// True when nothing is left to happen, by itself or by hand.
+    /// Returns whether no events or user inputs remain.
     pub fn is_over(&self) -> bool {
         self.branches[self.current].is_over(&self.snapshot)
     }
 
-    /// Goes on to the next event; `None` when nothing is left.
+    /// Advances to the next event and returns its sequence number, or `None` if no events remain.
     pub fn step(&mut self) -> Option<Seq> {
         let before = self.snapshot.world.next_seq();
         while self.snapshot.world.next_seq() == before {
@@ -190,28 +185,28 @@ impl Session {
         Some(before)
     }
 
-    /// Goes back to just before the last event that happened; `None` at the start.
+    /// Goes back to just before the latest event and returns the next sequence number, or `None` at the start.
     pub fn step_back(&mut self) -> Option<Seq> {
-        let here = self.snapshot.world.next_seq();
+        let next_seq = self.snapshot.world.next_seq();
         let branch = &mut self.branches[self.current];
-        let target = branch.steps_before(here)?;
-        self.snapshot = branch.restore_checkpoint(|moment| moment.world.steps() <= target);
+        let target = branch.steps_before(next_seq)?;
+        self.snapshot = branch.restore_checkpoint(|snapshot| snapshot.world.steps() <= target);
         while self.snapshot.world.steps() < target && branch.step(&mut self.snapshot) {}
         self.sync_playhead();
         Some(self.snapshot.world.next_seq())
     }
 
-    /// Goes to a moment, forward or back: afterwards everything due until and at `to` has happened.
+    /// Moves forward or back to time `to`. Afterwards, everything due up to and including `to` has happened.
     pub fn seek(&mut self, to: Time) {
         self.advance(to, u64::MAX);
     }
 
-    /// Like [`Session::seek`], but takes at most `steps` steps; true when it arrived.
+    /// Moves towards `to` like [`Session::seek`], taking at most `steps` steps. Returns whether it reached `to`.
     pub fn advance(&mut self, to: Time, steps: u64) -> bool {
         let branch = &mut self.branches[self.current];
         let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
         if to < self.snapshot.world.now() {
-            self.snapshot = branch.restore_checkpoint(|moment| moment.world.now() <= to);
+            self.snapshot = branch.restore_checkpoint(|snapshot| snapshot.world.now() <= to);
         } else if let Some(nearer) = branch.nearer_snapshot(&self.snapshot, to) {
             self.snapshot = nearer;
         }
@@ -220,92 +215,92 @@ impl Session {
         arrived
     }
 
-    /// Whether [`Session::act`] would take an input now.
+    /// Checks whether [`Session::act`] would accept `input` now.
     ///
     /// # Errors
-    /// Why not.
+    /// Returns an error if the input would be rejected, with the reason.
     pub fn allows(&self, input: &Input) -> Result<(), Rejected> {
         self.snapshot.world.allows(input).map_err(Rejected)
     }
 
-    /// How far this branch has been simulated: the end of the scrubber. Never before [`Session::now`].
+    /// Returns the time up to which the current branch has been simulated, which is the end of the timeline slider. It is never before [`Session::now`].
     pub fn known_until(&self) -> Time {
         self.branches[self.current].known_until().max(self.now())
     }
 
-    /// The present moment as a reader sees it.
+    /// Returns a view of the current state.
     pub fn view(&self) -> View {
         self.branches[self.current].view(&self.snapshot)
     }
 
-    /// Everything known of this branch, its known future included: compare `event.seq` with `view().next`.
+    /// Returns the trace of the current branch, including simulated events after the current time. To distinguish those, compare `event.seq` with `view().next`.
     pub fn trace(&self) -> &Trace {
         self.branches[self.current].trace()
     }
 
-    /// A number that stays as long as [`Session::trace`] only grows: another branch, or another future, has another.
-    pub fn edition(&self) -> u64 {
+    /// Returns a revision number that stays the same while [`Session::trace`] is only appended to. Another branch, or a changed future, has another number.
+    /*>>revision*/ pub fn edition(&self) -> u64 {
         self.branches[self.current].edition
     }
 
-    /// The bars of the Gantt chart of this branch in the order of their start, its known future included.
+    /// Returns the bars of the current branch's Gantt chart in order of their start, including simulated ones after the current time.
     pub fn spans(&self) -> &[Span] {
         self.branches[self.current].spans()
     }
 
-    /// Everything known of a task; `None` when it ended long ago.
+    /// Returns the details of `task`, or `None` if it ended too long ago to be retained.
     pub fn task(&self, task: TaskId) -> Option<TaskDetail> {
         self.snapshot.world.task_detail(task)
     }
 
-    /// A task's name.
+    /// Returns the name of `task`.
     pub fn task_name(&self, task: TaskId) -> String {
         self.snapshot.world.task_name(task)
     }
 
-    /// A container's name, also of one that is made later in this branch.
+    /// Returns the name of `container`, even if it is only created later in the current branch.
     pub fn container_name(&self, container: ContainerId) -> String {
-        let made = |event: &Event| match event.kind {
-            EventKind::ContainerCreated { container: made, service, replica, .. } if made == container => {
+        let name_from_event = |event: &Event| match event.kind {
+            EventKind::ContainerCreated { container: created, service, replica, .. } if created == container => {
                 Some(self.snapshot.world.replica_name(service, replica))
             }
             _ => None,
         };
-        let known = self.snapshot.world.container_name(container);
-        known.or_else(|| self.trace().iter().find_map(made)).unwrap_or_else(|| container.to_string())
+        let existing = self.snapshot.world.container_name(container);
+        existing.or_else(|| self.trace().iter().find_map(name_from_event)).unwrap_or_else(|| container.to_string())
     }
 
-    /// A service's name.
+    /// Returns the name of `service`.
     pub fn service_name(&self, service: ServiceId) -> String {
         self.snapshot.world.service_name(service)
     }
 
-    /// A node's name.
+    /// Returns the name of `node`.
     pub fn node_name(&self, node: NodeId) -> String {
         self.snapshot.world.node_name(node)
     }
 
-    /// A class's name.
+    /// Returns the name of the task class `class`.
     pub fn class_name(&self, class: ClassId) -> String {
         self.snapshot.world.class_name(class)
     }
 
-    /// The hash of all events before `view().next`.
+    /// Returns the hash of all events before `view().next`.
     pub fn fingerprint(&self) -> Fingerprint {
         self.snapshot.fingerprint
     }
 
-    /// What was done by hand in this branch, in order.
+    /// Returns the user's inputs in the current branch, in order.
     pub fn inputs(&self) -> &[Step] {
         &self.branches[self.current].inputs
     }
 
-    /// The configuration with everything done in this branch written into its script.
+    /// Returns the configuration with the current branch's inputs added to its script.
     pub fn to_config(&self) -> RunConfig {
         self.config.with_scenario(self.to_scenario())
     }
 
-    /// The same without the additions.
+    /// Returns the scenario with the current branch's inputs added to its script. Omits the keys added after 0.1.0.
     pub fn to_scenario(&self) -> Scenario {
         let mut scenario = self.scenario().clone();
         scenario.script.extend(self.inputs().iter().cloned());
@@ -313,17 +308,17 @@ impl Session {
         scenario
     }
 
-    /// The configuration as it was given.
+    /// Returns the original configuration, without the user's inputs.
     pub fn config(&self) -> &RunConfig {
         &self.config
     }
 
-    /// The same without the additions.
+    /// Returns the original scenario. Omits the keys added after 0.1.0.
     pub fn scenario(&self) -> &Scenario {
         &self.config.scenario
     }
 
-    /// The number of the scenario: it changes when another one is put in its place, and back when that is undone.
+    /// Returns the ID of the current run. It changes when the scenario is replaced, and changes back when that is undone.
     pub fn run(&self) -> u32 {
         self.run
     }

@@ -5,16 +5,15 @@ use switchyard_world::world::World;
 
 #[cfg(test)]
 std::thread_local! {
-    /// Above 0 every run of this thread is another one than the program makes, as after a change of the simulation: for the
-    /// test that what was given out before goes on working.
+    /// A seed offset for all runs on this thread. A non-zero value imitates a change to the simulation, to test that earlier links and completion codes still work.
     pub(crate) static SEED_PERTURBATION: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 
-/// [`World::from_config`], unless a test has chosen another chance.
+/// Creates a world with [`World::from_config`], or with a seed offset if a test has set one.
 pub(crate) fn world(config: &RunConfig) -> Result<World, Problem> {
     #[cfg(test)]
-    if let chance @ 1.. = SEED_PERTURBATION.get() {
-        return World::from_config_by_chance(config, chance);
+    if let seed_offset @ 1.. = SEED_PERTURBATION.get() {
+        return World::from_config_by_chance(config, seed_offset);
     }
     World::from_config(config)
 }

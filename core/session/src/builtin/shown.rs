@@ -1,5 +1,4 @@
-//! The example of each policy: a built-in scenario that uses it, and whose expectations fail under its neighbours in
-//! the table.
+//! Selects an example for each policy: a built-in scenario that uses the policy, and whose expectations fail under the adjacent policies in its family's table.
 
 use super::{SCENARIOS, scenario};
 use switchyard_base::clock::Time;
@@ -20,11 +19,11 @@ use switchyard_scenario::Scenario;
 use switchyard_world::expect::{Claim, claims};
 use switchyard_world::world::World;
 
-/// A family that a scenario chooses from.
+/// A policy family (queueing, load balancing and so on) for which a scenario selects a policy.
 pub trait Slot: Family + Sized {
-    /// Where its policy stands, as [`Scenario::with`] takes it.
+    /// The path of the family's policy in a scenario, in the form that [`Scenario::with`] accepts.
     const PATH: &'static str;
-    /// The key of the one that is in force at the start.
+    /// Returns the key of this family's policy at the start of `scenario`.
     fn key_in(scenario: &Scenario) -> &'static str;
 }
 
@@ -63,7 +62,7 @@ impl Slot for Consensus {
     }
 }
 
-/// Families of which a scenario may have no policy, or several: the first counts.
+/// Implements `Slot` for families of which a scenario may have no policy, or several. Only the first policy counts.
 macro_rules! optional_slots {
     ($($family:ty, $path:literal, $($field:tt).+;)*) => {$(
         impl Slot for $family {
@@ -84,44 +83,43 @@ optional_slots! {
     Standby, "policies.standby", standby;
 }
 
-/// The entries before and after the one at `place` in a family's table.
-pub fn beside<F: Family>(place: usize) -> impl Iterator<Item = &'static Entry<F::Object>> {
-    [place.checked_sub(1), Some(place + 1)].into_iter().flatten().filter_map(|place| F::TABLE.get(place))
+/// Returns the entries before and after `index` in the policy table of family `F`.
+/*>>neighbours*/ pub fn beside<F: Family>(index: usize) -> impl Iterator<Item = &'static Entry<F::Object>> {
+    [index.checked_sub(1), Some(index + 1)].into_iter().flatten().filter_map(|index| F::TABLE.get(index))
 }
 
-/// What became of the claims of a scenario with other policies in the places of its own; `None` when it takes none of
-/// them, or does not run.
-pub fn outcome(scenario: &Scenario, sets: &[(&str, &str)]) -> Option<Vec<Claim>> {
-    let scenario = match (sets, &scenario.control) {
+/// Runs `scenario` with the `(path, policy)` pairs in `overrides` and returns its evaluated expectations. Returns `None` if the overrides are rejected or the scenario does not run.
+pub fn outcome(scenario: &Scenario, overrides: &[(&str, &str)]) -> Option<Vec<Claim>> {
+    let scenario = match (overrides, &scenario.control) {
         ([], _) => scenario.clone(),
-        // Another protocol gets the same size, timers and disks.
-        ([(Consensus::PATH, key)], Some(own)) => {
-            Scenario { control: Some(Policy::new(key)?.with_settings_of(own)), ..scenario.clone() }
+        // The new protocol keeps the cluster size, timers and disks of the current one.
+        ([(Consensus::PATH, key)], Some(current)) => {
+            Scenario { control: Some(Policy::new(key)?.with_settings_of(current)), ..scenario.clone() }
         }
-        _ => scenario.with(sets).ok()?,
+        _ => scenario.with(overrides).ok()?,
     };
     let mut world = World::new(&scenario).ok()?;
     world.run(Time::NEVER, &mut ());
     Some(claims(&scenario, &world.view(), &world))
 }
 
-/// How many of `others` would break what the scenario says, in place of its own policy.
-fn failing_count<F: Slot>(scenario: &Scenario, others: &[&str]) -> usize {
-    let is_what_it_says = |other: &str| {
-        let claims = outcome(scenario, &[(F::PATH, other)]);
+/// Returns how many of the policies in `alternatives` fail the scenario's expectations when they replace its policy.
+fn failing_count<F: Slot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
+    let meets_expectations = |policy: &str| {
+        let claims = outcome(scenario, &[(F::PATH, policy)]);
         claims.is_some_and(|claims| claims.iter().all(Claim::is_met))
     };
-    others.iter().filter(|other| !is_what_it_says(other)).count()
+    alternatives.iter().filter(|policy| !meets_expectations(policy)).count()
 }
 
-/// Whether the built-in scenario `name` has the policy `key`, and would not be what it says under any of `others`.
-pub fn shows<F: Slot>(name: &str, key: &str, others: &[&str]) -> bool {
-    matching::<F>(name, key).is_some_and(|(own, _)| failing_count::<F>(&own, others) == others.len())
+/// Returns whether the built-in scenario `name` uses the policy `key` and fails its expectations under each of `alternatives`.
+pub fn shows<F: Slot>(name: &str, key: &str, alternatives: &[&str]) -> bool {
+    matching::<F>(name, key).is_some_and(|(candidate, _)| failing_count::<F>(&candidate, alternatives) == alternatives.len())
 }
 
-/// How many families have another policy in force than the first of their table, which is the plainest.
+/// Counts the scenario's non-default features, as a measure of its complexity. A family's default is the first policy in its table, which is the simplest.
 fn non_default_count(scenario: &Scenario) -> usize {
-    fn is<F: Slot>(scenario: &Scenario) -> usize {
+    /*>>non_default*/ fn is<F: Slot>(scenario: &Scenario) -> usize {
         usize::from(F::key_in(scenario) != F::TABLE[0].key)
     }
     is::<Queue>(scenario)
@@ -136,29 +134,26 @@ fn non_default_count(scenario: &Scenario) -> usize {
         + scenario.alarms.len()
 }
 
-/// The one of `names` that shows the policy at `place` in its family's table best: with as little else in it that is
-/// unusual, and then with as many neighbours in the table that would break what it says, but one at least. The shortest
-/// of several.
-pub fn shown<F: Slot>(place: usize, names: impl IntoIterator<Item = &'static str>) -> Option<&'static str> {
-    let key = F::TABLE.get(place)?.key;
-    let others: Vec<_> = beside::<F>(place).map(|entry| entry.key).collect();
-    let found = names.into_iter().filter_map(|name| Some((name, matching::<F>(name, key)?)));
-    let mut found: Vec<_> = found.map(|(name, (own, length))| (non_default_count(&own), own, length, name)).collect();
-    found.order_by_key(|candidate| candidate.0);
-    // The plainest are run first, and the others only if none of those shows it.
-    found.chunk_by(|a, b| a.0 == b.0).find_map(|alike| {
+/// Returns the scenario among `names` that best demonstrates the policy at `index` in its family's table. At least one adjacent policy in the table must fail the scenario's expectations. Prefers the fewest non-default features, then the most failing adjacent policies, then the shortest source.
+/*>>best_example*/ pub fn shown<F: Slot>(index: usize, names: impl IntoIterator<Item = &'static str>) -> Option<&'static str> {
+    let key = F::TABLE.get(index)?.key;
+    let alternatives: Vec<_> = beside::<F>(index).map(|entry| entry.key).collect();
+    let candidates = names.into_iter().filter_map(|name| Some((name, matching::<F>(name, key)?)));
+    let mut candidates: Vec<_> = candidates.map(|(name, (candidate, length))| (non_default_count(&candidate), candidate, length, name)).collect();
+    candidates.order_by_key(|candidate| candidate.0);
+    // Run the simplest scenarios first, and the others only if none of those demonstrates the policy.
+    candidates.chunk_by(|a, b| a.0 == b.0).find_map(|group| {
         let ranks =
-            alike.iter().map(|(_, own, length, name)| (others.len() - failing_count::<F>(own, &others), length, *name));
-        ranks.filter(|rank| rank.0 < others.len()).min().map(|rank| rank.2)
+            group.iter().map(|(_, candidate, length, name)| (alternatives.len() - failing_count::<F>(candidate, &alternatives), length, *name));
+        ranks.filter(|rank| rank.0 < alternatives.len()).min().map(|rank| rank.2)
     })
 }
 
-/// The built-in scenario `name` and the length of its text, if it has the policy `key`. The claims of a scenario with
-/// autoscalers, data or jobs are about those, not about its policies.
+/// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`. Scenarios with autoscalers, data or batch jobs are excluded, because their expectations test those features and not the policies.
 fn matching<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
-    let (_, text) = SCENARIOS.iter().find(|(known, text)| *known == name && may_have(text))?;
-    Some((scenario(name).filter(|own| F::key_in(own) == key && !own.is_elastic() && own.batch.is_none())?, text.len()))
+    let (_, text) = SCENARIOS.iter().find(|(entry_name, text)| *entry_name == name && may_have(text))?;
+    Some((scenario(name).filter(|candidate| F::key_in(candidate) == key && !candidate.is_elastic() && candidate.batch.is_none())?, text.len()))
 }
 
 #[cfg(test)]
@@ -166,21 +161,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_scenario_shows_a_policy_when_its_neighbours_would_break_what_it_says() {
+    fn example_must_fail_its_expectations_under_adjacent_policies() {
         // Among equal workers, weighted random choice is uniform.
         assert!(!shows::<Balance>("sixteen-queues", "random", &["weighted_random"]));
         assert!(shows::<Balance>("sixteen-queues", "random", &["round_robin"]));
         assert!(!shows::<Balance>("sixteen-queues", "greedy", &["round_robin"]));
         assert!(!shows::<Balance>("nowhere", "random", &[]));
-        // Mistaken predictions show shortest first as well, but there is more to understand.
+        // `exaggeration` (wrong predictions) also demonstrates shortest job first, but is more complex.
         assert_eq!(shown::<Queue>(1, ["convoy-fcfs", "exaggeration", "convoy-sjf"]), Some("convoy-sjf"));
         assert_eq!(shown::<Queue>(usize::MAX, ["convoy-sjf"]), None);
     }
 
     #[test]
-    fn what_a_policy_does_not_fit_has_no_outcome() {
-        let early = scenario("convoy-fcfs").unwrap();
-        assert_eq!(outcome(&early, &[("policies.place", "best_fit")]), None);
-        assert!(outcome(&early, &[]).unwrap().iter().all(Claim::is_met));
+    fn outcome_is_none_for_an_inapplicable_policy() {
+        let convoy = scenario("convoy-fcfs").unwrap();
+        assert_eq!(outcome(&convoy, &[("policies.place", "best_fit")]), None);
+        assert!(outcome(&convoy, &[]).unwrap().iter().all(Claim::is_met));
     }
 }

@@ -1,10 +1,6 @@
-//! The causal chain: the causes from one event back to the workload, to something that a person, the
-//! scenario's script or its faults did, or to the start of the run.
+//! Causal chains. A chain follows the causes of an event back to the workload, a user input, the scenario's script, a random fault or the start of the run.
 //!
-//! Most events name what led to them. For those that do not, the trace answers: a task starts because of what happened to
-//! it before; a leader sends heartbeats ever since it was elected; a timer fires because of a silence, and a silence has
-//! a cause as well. What only helped stands beside a link and is not followed. Left out: which of two inputs of the same
-//! microsecond it was, when both could have been.
+//! Most events record their cause. For the others, the cause is inferred from the trace: a task starts because of its previous event; a leader sends heartbeats because it was elected; a timer fires because messages stopped arriving, which has a cause too. A contributing cause is attached to a link but not followed. If two inputs in the same microsecond could both be the cause, they are not distinguished.
 
 use super::cone::send_seq;
 use super::kinds::{can_cause, is_arrival, is_fault, is_not_in_transit, may_be_input};
@@ -16,33 +12,35 @@ use switchyard_consensus::{Milestone, Role};
 use switchyard_scenario::Step;
 use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 
-/// The most links of a chain.
+/// The maximum number of links in a chain.
 pub const LINKS_MAX: usize = 256;
+/// The number of recent events of a task or container that are searched for one at a particular site.
+const RECENT_EVENTS_MAX: usize = 16;
 
-/// How an event follows from the one that stands next in its chain.
+/// The relation between an event and the earlier event that is next in its causal chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "How"))]
 #[serde(rename_all = "snake_case")]
 pub enum EdgeKind {
-    /// It came of it.
+    /// The earlier event is the direct cause.
     Cause,
-    /// It is the next thing that happened to the same task or container.
+    /// The earlier event is the previous event of the same task or container.
     Before,
-    /// Room was made by it.
+    /// The earlier event freed the processor.
     Room,
-    /// It goes on ever since.
+    /// The event has recurred periodically since the earlier event.
     Since,
-    /// It is tried again.
+    /// The event is a retry.
     Again,
-    /// A timer ran out that was set then.
+    /// A timer that was set at the earlier event expired.
     Timer,
-    /// A timer ran out, as nothing was heard any more.
+    /// A timer expired because messages stopped arriving.
     Silence,
-    /// That was heard last.
+    /// The earlier event is the last message received from a node that went silent.
     LastHeard,
-    /// A timer ran out, as no candidate had won.
+    /// An election timer expired because no candidate had won.
     Undecided,
-    /// It stood in the way.
+    /// The earlier event prevented the delivery of a message.
     Obstacle,
 }
 
@@ -50,63 +48,63 @@ pub enum EdgeKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ChainLink"))]
 pub struct Link {
-    /// Which.
+    /// The sequence number of the event.
     pub seq: Seq,
-    /// How it follows from the next link; of the last one, from its origin.
+    /// The event's relation to the next link or, for the last link, to the chain's origin.
     pub how: EdgeKind,
-    /// Something else that belongs to its reason.
+    /// A contributing cause, which the chain does not follow.
     pub beside: Option<(EdgeKind, Seq)>,
 }
 
-/// Where a chain comes from.
+/// The root cause at which a causal chain ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Origin {
-    /// A client had something to be done.
+    /// Work submitted by a client.
     Workload,
-    /// A person did it.
+    /// An input from the user.
     Hand,
-    /// The scenario's script did it.
+    /// A step of the scenario's script.
     Script,
-    /// The scenario's random faults did it.
+    /// One of the scenario's random faults.
     Fault,
-    /// It is so since the start of the run.
+    /// The initial state of the run.
     Start,
-    /// What came before is not kept any more.
+    /// An unknown origin, because the earlier events are no longer retained.
     Forgotten,
 }
 
-/// Why something happened.
+/// The chain of causes that explains an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Chain {
-    /// The event itself, and after each what it follows from. Invariant: descending numbers.
+    /// The explained event, followed by its cause, that event's cause, and so on. Invariant: sequence numbers descend.
     pub links: Vec<Link>,
-    /// Where the last link comes from.
+    /// The origin of the last link.
     pub origin: Origin,
 }
 
-/// Why the event `of` of the present branch happened; `None` when it is not known any more.
-pub fn chain(session: &Session, of: Seq) -> Option<Chain> {
-    CausalHistory::of(session).chain(of)
+/// Returns the causal chain of event `seq` on the current branch, or `None` if the event is no longer retained.
+pub fn chain(session: &Session, seq: Seq) -> Option<Chain> {
+    CausalHistory::of(session).chain(seq)
 }
 
-/// What the event `of` followed from, which is the first step of its [`chain`]; `None` when it came from outside.
-pub fn cause(session: &Session, of: Seq) -> Option<(EdgeKind, Seq)> {
-    let past = CausalHistory::of(session);
-    let (how, cause, _) = past.step(past.trace.get(of)?).ok()?;
-    Some((how, cause))
+/// Returns the immediate cause of event `seq`, which is the first step of its [`chain`]. Returns `None` if the event came from outside the simulated system.
+pub fn cause(session: &Session, seq: Seq) -> Option<(EdgeKind, Seq)> {
+    let history = CausalHistory::of(session);
+    let (edge, cause, _) = history.step(history.trace.get(seq)?).ok()?;
+    Some((edge, cause))
 }
 
-/// What a chain is looked up in.
+/// The trace and inputs in which causes are looked up.
 struct CausalHistory<'a> {
     trace: &'a Trace,
     script: &'a [Step],
     user_inputs: &'a [Step],
 }
 
-/// What a task's or a container's events have in common.
+/// The task or container that an event concerns.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Entity {
     Task(TaskId),
@@ -114,22 +112,22 @@ enum Entity {
 }
 
 impl<'a> CausalHistory<'a> {
-    fn of(session: &'a Session) -> Self {
+    /*>>from_session*/ fn of(session: &'a Session) -> Self {
         Self { trace: session.trace(), script: &session.scenario().script, user_inputs: session.inputs() }
     }
 
-    fn chain(&self, of: Seq) -> Option<Chain> {
-        let mut event = self.trace.get(of)?;
+    fn chain(&self, seq: Seq) -> Option<Chain> {
+        let mut event = self.trace.get(seq)?;
         let mut links = Vec::new();
         loop {
-            let (how, earlier, beside) = match self.step(event) {
+            let (edge, earlier, contributing) = match self.step(event) {
                 Ok(reason) => reason,
                 Err(origin) => {
                     links.push(Link { seq: event.seq, how: EdgeKind::Cause, beside: None });
                     return Some(Chain { links, origin });
                 }
             };
-            links.push(Link { seq: event.seq, how, beside });
+            links.push(Link { seq: event.seq, how: edge, beside: contributing });
             match self.trace.get(earlier).filter(|_| earlier < event.seq && links.len() < LINKS_MAX) {
                 Some(next) => event = next,
                 None => return Some(Chain { links, origin: Origin::Forgotten }),
@@ -137,26 +135,26 @@ impl<'a> CausalHistory<'a> {
         }
     }
 
-    /// What an event follows from, or where it comes from.
+    /// Returns the cause of `event`, or its origin as `Err` if the chain ends there.
     fn step(&self, event: &Event) -> Result<Reason, Origin> {
         if event.cause.is_none()
             && let Some(origin) = self.external_origin(event)
         {
             return Err(origin);
         }
-        let kept = event.cause.is_none() && self.trace.first() == Seq(0);
-        self.reason(event).ok_or(if kept { Origin::Start } else { Origin::Forgotten })
+        let is_from_start = event.cause.is_none() && self.trace.first() == Seq(0);
+        self.reason(event).ok_or(if is_from_start { Origin::Start } else { Origin::Forgotten })
     }
 
-    /// Where an event without a cause comes from, if it comes from outside.
+    /// Returns the origin of an event without a recorded cause, if it comes from outside the simulated system.
     fn external_origin(&self, event: &Event) -> Option<Origin> {
         if !may_be_input(event) {
             return None;
         }
-        let did = |steps: &[Step]| steps.iter().any(|step| step.at == event.at && can_cause(&step.input, &event.kind));
-        if did(self.user_inputs) {
+        let is_caused_by = |steps: &[Step]| steps.iter().any(|step| step.at == event.at && can_cause(&step.input, &event.kind));
+        if is_caused_by(self.user_inputs) {
             Some(Origin::Hand)
-        } else if did(self.script) {
+        } else if is_caused_by(self.script) {
             Some(Origin::Script)
         } else if is_arrival(&event.kind) {
             Some(Origin::Workload)
@@ -167,22 +165,21 @@ impl<'a> CausalHistory<'a> {
         }
     }
 
-    /// What an event follows from.
+    /// Returns the recorded or inferred cause of `event`.
     fn reason(&self, event: &Event) -> Option<Reason> {
         let trace = self.trace;
         if let Some(cause) = event.cause {
-            let absence = explain_loss(trace, event).or_else(|| explain_death(trace, event));
-            return Some(absence.unwrap_or((EdgeKind::Cause, cause, self.implicit_cause(event, cause))));
+            let omission = explain_loss(trace, event).or_else(|| explain_death(trace, event));
+            return Some(omission.unwrap_or((EdgeKind::Cause, cause, self.implicit_cause(event, cause))));
         }
-        let absence = explain_campaign(trace, event).or_else(|| explain_death(trace, event));
-        absence.or_else(|| self.periodic_cause(event)).or_else(|| {
+        let omission = explain_campaign(trace, event).or_else(|| explain_death(trace, event));
+        omission.or_else(|| self.periodic_cause(event)).or_else(|| {
             let earlier = self.previous_event(event, self.subject(event)?)?;
             Some((EdgeKind::Before, earlier, self.freed_by(event)))
         })
     }
 
-    /// What a recorded cause does not tell: a task is given out because of another that ended, and is itself there because
-    /// of what happened to it before.
+    /// Returns a contributing cause that the trace does not record. If a task is assigned because another task ended, this is the assigned task's own previous event.
     fn implicit_cause(&self, event: &Event, cause: Seq) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskAssigned { .. } = event.kind else { return None };
         let subject = self.subject(event)?;
@@ -193,35 +190,35 @@ impl<'a> CausalHistory<'a> {
         self.previous_event(event, subject).map(|earlier| (EdgeKind::Before, earlier))
     }
 
-    /// The task that left a processor at the moment when this one got it.
+    /// Returns the event in which a task released the processor at the instant when the task of `event` started.
     fn freed_by(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskStarted { .. } = event.kind else { return None };
-        let now = events_before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
-        let mut here = now.filter(|earlier| earlier.site == event.site);
-        let left = here.find(|earlier| {
+        let simultaneous = events_before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
+        let mut at_same_site = simultaneous.filter(|earlier| earlier.site == event.site);
+        let release = at_same_site.find(|earlier| {
             matches!(
                 earlier.kind,
                 EventKind::TaskFinished { .. } | EventKind::TaskPreempted { .. } | EventKind::TaskBlocked { .. }
             )
         })?;
-        Some((EdgeKind::Room, left.seq))
+        Some((EdgeKind::Room, release.seq))
     }
 
-    /// What is done again and again, by a timer that nothing but the state of the node keeps going.
+    /// Returns the cause of an event that recurs on a timer which only the node's state keeps running, such as a heartbeat.
     fn periodic_cause(&self, event: &Event) -> Option<Reason> {
-        let here = |wanted: fn(&EventKind) -> bool| {
+        let since_last = |predicate: fn(&EventKind) -> bool| {
             let mut earlier = events_before(self.trace, event.seq);
-            let found = earlier.find(|earlier| earlier.site == event.site && wanted(&earlier.kind))?;
+            let found = earlier.find(|earlier| earlier.site == event.site && predicate(&earlier.kind))?;
             Some((EdgeKind::Since, found.seq, None))
         };
-        let joined = |kind: &EventKind| {
+        let is_join = |kind: &EventKind| {
             matches!(
                 kind,
                 EventKind::NodeRestarted { .. } | EventKind::NodeResumed { .. } | EventKind::NodeAdded { .. }
             )
         };
         match (&event.kind, event.site) {
-            (EventKind::MessageSent { task: None, .. }, Site::Worker(_)) => here(joined),
+            (EventKind::MessageSent { task: None, .. }, Site::Worker(_)) => since_last(is_join),
             (EventKind::MessageSent { task: Some(task), .. }, _) => {
                 let earlier = self.previous_event(event, Entity::Task(*task))?;
                 Some((EdgeKind::Again, earlier, None))
@@ -229,22 +226,22 @@ impl<'a> CausalHistory<'a> {
             (
                 EventKind::MessageSent { .. } | EventKind::Consensus { .. } | EventKind::Protocol { .. },
                 Site::Control(_),
-            ) => here(|kind| matches!(kind.milestone(), Some(Milestone::Became(Role::Leader, _)))),
+            ) => since_last(|kind| matches!(kind.milestone(), Some(Milestone::Became(Role::Leader, _)))),
             _ => None,
         }
     }
 
-    /// What happened last to the same task or container, here if anything did.
+    /// Returns the previous event of `subject`, preferring a recent one at the same site as `event`.
     fn previous_event(&self, event: &Event, subject: Entity) -> Option<Seq> {
-        let about = |earlier: &&Event| self.subject(earlier) == Some(subject) && is_not_in_transit(earlier);
-        let found = events_before(self.trace, event.seq).filter(about);
-        let mut here = None;
+        let concerns_subject = |earlier: &&Event| self.subject(earlier) == Some(subject) && is_not_in_transit(earlier);
+        let subject_events = events_before(self.trace, event.seq).filter(concerns_subject);
+        let mut at_same_site = None;
         let mut anywhere = None;
-        for earlier in found.take(16) {
+        for earlier in subject_events.take(RECENT_EVENTS_MAX) {
             anywhere = anywhere.or(Some(earlier.seq));
-            here = here.or_else(|| (earlier.site == event.site).then_some(earlier.seq));
+            at_same_site = at_same_site.or_else(|| (earlier.site == event.site).then_some(earlier.seq));
         }
-        here.or(anywhere)
+        at_same_site.or(anywhere)
     }
 
     fn subject(&self, event: &Event) -> Option<Entity> {

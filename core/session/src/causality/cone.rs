@@ -1,8 +1,6 @@
 //! The causal past and future of one event: the events that can have caused it, and those that it can have caused.
 //!
-//! At each site the past is everything up to one event and the future everything from one event on, because what happens
-//! at one place is ordered. So a cone is two events for each site, and to find them is one walk in each direction. A
-//! message that is lost reaches no site: it belongs to the future of its sending, and leads to nothing.
+//! The events at one site (a node or the client) are totally ordered, so there the past is everything up to one event and the future is everything from one event on. A cone is therefore two events per site, found by one pass in each direction. A lost message reaches no site: the loss is in the future of the send event and causes nothing.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -12,21 +10,21 @@ use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 /// The causal past and future of one event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cone {
-    /// Whose.
+    /// The event whose past and future the cone describes.
     pub of: Seq,
-    /// For each site that has any, its last event in the past.
+    /// The last event in the causal past, for each site that has one.
     pub past: BTreeMap<Site, Seq>,
-    /// For each site that has any, its first event in the future.
+    /// The first event in the causal future, for each site that has one.
     pub future: BTreeMap<Site, Seq>,
 }
 
 impl Cone {
-    /// True when `event` can have led to the cone's.
+    /// Returns whether `event` is in the causal past of the cone's event.
     pub fn has_past(&self, event: &Event) -> bool {
         !is_loss(&event.kind) && self.past.get(&event.site).is_some_and(|last| event.seq <= *last)
     }
 
-    /// True when the cone's event can have led to `event`.
+    /// Returns whether `event` is in the causal future of the cone's event.
     pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
         match send_seq(&event.kind).filter(|_| is_loss(&event.kind)).and_then(|sent| trace.get(sent)) {
             Some(sent) => sent.seq == self.of || self.has_future(sent, trace),
@@ -35,28 +33,27 @@ impl Cone {
     }
 }
 
-/// The cone of the event `of` among the events `within`; `None` when it is not one of them, or not known any more. One walk
-/// over these events.
-pub fn cone(trace: &Trace, of: Seq, within: Range<Seq>) -> Option<Cone> {
-    let first = within.start.max(trace.first());
-    let event = trace.get(of).filter(|event| event.seq >= first && event.seq < within.end)?;
-    let count = (within.end.0 - first.0) as usize;
-    let place = |seq: Seq| seq.0.checked_sub(first.0).map(|place| place as usize).filter(|place| *place < count);
+/// Returns the cone of the event `target`, restricted to the events in `window`. Returns `None` if `target` is outside `window` or no longer retained. Takes one pass over the window.
+pub fn cone(trace: &Trace, target: Seq, window: Range<Seq>) -> Option<Cone> {
+    let first = window.start.max(trace.first());
+    let event = trace.get(target).filter(|event| event.seq >= first && event.seq < window.end)?;
+    let count = (window.end.0 - first.0) as usize;
+    let index_of = |seq: Seq| seq.0.checked_sub(first.0).map(|index| index as usize).filter(|index| *index < count);
     let mut marked = vec![false; count];
 
     let mut past = BTreeMap::new();
     let mark_causes = |event: &Event, marked: &mut [bool]| {
-        for earlier in [event.cause, send_seq(&event.kind)].into_iter().flatten().filter_map(place) {
+        for earlier in [event.cause, send_seq(&event.kind)].into_iter().flatten().filter_map(index_of) {
             marked[earlier] = true;
         }
     };
     mark_causes(event, &mut marked);
     if !is_loss(&event.kind) {
-        past.insert(event.site, of);
+        past.insert(event.site, target);
     }
-    for earlier in trace.since(first).take((of.0 - first.0) as usize).rev() {
-        let led = marked[(earlier.seq.0 - first.0) as usize] || past.contains_key(&earlier.site);
-        if led && !is_loss(&earlier.kind) {
+    for earlier in trace.since(first).take((target.0 - first.0) as usize).rev() {
+        let is_in_past = marked[(earlier.seq.0 - first.0) as usize] || past.contains_key(&earlier.site);
+        if is_in_past && !is_loss(&earlier.kind) {
             past.entry(earlier.site).or_insert(earlier.seq);
             mark_causes(earlier, &mut marked);
         }
@@ -64,23 +61,23 @@ pub fn cone(trace: &Trace, of: Seq, within: Range<Seq>) -> Option<Cone> {
 
     let mut future = BTreeMap::new();
     marked.fill(false);
-    marked[(of.0 - first.0) as usize] = true;
+    marked[(target.0 - first.0) as usize] = true;
     if !is_loss(&event.kind) {
-        future.insert(event.site, of);
-        let later = trace.since(Seq(of.0 + 1)).take((within.end.0 - of.0 - 1) as usize);
+        future.insert(event.site, target);
+        let later = trace.since(Seq(target.0 + 1)).take((window.end.0 - target.0 - 1) as usize);
         for later in later.filter(|later| !is_loss(&later.kind)) {
             let causes = [later.cause, send_seq(&later.kind)];
-            let led = causes.into_iter().flatten().filter_map(place).any(|cause| marked[cause]);
-            if led || future.contains_key(&later.site) {
+            let has_marked_cause = causes.into_iter().flatten().filter_map(index_of).any(|cause| marked[cause]);
+            if has_marked_cause || future.contains_key(&later.site) {
                 future.entry(later.site).or_insert(later.seq);
                 marked[(later.seq.0 - first.0) as usize] = true;
             }
         }
     }
-    Some(Cone { of, past, future })
+    Some(Cone { of: target, past, future })
 }
 
-/// The sending of the message that an event is the end of.
+/// Returns the sequence number of the send event, if `kind` is the delivery or loss of a message.
 pub(super) fn send_seq(kind: &EventKind) -> Option<Seq> {
     match *kind {
         EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } => Some(message),
@@ -99,11 +96,11 @@ mod tests {
     use switchyard_base::ids::{NodeId, TaskId};
     use switchyard_trace::trace::{DropReason, MessageKind, Sink as _};
 
-    /// What happens: `.` something of its own, `>n` a message to site n, `<k` event k arrives, `xk` event k is lost.
-    fn trace(told: &[(u16, &str)]) -> Trace {
+    /// Builds a trace from `(site, action)` pairs. Actions are `.` (a local event), `>n` (send to site n), `<k` (deliver the message sent by event k) and `xk` (lose that message).
+    fn trace(steps: &[(u16, &str)]) -> Trace {
         let mut trace = Trace::new(100);
-        for (seq, (site, what)) in told.iter().enumerate() {
-            let (sign, number) = what.split_at(1);
+        for (seq, (site, action)) in steps.iter().enumerate() {
+            let (sign, number) = action.split_at(1);
             let number: u64 = number.parse().unwrap_or(0);
             let heartbeat = MessageKind::Heartbeat;
             let message = Seq(number);
@@ -124,18 +121,18 @@ mod tests {
         trace
     }
 
-    fn named(sites: &BTreeMap<Site, Seq>) -> Vec<(u16, u64)> {
-        let name = |(site, seq): (&Site, &Seq)| match site {
+    /*>>as_pairs*/ fn named(sites: &BTreeMap<Site, Seq>) -> Vec<(u16, u64)> {
+        let to_pair = |(site, seq): (&Site, &Seq)| match site {
             Site::Worker(node) => (node.0, seq.0),
             _ => (u16::MAX, seq.0),
         };
-        sites.iter().map(name).collect()
+        sites.iter().map(to_pair).collect()
     }
 
     #[test]
-    fn messages_carry_the_cone_from_lane_to_lane() {
-        let told = [(0, "."), (0, ">1"), (2, "."), (1, "<1"), (1, ">2"), (0, "."), (2, "<4"), (1, "."), (0, ".")];
-        let trace = trace(&told);
+    fn cone_extends_across_sites_through_messages() {
+        let steps = [(0, "."), (0, ">1"), (2, "."), (1, "<1"), (1, ">2"), (0, "."), (2, "<4"), (1, "."), (0, ".")];
+        let trace = trace(&steps);
         let cone = cone(&trace, Seq(4), Seq(0)..Seq(9)).unwrap();
         assert_eq!(named(&cone.past), [(0, 1), (1, 4)]);
         assert_eq!(named(&cone.future), [(1, 4), (2, 6)]);
@@ -147,12 +144,12 @@ mod tests {
     #[test]
     fn a_lost_message_leads_to_nothing() {
         let trace = trace(&[(0, ">1"), (1, "x0"), (1, "."), (1, ">0"), (0, "<3")]);
-        let of_sending = cone(&trace, Seq(0), Seq(0)..Seq(5)).unwrap();
-        assert_eq!(named(&of_sending.future), [(0, 0)]);
-        assert!(of_sending.has_future(trace.get(Seq(1)).unwrap(), &trace));
-        let of_loss = cone(&trace, Seq(1), Seq(0)..Seq(5)).unwrap();
-        assert_eq!(named(&of_loss.past), vec![(0, 0)]);
-        assert_eq!(named(&of_loss.future), vec![]);
+        let send_cone = cone(&trace, Seq(0), Seq(0)..Seq(5)).unwrap();
+        assert_eq!(named(&send_cone.future), [(0, 0)]);
+        assert!(send_cone.has_future(trace.get(Seq(1)).unwrap(), &trace));
+        let loss_cone = cone(&trace, Seq(1), Seq(0)..Seq(5)).unwrap();
+        assert_eq!(named(&loss_cone.past), vec![(0, 0)]);
+        assert_eq!(named(&loss_cone.future), vec![]);
         assert_eq!(named(&cone(&trace, Seq(4), Seq(0)..Seq(5)).unwrap().past), [(0, 4), (1, 3)]);
     }
 

@@ -4,12 +4,12 @@ use switchyard_consensus::{Milestone, Role};
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{DiskEvent, Event, EventKind, Incident, JobEvent, MessageKind};
 
-/// A message on its way is nothing that happened to its task, unless it arrived.
+/// Returns whether `event` is neither the sending nor the loss of a message. A message only affects its task once it is delivered.
 pub(super) fn is_not_in_transit(event: &Event) -> bool {
     !matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageDropped { .. })
 }
 
-/// Kinds of events that come from outside, some of them at times.
+/// Returns whether `event` is of a kind that always or sometimes results from an external input.
 pub(super) fn may_be_input(event: &Event) -> bool {
     is_fault(&event.kind)
         || is_arrival(&event.kind)
@@ -30,7 +30,7 @@ pub(super) fn may_be_input(event: &Event) -> bool {
         )
 }
 
-/// Kinds of events that nothing but an input leads to.
+/// Returns whether `kind` is a fault, a recovery or a similar event that only an external input can cause.
 pub(super) fn is_fault(kind: &EventKind) -> bool {
     matches!(
         kind.incident(),
@@ -66,7 +66,7 @@ pub(super) fn is_fault(kind: &EventKind) -> bool {
     )
 }
 
-/// Whether such an event can be the first thing that an input leads to.
+/// Returns whether an event of `kind` can be the first effect of `input`.
 pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
     if kind.milestone().is_none() {
         return is_arrival(kind) == matches!(input, Input::Submit(_));
@@ -78,13 +78,13 @@ pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
     }
 }
 
-/// Whether a control node asks to lead, or would if it might.
+/// Returns whether a control node becomes a candidate or pre-candidate for leader, or would if it were not barred.
 pub(super) fn is_candidacy(kind: &EventKind) -> bool {
     let milestone = kind.milestone();
     matches!(milestone, Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _) | Milestone::Barred))
 }
 
-/// True when a client has something new to be done.
+/// Returns whether `kind` is the arrival of new work from a client.
 pub(super) fn is_arrival(kind: &EventKind) -> bool {
     matches!(kind, EventKind::TaskArrived { .. })
         || matches!(

@@ -1,5 +1,4 @@
-//! Causes by omission: an event that happened because another did not. A timer fired since nothing was
-//! heard any more, a node was declared dead since its heartbeats stopped, a message was lost since something stood in its way.
+//! Causes by omission: events that happened because another did not. A timer fired because messages stopped arriving, a node was declared dead because its heartbeats stopped, or a message was lost because a fault blocked it.
 
 use super::chain::EdgeKind;
 use super::cone::send_seq;
@@ -8,22 +7,22 @@ use switchyard_base::ids::Seq;
 use switchyard_consensus::{Milestone, Purpose, Role};
 use switchyard_trace::trace::{DropReason, Event, EventKind, Site, Trace};
 
-/// How far back one question looks, in events.
+/// The maximum number of events that one backward search examines.
 pub(super) const LOOK_BACK_MAX: usize = 50_000;
 
-/// The events before `seq`, the newest first.
+/// Returns up to `LOOK_BACK_MAX` events before `seq`, newest first.
 pub(super) fn events_before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Event> {
     trace.until(seq).rev().take(LOOK_BACK_MAX)
 }
 
-/// What an absence is explained by: the thing itself, and what else belongs to it.
+/// The explanation of an event: the kind of relation, the main cause, and an optional contributing cause.
 pub(super) type Reason = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
 
-/// Why a message did not arrive: what stood in its way, and that it was sent.
+/// Explains a dropped message. The main cause is the fault that blocked it, and the send event contributes.
 pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::MessageDropped { message, reason, .. } = event.kind else { return None };
     let sent = trace.get(message)?;
-    let stood = events_before(trace, event.seq).find(|earlier| match reason {
+    let obstacle = events_before(trace, event.seq).find(|earlier| match reason {
         DropReason::Cut => matches!(earlier.kind, EventKind::NetworkCut { .. }),
         DropReason::ReceiverDown => earlier.site == event.site && is_node_stop(&earlier.kind),
         DropReason::Lost => {
@@ -31,67 +30,66 @@ pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
         }
         DropReason::Taken | DropReason::Full | DropReason::Duplicate => false,
     });
-    stood.map(|stood| (EdgeKind::Obstacle, stood.seq, Some((EdgeKind::Cause, message))))
+    obstacle.map(|obstacle| (EdgeKind::Obstacle, obstacle.seq, Some((EdgeKind::Cause, message))))
 }
 
-/// Why a node was declared dead.
+/// Explains why a node was declared dead.
 pub(super) fn explain_death(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::NodeDown { node, .. } = event.kind else { return None };
-    let heard = events_before(trace, event.seq).find(|earlier| {
+    let last_received = events_before(trace, event.seq).find(|earlier| {
         let sent = matches!(earlier.site, Site::Control(_)).then(|| send_seq(&earlier.kind)).flatten();
         matches!(earlier.kind, EventKind::MessageDelivered { .. })
             && sent.and_then(|sent| trace.get(sent)).is_some_and(|sent| sent.site == Site::Worker(node))
     });
-    explain_silence(trace, event, Site::Worker(node), heard)
+    explain_silence(trace, event, Site::Worker(node), last_received)
 }
 
-/// Why a control node campaigns.
+/// Explains why a control node starts an election.
 pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
     if !is_candidacy(&event.kind) {
         return None;
     }
-    let set = events_before(trace, event.seq)
+    let timer_reset = events_before(trace, event.seq)
         .find(|earlier| earlier.site == event.site && sets_timer(&earlier.kind) && !keeps_timer(trace, earlier))?;
-    let by_message = |event: &&Event| is_from_leader(&event.kind);
-    let heard =
-        Some(set).filter(by_message).or_else(|| set.cause.and_then(|cause| trace.get(cause)).filter(by_message));
-    if let Some(leader) = heard.and_then(|heard| trace.get(send_seq(&heard.kind)?)) {
-        return explain_silence(trace, event, leader.site, heard);
+    let is_leader_message = |event: &&Event| is_from_leader(&event.kind);
+    let last_received =
+        Some(timer_reset).filter(is_leader_message).or_else(|| timer_reset.cause.and_then(|cause| trace.get(cause)).filter(is_leader_message));
+    if let Some(leader) = last_received.and_then(|last_received| trace.get(send_seq(&last_received.kind)?)) {
+        return explain_silence(trace, event, leader.site, last_received);
     }
-    let again = matches!(set.kind.milestone(), Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _)));
-    Some((if again { EdgeKind::Undecided } else { EdgeKind::Timer }, set.seq, None))
+    let was_candidate = matches!(timer_reset.kind.milestone(), Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _)));
+    Some((if was_candidate { EdgeKind::Undecided } else { EdgeKind::Timer }, timer_reset.seq, None))
 }
 
-/// What made `whom` fall silent after it was last heard; when nothing did, a message of its that was lost since, or that
-/// it was heard then and not again.
-fn explain_silence(trace: &Trace, event: &Event, whom: Site, heard: Option<&Event>) -> Option<Reason> {
-    let sent = heard.and_then(|heard| send_seq(&heard.kind));
+/// Finds the fault that silenced `sender` after the message `last_received`. Falls back to a message from `sender` that was lost since, and then to `last_received` itself.
+fn explain_silence(trace: &Trace, event: &Event, sender: Site, last_received: Option<&Event>) -> Option<Reason> {
+    let sent = last_received.and_then(|last_received| send_seq(&last_received.kind));
     let from = sent.map_or(trace.first(), |sent| Seq(sent.0 + 1));
-    let since = || trace.until(event.seq).rev().take_while(|later| later.seq >= from).take(LOOK_BACK_MAX);
-    let silences = |later: &&Event| match later.kind {
+    let events_since = || trace.until(event.seq).rev().take_while(|later| later.seq >= from).take(LOOK_BACK_MAX);
+    let silences_sender = |later: &&Event| match later.kind {
         EventKind::NetworkCut { .. } => true,
-        EventKind::LinkImpaired { to } => later.site == whom && to == event.site,
+        EventKind::LinkImpaired { to } => later.site == sender && to == event.site,
         EventKind::NodeSlowed { .. } | EventKind::ReplicaSlowed { .. } | EventKind::DiskChanged { full: true } => {
-            later.site == whom
+            later.site == sender
         }
-        ref kind => later.site == whom && is_node_stop(kind),
+        ref kind => later.site == sender && is_node_stop(kind),
     };
-    let beside = heard.map(|heard| (EdgeKind::LastHeard, heard.seq));
-    if let Some(silencer) = since().filter(silences).last() {
-        return Some((EdgeKind::Silence, silencer.seq, beside));
+    let contributing = last_received.map(|last_received| (EdgeKind::LastHeard, last_received.seq));
+    if let Some(fault) = events_since().filter(silences_sender).last() {
+        return Some((EdgeKind::Silence, fault.seq, contributing));
     }
-    let lost = |later: &&Event| {
+    let is_lost_message = |later: &&Event| {
         later.site == event.site
             && matches!(later.kind, EventKind::MessageDropped { message, .. }
-                if trace.get(message).is_some_and(|sent| sent.site == whom))
+                if trace.get(message).is_some_and(|sent| sent.site == sender))
     };
-    if let Some(lost) = since().filter(lost).last() {
-        return Some((EdgeKind::Silence, lost.seq, beside));
+    if let Some(lost) = events_since().filter(is_lost_message).last() {
+        return Some((EdgeKind::Silence, lost.seq, contributing));
     }
-    heard.map(|heard| (EdgeKind::LastHeard, heard.seq, None))
+    last_received.map(|last_received| (EdgeKind::LastHeard, last_received.seq, None))
 }
 
-/// Events after which a node hears and says nothing.
+/// Returns whether a node stops sending and receiving after an event of `kind`.
 fn is_node_stop(kind: &EventKind) -> bool {
     matches!(
         kind,
@@ -107,7 +105,7 @@ fn is_from_leader(kind: &EventKind) -> bool {
     matches!(kind, EventKind::MessageDelivered { what, .. } if what.purpose().is_some_and(Purpose::is_from_leader))
 }
 
-/// Returns whether a Raft replica has only taken the term of a candidate that it refuses. A leader starts its timer even then.
+/// Returns whether a Raft replica leaves its election timer running at `event`, because it only adopted the term of a candidate that it refuses to vote for. A leader that steps down starts its timer even then.
 fn keeps_timer(trace: &Trace, event: &Event) -> bool {
     let later = |count| trace.get(Seq(event.seq.0 + count));
     let is_refusal = |next: &Event| {
@@ -118,7 +116,7 @@ fn keeps_timer(trace: &Trace, event: &Event) -> bool {
         && !later(2).is_some_and(|next| matches!(next.kind, EventKind::LeftOffice { .. }))
 }
 
-/// Events at which a replica sets its election timer anew.
+/// Returns whether a replica resets its election timer at an event of `kind`.
 fn sets_timer(kind: &EventKind) -> bool {
     match kind.milestone() {
         None => is_from_leader(kind) || matches!(kind, EventKind::ReplicaRestarted),

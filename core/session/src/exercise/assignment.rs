@@ -1,7 +1,6 @@
-//! An exercise with its words: a built-in one, or a teacher's own from a file or a link.
+//! Assignments: an exercise together with its title, task and hints. An assignment is built in, or written by a teacher and loaded from a file or a link.
 //!
-//! The link is `e1.` and the file as JSON, packed like the link of a run. A teacher's exercise is named `own-` and 12 digits of a
-//! hash of its rules, so its codes name it, and hold when its words are improved.
+//! A link is `e1.` followed by the file as JSON, compressed and encoded like the link to a run. A teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion codes identify it and stay valid when only its wording changes.
 
 use super::file::{ExerciseFile, INPUTS, parse_goals};
 use super::{CODE_EXERCISES, Coding, EXERCISES, Exercise, Grade, Refused, RuleViolation, Solved, code};
@@ -14,58 +13,58 @@ use switchyard_scenario::{Additions, RunConfig, Scenario, Step};
 use switchyard_trace::predicate::Predicate;
 use xxhash_rust::xxh64::xxh64;
 
-/// What a link begins with.
+/// The prefix of an exercise link.
 const LINK_PREFIX: &str = "e1.";
 /// The key of every teacher's exercise.
 const CUSTOM_KEY: &str = "own";
-/// The longest file or link, in bytes.
+/// The maximum size of a file or link, in bytes.
 const TEXT_MAX: usize = 1_000_000;
-/// The most goals, choices, hints, replaced values, inputs or tests.
+/// The maximum number of goals, choices, hints, overrides, inputs or tests.
 const PARTS_MAX: usize = 32;
-/// The most characters of a student's id.
+/// The maximum length of a student ID, in characters.
 const STUDENT_MAX: usize = 100;
-/// The most steps of a teacher's run. Every input of a student replays the whole run.
+/// The maximum number of simulation steps in a teacher's exercise. Every input of a student replays the whole run.
 const STEPS_MAX: u64 = 1_000_000;
 
-/// An exercise with its words.
+/// An exercise together with the texts shown to the student.
 #[derive(Clone, Debug)]
 pub struct Assignment {
     name: String,
     file: ExerciseFile,
     exercise: Exercise,
-    /// The later keys of its scenario, which only a teacher's own has.
+    /// The scenario keys added after 0.1.0. Only a teacher's exercise has any.
     additions: Additions,
     choices: Vec<Predicate>,
     coding: Option<Coding>,
     student: Option<String>,
-    /// That of the scenario without a student.
+    /// The scenario's seed when no student is set.
     seed: u64,
 }
 
 impl Assignment {
-    /// The built-in exercise with this key.
+    /// Returns the built-in exercise named `key`.
     pub fn builtin(key: &str) -> Option<Self> {
-        if let Some((key, text)) = CODE_EXERCISES.iter().find(|(known, _)| *known == key) {
+        if let Some((key, text)) = CODE_EXERCISES.iter().find(|(entry_key, _)| *entry_key == key) {
             let file = ExerciseFile::parse(text).ok()?;
             let exercise = file.to_exercise(key, builtin::SCENARIOS).ok()?;
             let coding = Some(Coding::new(file.write?, &file, &exercise.scenario.clone().into()).ok()?);
             return Some(Self { coding, ..Self::of(exercise, file) });
         }
-        let (_, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
+        let (_, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
         Some(Self::of(super::exercise(key)?, ExerciseFile::parse(text).ok()?))
     }
 
-    /// A built-in exercise in any of its versions, with the words of the present one, and for no student.
+    /// Wraps any released version of a built-in exercise, with the texts of the current version and no student.
     pub fn released(mut exercise: Exercise) -> Option<Self> {
         let mut file = Self::builtin(exercise.key)?.file;
-        if let Some((own, student_seeds)) = super::released::find_version(exercise.key, exercise.version) {
-            exercise.scenario.seed = own.scenario.seed;
+        if let Some((released, student_seeds)) = super::released::find_version(exercise.key, exercise.version) {
+            exercise.scenario.seed = released.scenario.seed;
             file.student_seeds = student_seeds;
         }
         Some(Self::of(exercise, file))
     }
 
-    fn of(exercise: Exercise, file: ExerciseFile) -> Self {
+    /*>>from_parts*/ fn of(exercise: Exercise, file: ExerciseFile) -> Self {
         let name = code::versioned_name(&exercise);
         let seed = exercise.scenario.seed;
         Self {
@@ -80,20 +79,20 @@ impl Assignment {
         }
     }
 
-    /// Reads the key of a built-in exercise, a link or an address that holds one, or a file.
+    /// Parses the key of a built-in exercise, a link, a URL that contains a link, or the contents of an exercise file.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if `text` is too long, or is an unknown key, a damaged link or an invalid exercise.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let word = text.trim();
+        let trimmed = text.trim();
         if text.len() > TEXT_MAX {
             return Err(format!("an exercise has at most {TEXT_MAX} bytes"));
         }
-        if Self::is_key(word) {
-            let key = hint::short(word);
-            return Self::builtin(word).ok_or_else(|| format!("there is no exercise {key:?}"));
+        if Self::is_key(trimmed) {
+            let key = hint::short(trimmed);
+            return Self::builtin(trimmed).ok_or_else(|| format!("there is no exercise {key:?}"));
         }
-        match Self::packed_in(word) {
+        match Self::packed_in(trimmed) {
             Some(packed) => {
                 let json = link::unpack(packed).ok().filter(|json| json.len() <= TEXT_MAX);
                 Self::new(ExerciseFile::parse(&json.ok_or("the link of the exercise was cut or changed")?)?)
@@ -102,31 +101,33 @@ impl Assignment {
         }
     }
 
-    /// True when [`Self::parse`] takes a text for a key, known or not.
+    /// Returns whether [`Self::parse`] treats `text` as a key, whether or not that key exists.
     #[doc(hidden)]
     pub fn is_key(text: &str) -> bool {
         !text.contains(':') && Self::packed_in(text.trim()).is_none()
     }
 
-    /// The packed file of a link, or of an address that holds one.
-    fn packed_in(word: &str) -> Option<&str> {
-        let value = word.rsplit("exercise=").next()?.split(['&', '#']).next()?;
-        value.strip_prefix(LINK_PREFIX).filter(|_| !word.contains('\n'))
+    /// Returns the encoded exercise file in a link, or in a URL that contains a link.
+    /*>>link_payload*/ fn packed_in(text: &str) -> Option<&str> {
+        let value = text.rsplit("exercise=").next()?.split(['&', '#']).next()?;
+        value.strip_prefix(LINK_PREFIX).filter(|_| !text.contains('\n'))
     }
 
-    /// True when a document is meant as an exercise, even a wrong one: no scenario has a field `scenario`.
+    /// Returns whether `text` looks like an exercise file, valid or not. A scenario file never has a `scenario` field.
     pub fn is_file(text: &str) -> bool {
-        let has = |key: &str| text.lines().any(|line| line.trim_start_matches('\u{feff}').starts_with(key));
-        has("scenario:") && ["task:", "may:", "choices:", "write:"].into_iter().any(has)
+        let has_key = |key: &str| text.lines().any(|line| line.trim_start_matches('\u{feff}').starts_with(key));
+        has_key("scenario:") && ["task:", "may:", "choices:", "write:"].into_iter().any(has_key)
     }
 
-    /// A teacher's own exercise, code exercise or prediction.
+    /// Creates a teacher's exercise, code exercise or prediction (a multiple-choice question about the run) from `file`.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if `file` is invalid or exceeds a limit.
     pub fn new(mut file: ExerciseFile) -> Result<Self, String> {
         without_fractions(&mut file.scenario);
-        let counts = [file.goals().count(), file.choices.len(), file.hints.len(), file.set.len(), file.inputs_max];
+        let goal_count = file.goals().count();
+let choice_count = file.choices.len();
+let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.inputs_max];
         if counts.iter().any(|count| *count > PARTS_MAX) {
             return Err(format!(
                 "an exercise has at most {PARTS_MAX} goals, choices, hints, replaced values and inputs"
@@ -142,11 +143,11 @@ impl Assignment {
         }
         if let Some(name) = file.may.iter().find(|name| !INPUTS.contains(&name.as_str())) {
             let name = hint::short(name);
-            let known = INPUTS.join(", ");
-            return Err(format!("may names {name:?}: expected {known}"));
+            let allowed = INPUTS.join(", ");
+            return Err(format!("may names {name:?}: expected {allowed}"));
         }
-        let is_exercise = counts[0] > 0 && counts[1] == 0 && !file.may.is_empty() && file.inputs_max > 0;
-        if !is_exercise && file.write.is_none() && (counts[0] > 0 || counts[1] < 2) {
+        let is_exercise = goal_count > 0 && choice_count == 0 && !file.may.is_empty() && file.inputs_max > 0;
+        if !is_exercise && file.write.is_none() && (goal_count > 0 || choice_count < 2) {
             return Err("expected a goal with may and inputs_max, or 2 or more choices and no goal".to_owned());
         }
         let (exercise, additions) = file.to_rules(CUSTOM_KEY, builtin::SCENARIOS)?;
@@ -158,11 +159,12 @@ impl Assignment {
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
-        let whens =
+        // Hash only the rules, so that rewording the exercise does not change its name.
+        let conditions =
             [&file.reach, &file.never, &file.end].map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
-        let mut rules = serde_json::json!([file.scenario, file.set, file.may, file.inputs_max, whens]);
+        let mut rules = serde_json::json!([file.scenario, file.set, file.may, file.inputs_max, conditions]);
         if let Some(coding) = &coding {
-            let tests = file.tests.iter().map(|it| serde_json::json!([it.metric, it.min, it.max, it.reference]));
+            let tests = file.tests.iter().map(|test| serde_json::json!([test.metric, test.min, test.max, test.reference]));
             rules = serde_json::json!([rules, file.write, coding.seeds().len(), tests.collect::<Value>()]);
             without_fractions(&mut rules);
         }
@@ -180,51 +182,51 @@ impl Assignment {
         }
     }
 
-    /// What its codes call it: `queues`, or `own-1f3a…`.
+    /// Returns the exercise's name in completion codes, such as `queues` or `own-1f3a…`.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// Whether it is a teacher's own.
-    pub fn is_own(&self) -> bool {
+    /// Returns whether the exercise was written by a teacher rather than built in.
+    /*>>is_custom*/ pub fn is_own(&self) -> bool {
         self.exercise.key == CUSTOM_KEY
     }
 
-    /// Its scenario with all keys.
+    /// Returns the full run configuration: the scenario and the keys added after 0.1.0.
     pub fn config(&self) -> RunConfig {
         RunConfig::new(self.exercise.scenario.clone(), self.additions.clone())
     }
 
-    /// The later keys of its scenario.
+    /// Returns the scenario keys added after 0.1.0.
     #[doc(hidden)]
     pub fn additions(&self) -> &Additions {
         &self.additions
     }
 
-    /// How far these inputs come.
+    /// Replays the scenario with `inputs` and returns their progress towards the goals.
     ///
     /// # Errors
-    /// Why they are not looked at.
+    /// Returns an error if the exercise or its scenario does not allow the inputs.
     pub fn grade(&self, inputs: &[Step]) -> Result<Grade, RuleViolation> {
         self.exercise.grade_with(&self.additions, inputs)
     }
 
-    /// Its rules. Their scenario lacks the later keys: see [`Assignment::config`] and [`Assignment::grade`].
+    /// Returns the exercise's rules. Their scenario lacks the keys added after 0.1.0: see [`Assignment::config`] and [`Assignment::grade`].
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
     }
 
-    /// Its role and its tests, if it asks for a script.
+    /// Returns the script's role and the tests, if this is a code exercise.
     pub fn coding(&self) -> Option<&Coding> {
         self.coding.as_ref()
     }
 
-    /// As it is written.
+    /// Returns the parsed exercise file.
     pub fn file(&self) -> &ExerciseFile {
         &self.file
     }
 
-    /// What stands after `exercise=` in an address.
+    /// Returns the value of the `exercise=` URL parameter that opens this exercise.
     pub fn link(&self) -> String {
         if self.is_own() {
             LINK_PREFIX.to_owned() + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
@@ -233,7 +235,7 @@ impl Assignment {
         }
     }
 
-    /// The place of the right choice of a prediction, and when it comes true.
+    /// Returns the index of a prediction's correct choice, and the time at which it becomes true.
     pub fn answer(&self) -> Option<(usize, Time)> {
         let mut session = Session::from_config(self.config()).ok().filter(|_| !self.choices.is_empty())?;
         session.seek(self.file.at);
@@ -243,11 +245,10 @@ impl Assignment {
         }
     }
 
-    /// The same for one student: its codes carry the id, which chooses among the file's `student_seeds`. An id is cut to 100
-    /// characters, and an empty one is none.
+    /// Returns the assignment for one student. Completion codes then contain `id`, which also selects one of the file's `student_seeds`. The ID is truncated to 100 characters, and an empty ID means no student.
     #[must_use]
     pub fn for_student(mut self, id: &str) -> Self {
-        let id: String = id.trim().chars().filter(|letter| !letter.is_control()).take(STUDENT_MAX).collect();
+        let id: String = id.trim().chars().filter(|ch| !ch.is_control()).take(STUDENT_MAX).collect();
         self.student = Some(id).filter(|id| !id.is_empty());
         let seed =
             self.student().filter(|_| self.has_codes()).and_then(|id| code::seed_of(id, &self.file.student_seeds));
@@ -255,12 +256,12 @@ impl Assignment {
         self
     }
 
-    /// The id that its codes carry.
+    /// Returns the student ID that completion codes contain.
     pub fn student(&self) -> Option<&str> {
         self.student.as_deref()
     }
 
-    /// Its rules for a run of `scenario`, if that is its own with any student's seed.
+    /// Returns the rules for a run of `scenario`, if that is this exercise's scenario with its own or any student's seed.
     pub fn exercise_in(&self, scenario: &Scenario) -> Option<Exercise> {
         super::for_run(self.exercise.clone(), &self.file.student_seeds, scenario)
     }
@@ -269,11 +270,10 @@ impl Assignment {
         self.choices.is_empty() && self.coding.is_none()
     }
 
-    /// The completion code for inputs that solve it.
+    /// Returns the completion code for `inputs` that solve the exercise.
     ///
     /// # Errors
-    /// How far the inputs come, when they do not solve it, or why they do not count. A code exercise has no code, and is
-    /// [`Refused::Unknown`].
+    /// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter case it contains their grade. A code exercise has no completion code and returns [`Refused::Unknown`].
     pub fn code(&self, inputs: &[Step]) -> Result<String, Refused> {
         if self.coding.is_some() {
             return Err(Refused::Unknown(self.name.clone()));
@@ -281,29 +281,28 @@ impl Assignment {
         code::make_code(&self.name, (&self.exercise, &self.additions), self.student(), inputs)
     }
 
-    /// Replays a code of this exercise, or of an earlier version of a built-in one.
+    /// Verifies a completion code for this exercise, or for an earlier version of a built-in one, by replaying it.
     ///
     /// # Errors
-    /// Why it is no proof; the code of another exercise is [`Refused::Unknown`], and so is any for a prediction or a code
-    /// exercise.
+    /// Returns an error if the code does not prove a solution. The error is [`Refused::Unknown`] if the code is for another exercise, or if this is a prediction or a code exercise.
     pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
         let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
-        let earlier =
-            |name: &str| code::find_exercise(name).filter(|(of, _)| !self.is_own() && of.key == self.exercise.key);
+        let earlier_version =
+            |name: &str| code::find_exercise(name).filter(|(exercise, _)| !self.is_own() && exercise.key == self.exercise.key);
         code::verify_among(text, &self.additions, |name| {
-            if name == self.name { self.has_codes().then(rules) } else { earlier(name) }
+            if name == self.name { self.has_codes().then(rules) } else { earlier_version(name) }
         })
     }
 }
 
-/// Writes `1.0` as `1`. YAML and JSON spell whole numbers differently, and the file and the link of an exercise have one name.
-fn without_fractions(value: &mut Value) {
+/// Rewrites `1.0` as `1`, recursively. YAML and JSON spell whole numbers differently, but an exercise's file and link must hash to the same name.
+/*>>normalize_integers*/ fn without_fractions(value: &mut Value) {
     match value {
         Value::Array(items) => items.iter_mut().for_each(without_fractions),
         Value::Object(fields) => fields.values_mut().for_each(without_fractions),
         _ => {
-            if let Some(whole) = value.as_f64().filter(|number| value.is_f64() && *number == (*number as i64) as f64) {
-                *value = (whole as i64).into();
+            if let Some(integer) = value.as_f64().filter(|number| value.is_f64() && *number == (*number as i64) as f64) {
+                *value = (integer as i64).into();
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Completion codes: written, read, and checked by replaying them.
+//! Completion codes, which prove that an exercise was solved: encoding, decoding and verification by replay.
 
 use super::{Exercise, Grade, RuleViolation, released};
 use base64::Engine as _;
@@ -12,54 +12,58 @@ use switchyard_scenario::{Additions, Step, from_text};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
 
-/// The format's version, as codes spell it.
+/// The prefix of a code, which identifies the format's version.
 pub(super) const FORMAT: &str = "SY1";
-/// The longest code that is read, in characters.
+/// The maximum accepted length of a code, in characters.
 pub const CODE_LIMIT: usize = 4_000;
-/// The most that the inputs of a code may unpack to, in bytes.
+/// The maximum decompressed size of a code's inputs, in bytes.
 const INPUTS_LIMIT: usize = 65_536;
 
-/// How many runs that are near are looked at for a code of an earlier program.
+/// The number of slightly perturbed runs that are tried for a code from an earlier version of the program.
 const NEARBY_RUNS_MAX: u64 = 48;
+/// The maximum shift of an input's time in a perturbed run, in percent.
+const SHIFT_PERCENT_MAX: u64 = 10;
+/// The deflate compression level.
+const COMPRESSION_LEVEL: u8 = 9;
 
-/// A code that holds.
+/// The result of verifying a valid completion code.
 #[derive(Clone, Debug)]
 pub struct Solved {
-    /// What was solved.
+    /// The solved exercise.
     pub exercise: Exercise,
-    /// By what.
+    /// The inputs that solve the exercise.
     pub inputs: Vec<Step>,
-    /// How.
+    /// The grade of the inputs.
     pub grade: Grade,
-    /// In which run.
+    /// The run in which the inputs solved the exercise.
     pub replayed: Replayed,
 }
 
-/// Which run it is that solves the exercise.
+/// The run in which a completion code's inputs solve the exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Replayed {
-    /// The one that the code was given for.
+    /// The exact run for which the code was issued.
     Same,
-    /// Another one, by the same inputs: the program has changed since.
+    /// A different run with the same inputs, because the program has changed since.
     Changed,
-    /// One that is near: with other random draws, or with the inputs a little earlier or later.
+    /// A nearby run, with other random draws or with the inputs slightly earlier or later.
     Near,
 }
 
-/// Why a code is no proof.
+/// The reason why a completion code is rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refused {
-    /// It does not look like a code.
+    /// The text does not have the form of a code.
     NoCode(String),
-    /// There is no such exercise.
+    /// The named exercise does not exist.
     Unknown(String),
-    /// Its characters are not those that were given out.
+    /// The code was altered or truncated after it was issued.
     Changed,
-    /// The exercise does not take its inputs.
+    /// The exercise does not allow the code's inputs.
     Foul(RuleViolation),
-    /// Its inputs lead to another run in this version of the program, and solve none that is near.
+    /// The inputs produce a different run in this version of the program, and solve neither that run nor a nearby one.
     OtherRun,
-    /// Its inputs do not solve the exercise.
+    /// The code's inputs do not solve the exercise.
     Unsolved(Grade),
 }
 
@@ -71,7 +75,7 @@ impl fmt::Display for Refused {
             Self::Changed => {
                 f.write_str("characters of the code were changed or are missing: its check does not match")
             }
-            Self::Foul(foul) => write!(f, "the code's inputs do not count: {foul}"),
+            Self::Foul(violation) => write!(f, "the code's inputs do not count: {violation}"),
             Self::OtherRun => {
                 f.write_str("the code's inputs do not solve the exercise, and the run that it names is another one")
             }
@@ -82,27 +86,27 @@ impl fmt::Display for Refused {
 
 impl std::error::Error for Refused {}
 
-/// True when a text is meant as a code.
+/// Returns whether `text` looks like a completion code, valid or not.
 pub fn is_code(text: &str) -> bool {
     text.trim().starts_with("SY")
 }
 
-/// True when the check of a code matches, whatever its exercise. Nothing is replayed.
+/// Returns whether the checksum of `code` matches, whatever its exercise. Nothing is replayed.
 pub fn is_intact(code: &str) -> bool {
     let content = code.trim().splitn(3, '.').nth(2).filter(|content| content.len() <= CODE_LIMIT);
     let bytes = content.and_then(|content| URL_SAFE_NO_PAD.decode(content).ok()).unwrap_or_default();
-    name_in(code).zip(bytes.split_last_chunk::<4>()).is_some_and(|(name, (body, sum))| *sum == checksum(name, body))
+    name_in(code).zip(bytes.split_last_chunk::<4>()).is_some_and(|(name, (body, stored_checksum))| *stored_checksum == checksum(name, body))
 }
 
-/// The code for inputs that solve an exercise.
+/// Returns the completion code for `inputs` that solve `exercise`.
 ///
 /// # Errors
-/// How far the inputs come, when they do not solve it, or why they do not count.
+/// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter case it contains their grade.
 pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, Refused> {
     make_code(&versioned_name(exercise), (exercise, &Additions::default()), None, inputs)
 }
 
-/// What codes call a built-in exercise.
+/// Returns the name of a built-in exercise in codes: its key, followed by the version unless that is 1.
 pub(super) fn versioned_name(exercise: &Exercise) -> String {
     match exercise.version {
         1 => exercise.key.to_owned(),
@@ -110,17 +114,17 @@ pub(super) fn versioned_name(exercise: &Exercise) -> String {
     }
 }
 
-/// The name of the exercise that a code is for.
+/// Returns the name of the exercise that `code` is for.
 pub fn name_in(code: &str) -> Option<&str> {
     Some(code.trim().strip_prefix(FORMAT)?.strip_prefix('.')?.split_once('.')?.0)
 }
 
-/// The id of the student whom an intact code was given to, if it has one.
+/// Returns the student ID in `code`, if the code is intact and has one.
 pub fn student_in(code: &str) -> Option<String> {
     unpack(name_in(code)?, code.trim().splitn(3, '.').nth(2)?)?.student
 }
 
-/// The seed that an id chooses. Case does not matter, since course systems change it.
+/// Selects one of `seeds` by hashing the student ID. Case is ignored, since course management systems change it.
 pub(super) fn seed_of(student: &str, seeds: &[u64]) -> Option<u64> {
     Some(seeds[xxh64(student.to_lowercase().as_bytes(), 0).checked_rem(seeds.len() as u64)? as usize])
 }
@@ -138,43 +142,43 @@ pub(super) fn make_code(
     let json = serde_json::to_string(inputs).expect("inputs have text keys and finite numbers");
     let json = student.map(|student| format!("@{student}\n")).unwrap_or_default() + &json;
     let mut content = low_bytes(grade.fingerprint).to_vec();
-    content.extend(compress_to_vec(json.as_bytes(), 9));
+    content.extend(compress_to_vec(json.as_bytes(), COMPRESSION_LEVEL));
     content.extend(checksum(name, &content));
     Ok(format!("{FORMAT}.{name}.{}", URL_SAFE_NO_PAD.encode(content)))
 }
 
-/// The version of an exercise that a code names, with its students' seeds.
+/// Returns the exercise version that `name` refers to in a code, with its student seeds.
 pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
-    let later = |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|it| *it > 1)?));
-    let (key, version) = name.rsplit_once('-').and_then(later).unwrap_or_else(|| (name.to_owned(), 1));
+    let parse_version = |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|number| *number > 1)?));
+    let (key, version) = name.rsplit_once('-').and_then(parse_version).unwrap_or_else(|| (name.to_owned(), 1));
     released::find_version(&key, version)
 }
 
-/// Replays what a code says. The module's head has the rule by which it holds.
+/// Verifies a completion code by replaying its inputs. The documentation of the `exercise` module gives the rules.
 ///
 /// # Errors
-/// Why it is no proof.
+/// Returns an error if the code does not prove a solution.
 pub fn verify(text: &str) -> Result<Solved, Refused> {
     verify_among(text, &Additions::default(), find_exercise)
 }
 
-/// The same among the exercises that `named` finds.
+/// Verifies a completion code, using `lookup` to find its exercise and student seeds by name.
 pub(super) fn verify_among(
     text: &str,
     additions: &Additions,
-    named: impl FnOnce(&str) -> Option<(Exercise, Vec<u64>)>,
+    lookup: impl FnOnce(&str) -> Option<(Exercise, Vec<u64>)>,
 ) -> Result<Solved, Refused> {
     let text = text.trim();
     let mut parts = text.splitn(3, '.');
     let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next()) else {
         return Err(Refused::NoCode(short(text)));
     };
-    let (mut exercise, seeds) = named(name).ok_or_else(|| Refused::Unknown(short(name)))?;
+    let (mut exercise, seeds) = lookup(name).ok_or_else(|| Refused::Unknown(short(name)))?;
     let Content { fingerprint, student, inputs } = unpack(name, content).ok_or(Refused::Changed)?;
     exercise.scenario.seed = student.and_then(|student| seed_of(&student, &seeds)).unwrap_or(exercise.scenario.seed);
     let grade = exercise.grade_with(additions, &inputs).map_err(Refused::Foul)?;
-    let same = low_bytes(grade.fingerprint) == fingerprint;
-    let (grade, replayed) = match (grade.is_solved(&exercise), same) {
+    let is_same_run = low_bytes(grade.fingerprint) == fingerprint;
+    let (grade, replayed) = match (grade.is_solved(&exercise), is_same_run) {
         (true, true) => (grade, Replayed::Same),
         (true, false) => (grade, Replayed::Changed),
         (false, true) => return Err(Refused::Unsolved(grade)),
@@ -183,25 +187,24 @@ pub(super) fn verify_among(
     Ok(Solved { exercise, inputs, grade, replayed })
 }
 
-/// The first run near the exercise's own that these inputs solve, and that does not solve itself: one with other random draws, then
-/// one with the inputs moved by a hundredth of their time, one with yet other draws, and so on to a tenth.
+/// Returns the grade of the first perturbed run that is solved with `inputs` but not without them. Attempts alternate between using other random draws and also shifting the inputs by 1% to 10% of their time.
 fn solved_nearby(exercise: &Exercise, additions: &Additions, inputs: &[Step]) -> Option<Grade> {
-    (1..=NEARBY_RUNS_MAX).find_map(|place| {
-        let chance = place.div_ceil(2);
-        let later = chance % 10 + 1;
-        let hundredths = match (place % 2, chance / 10 % 2) {
+    (1..=NEARBY_RUNS_MAX).find_map(|attempt| {
+        let seed_offset = attempt.div_ceil(2);
+        let shift_percent = seed_offset % SHIFT_PERCENT_MAX + 1;
+        let time_percent = match (attempt % 2, seed_offset / SHIFT_PERCENT_MAX % 2) {
             (1, _) => 100,
-            (_, 0) => 100 + later,
-            _ => 100 - later,
+            (_, 0) => 100 + shift_percent,
+            _ => 100 - shift_percent,
         };
-        let moved = |step: &Step| Step { at: Time(step.at.0.saturating_mul(hundredths) / 100), ..step.clone() };
-        let inputs: Vec<Step> = inputs.iter().map(moved).collect();
-        let solves = |inputs: &[Step]| {
+        let shift = |step: &Step| Step { at: Time(step.at.0.saturating_mul(time_percent) / 100), ..step.clone() };
+        let inputs: Vec<Step> = inputs.iter().map(shift).collect();
+        let grade_if_solved = |inputs: &[Step]| {
             let grade =
-                exercise.grade_in(additions, inputs, |config| World::from_config_by_chance(config, chance)).ok()?;
+                exercise.grade_in(additions, inputs, |config| World::from_config_by_chance(config, seed_offset)).ok()?;
             grade.is_solved(exercise).then_some(grade)
         };
-        solves(&inputs).filter(|_| solves(&[]).is_none())
+        grade_if_solved(&inputs).filter(|_| grade_if_solved(&[]).is_none())
     })
 }
 
@@ -211,14 +214,14 @@ struct Content {
     inputs: Vec<Step>,
 }
 
-/// `None` when the check does not match.
+/// Decodes the content part of a code. Returns `None` if it is malformed or the checksum does not match.
 fn unpack(name: &str, content: &str) -> Option<Content> {
     if content.len() > CODE_LIMIT {
         return None;
     }
     let bytes = URL_SAFE_NO_PAD.decode(content).ok()?;
-    let (body, sum) = bytes.split_last_chunk::<4>()?;
-    if *sum != checksum(name, body) {
+    let (body, stored_checksum) = bytes.split_last_chunk::<4>()?;
+    if *stored_checksum != checksum(name, body) {
         return None;
     }
     let (fingerprint, packed) = body.split_first_chunk::<4>()?;
@@ -233,7 +236,6 @@ pub(super) fn checksum(name: &str, body: &[u8]) -> [u8; 4] {
     low_bytes(xxh64(body, xxh64(name.as_bytes(), 0)))
 }
 
-/// The low four bytes.
 fn low_bytes(hash: u64) -> [u8; 4] {
     (hash as u32).to_le_bytes()
 }
@@ -248,15 +250,15 @@ mod tests {
 
     const RELEASED: &str = include_str!("../../../../tests/released/1/codes.txt");
 
-    /// Does something in a program whose runs are all others than those of this one.
-    fn in_another_program<T>(what: impl FnOnce() -> T) -> T {
+    /// Calls `action` with perturbed seeds, to imitate a version of the program in which every run differs.
+    /*>>with_perturbed_seeds*/ fn in_another_program<T>(action: impl FnOnce() -> T) -> T {
         SEED_PERTURBATION.set(4_711);
-        let result = what();
+        let result = action();
         SEED_PERTURBATION.set(0);
         result
     }
 
-    /// A forged code.
+    /// Returns a code with a valid checksum and an invented fingerprint.
     fn forged(key: &str, inputs: &str) -> String {
         let mut content = vec![1, 2, 3, 4];
         content.extend(compress_to_vec(inputs.as_bytes(), 9));
@@ -265,35 +267,35 @@ mod tests {
     }
 
     #[test]
-    fn codes_outlive_a_change_of_every_run() {
-        // The first eight are of one exercise each.
+    fn codes_stay_valid_when_all_runs_change() {
+        // The first eight codes are each for a different exercise.
         for code in RELEASED.lines().take(8) {
             let before = verify(code).unwrap_or_else(|refused| panic!("{code}: {refused}"));
             let after = in_another_program(|| verify(code)).unwrap_or_else(|refused| panic!("{code}: {refused}"));
             assert_eq!(before.inputs, after.inputs);
-            let other = before.grade.fingerprint != after.grade.fingerprint;
-            assert_eq!(other, after.replayed != Replayed::Same, "{code}: {:?}", after.replayed);
+            let run_differs = before.grade.fingerprint != after.grade.fingerprint;
+            assert_eq!(run_differs, after.replayed != Replayed::Same, "{code}: {:?}", after.replayed);
         }
     }
 
     #[test]
-    fn links_outlive_a_change_of_every_run() {
+    fn links_still_open_when_all_runs_change() {
         let scenario = crate::builtin::scenario("leader-crash").unwrap();
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(9_000_000));
         let link = Link::of(&session).encode();
-        let (same, departure) = decode(&link).unwrap().open().unwrap();
-        assert_eq!(same.fingerprint(), session.fingerprint());
-        assert_eq!(departure, None);
-        let (other, departure) = in_another_program(|| decode(&link).unwrap().open()).unwrap();
-        let departure = departure.expect("it says that it is another run");
-        assert_eq!(other.now(), session.now());
-        assert!(other.fingerprint() != session.fingerprint(), "{departure}");
-        assert!(departure.by.is_some(), "{departure}");
+        let (reopened, divergence) = decode(&link).unwrap().open().unwrap();
+        assert_eq!(reopened.fingerprint(), session.fingerprint());
+        assert_eq!(divergence, None);
+        let (perturbed, divergence) = in_another_program(|| decode(&link).unwrap().open()).unwrap();
+        let divergence = divergence.expect("it says that it is another run");
+        assert_eq!(perturbed.now(), session.now());
+        assert!(perturbed.fingerprint() != session.fingerprint(), "{divergence}");
+        assert!(divergence.by.is_some(), "{divergence}");
     }
 
     #[test]
-    fn a_code_that_solves_no_run_is_refused_whatever_it_says_of_the_program() {
+    fn forged_code_that_solves_no_run_is_refused() {
         for (key, inputs) in [
             ("partition", "[]"),
             ("partition", r#"[{"at": "4s", "isolate": "n1"}]"#),

@@ -1,6 +1,6 @@
-//! A code exercise: a role to write a script for, a script to begin with, and tests.
+//! Code exercises, in which a student writes a policy as a script. Each has a role (the kind of policy), a starter script and tests.
 //!
-//! A test bounds a metric, by numbers or by factors on its value under a reference policy. It passes when it holds with every seed.
+//! A test bounds a metric, either absolutely or relative to its value under a reference policy. It passes if the bounds hold with every seed.
 
 use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, Judged};
@@ -9,15 +9,15 @@ use serde_json::Value;
 use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::{Bounds, Note, RunConfig, Scenario};
 
-/// The seeds of an exercise that does not say how many, and the most.
+/// The number of seeds for an exercise that does not specify one.
 const DEFAULT_SEEDS: u32 = 5;
 const SEEDS_MAX: u32 = 20;
-/// The reference that means the scenario's own policy.
+/// The value of a test's `reference` that selects the scenario's own policy.
 const AS_IS: &str = "as-is";
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
-        /// Every built-in code exercise, in the order of the lessons: its key, which is `write-` and its lesson's, and its text.
+        /// The key and YAML source of every built-in code exercise, in the order of the lessons. A key is `write-` followed by the lesson's key.
         pub const CODE_EXERCISES: &[(&str, &str)] =
             &[$((concat!("write-", $key), switchyard_base::static_text!("learn/exercises/", "write-", $key, ".yaml"))),+];
     };
@@ -40,27 +40,27 @@ table! {
 #[derive(Clone, Debug)]
 pub struct Coding {
     role: Role,
-    start: String,
-    seeds: u32,
+    /*>>starter_script*/ start: String,
+    /*>>seed_count*/ seeds: u32,
     pub(super) tests: Vec<Test>,
     /// Invariant: not empty; the first is the exercise's scenario.
     variants: Vec<Variant>,
 }
 
-/// One form of the scenario.
+/// One variant of the exercise's scenario.
 #[derive(Clone, Debug)]
 pub(super) struct Variant {
-    /// Under its own policy.
+    /// The configuration with the scenario's own policy.
     pub baseline: RunConfig,
-    /// For each test that has a reference, under that policy.
+    /// The configuration with each test's reference policy, or `None` for a test without one.
     pub references: Vec<Option<RunConfig>>,
 }
 
 impl Coding {
     /// Checks the rules of a file that asks for a script in `role`. Nothing is run or compiled.
     pub(super) fn new(role: Role, file: &ExerciseFile, config: &RunConfig) -> Result<Self, String> {
-        let has_others = file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
-        if has_others || file.tests.is_empty() || file.start.trim().is_empty() {
+        let has_non_coding_fields = file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
+        if has_non_coding_fields || file.tests.is_empty() || file.start.trim().is_empty() {
             return Err("a code exercise has write, start and tests, and no goals, choices or inputs".to_owned());
         }
         if file.seeds > SEEDS_MAX {
@@ -73,11 +73,11 @@ impl Coding {
         if file.tests.iter().all(|test| test.guard) {
             return Err("a code exercise has a test that is no guard".to_owned());
         }
-        let variant = |sets: &[String]| {
-            let sets = sets.iter().map(|set| set.split_once('=')).collect::<Option<Vec<_>>>();
-            let baseline = match sets.ok_or("an exercise ends, and replaces values by path=value")? {
-                sets if sets.is_empty() => config.clone(),
-                sets => config.clone().changed(&sets).map_err(|error| error.to_string())?,
+        let variant = |overrides: &[String]| {
+            let overrides = overrides.iter().map(|assignment| assignment.split_once('=')).collect::<Option<Vec<_>>>();
+            let baseline = match overrides.ok_or("an exercise ends, and replaces values by path=value")? {
+                overrides if overrides.is_empty() => config.clone(),
+                overrides => config.clone().changed(&overrides).map_err(|error| error.to_string())?,
             };
             let references = file.tests.iter().map(|test| check(test, role, &baseline)).collect::<Result<_, _>>()?;
             Ok(Variant { baseline, references })
@@ -96,32 +96,32 @@ impl Coding {
             [(seed.wrapping_sub(self.variants[0].baseline.scenario.seed) % self.variants.len() as u64) as usize]
     }
 
-    /// What the script decides.
+    /// Returns the kind of policy that the script implements.
     pub fn role(&self) -> Role {
         self.role
     }
 
-    /// The script that a student begins with.
+    /// Returns the starter script that a student begins with.
     pub fn start(&self) -> Script {
         Script::new(&self.start)
     }
 
-    /// The seeds that a student sees: the scenario's own, and those after it.
+    /// Returns the seeds that a student sees: consecutive numbers starting at the scenario's seed.
     pub fn seeds(&self) -> Vec<u64> {
         self.seeds_from(self.variants[0].baseline.scenario.seed)
     }
 
-    /// As many seeds, from another first one.
+    /// Returns the exercise's number of consecutive seeds, starting at `first`.
     pub fn seeds_from(&self, first: u64) -> Vec<u64> {
-        (0..self.seeds).map(|place| first.wrapping_add(place.into())).collect()
+        (0..self.seeds).map(|offset| first.wrapping_add(offset.into())).collect()
     }
 
-    /// The run of a script with one seed.
+    /// Returns the scenario that runs `script` with `seed`.
     pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
         Scenario { seed, ..self.variant(seed).baseline.scenario.clone() }.scripted(self.role, script.clone())
     }
 
-    /// The same with all keys.
+    /// Returns the configuration that runs `script` with `seed`, including the scenario keys added after 0.1.0.
     pub fn config(&self, script: &Script, seed: u64) -> RunConfig {
         self.variant(seed).baseline.with_scenario(self.scenario(script, seed))
     }
@@ -137,21 +137,20 @@ impl Coding {
         notes
     }
 
-    /// Scripts that have no idea in them: the start, and rules that look at nothing or only at the clock. A test of an exercise
-    /// should be missed by each.
+    /// Returns the starter script and other trivial scripts, which use no information or only the clock. Each should fail at least one of the exercise's tests.
     pub fn trivial_scripts(&self) -> Vec<Script> {
-        let (head, bodies): (_, &[_]) = match self.role {
+        let (signature, bodies): (_, &[_]) = match self.role {
             Role::Queue => ("key(task, now)", &["0", "-task.turn"]),
             Role::Balance => ("pick(task, nodes)", &["nodes[0]", "nodes[random(nodes.len())]"]),
             Role::Place => ("score(task, node)", &["0", "random()"]),
             Role::Retry => ("delay(attempt)", &["()", "1"]),
             _ => ("replicas(metrics)", &["metrics.replicas", "1000", "if metrics.now < 60 { 1000 } else { 1 }"]),
         };
-        let others = bodies.iter().map(|body| Script::new(&format!("fn {head} {{ {body} }}")));
-        [self.start()].into_iter().chain(others).collect()
+        let trivial = bodies.iter().map(|body| Script::new(&format!("fn {signature} {{ {body} }}")));
+        [self.start()].into_iter().chain(trivial).collect()
     }
 
-    /// The result of each test. For many scripts, one [`Judge`] saves the runs of the references.
+    /// Returns the result of each test for `script`. To grade many scripts, reuse one [`Judge`], which caches the reference runs.
     pub fn judge(&self, script: &Script, seeds: &[u64]) -> Vec<Judged> {
         Judge::new(self, seeds).judge(script)
     }
@@ -169,9 +168,9 @@ fn check(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig
         let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
         Scenario { expect, ..config.scenario.clone() }.check().map_err(|problem| problem.message)?;
     }
-    let under = |policy: &Value| match policy.as_str() {
+    let with_policy = |policy: &Value| match policy.as_str() {
         Some(AS_IS) => Ok(config.clone()),
         _ => config.clone().changed(&[(&format!("policies.{}", role.key()), &policy.to_string())]),
     };
-    reference.as_ref().map(under).transpose().map_err(|error| error.to_string())
+    reference.as_ref().map(with_policy).transpose().map_err(|error| error.to_string())
 }

@@ -1,4 +1,4 @@
-//! The file of an exercise, ours or a teacher's: its rules and its words, as they are written.
+//! The file format of exercises, built-in or written by a teacher: the rules and the texts shown to the student.
 
 use super::Exercise;
 use serde::{Deserialize, Serialize};
@@ -10,7 +10,7 @@ use switchyard_scenario::is_default;
 use switchyard_scenario::{Additions, RunConfig, Scenario, from_text};
 use switchyard_trace::predicate::Predicate;
 
-/// The inputs that an exercise may allow: those that the page has a control for.
+/// The inputs that an exercise may allow, which are those that the web page has a control for.
 pub const INPUTS: [&str; 12] = [
     "crash",
     "restart",
@@ -26,65 +26,64 @@ pub const INPUTS: [&str; 12] = [
     "set_place",
 ];
 
-/// An exercise as it is written.
+/// The contents of an exercise file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ExerciseFile {
-    /// Counts the releases of a built-in exercise, from 1.
+    /// The released version of a built-in exercise, starting at 1.
     #[serde(skip_serializing_if = "is_default")]
     pub version: Option<u32>,
-    /// What runs.
+    /// The title, which describes the simulated system.
     #[serde(skip_serializing_if = "is_default")]
     pub title: Words,
-    /// What is to be done, or the question of a prediction.
+    /// The task description, or the question of a prediction (a multiple-choice question about the run).
     pub task: Words,
-    /// Shown one at a time.
+    /// Hints, which are revealed one at a time.
     #[serde(skip_serializing_if = "is_default")]
     pub hints: Vec<Words>,
     /// The key of a built-in scenario, or a whole scenario.
     pub scenario: Value,
-    /// What of it is replaced: `path=value`.
+    /// Overrides of the scenario's values, each as `path=value`.
     #[serde(skip_serializing_if = "is_default")]
     pub set: Vec<String>,
-    /// The moment at which it opens.
+    /// The simulated time at which the exercise opens.
     #[serde(skip_serializing_if = "is_default")]
     pub at: Time,
-    /// What may be done: some of [`INPUTS`].
+    /// The allowed inputs, a subset of [`INPUTS`].
     #[serde(skip_serializing_if = "is_default")]
     pub may: Vec<String>,
-    /// How often, at most.
+    /// The maximum number of inputs.
     #[serde(skip_serializing_if = "is_default")]
     pub inputs_max: usize,
-    /// What must become true, one after the other.
+    /// Goals that must become true in this order.
     #[serde(skip_serializing_if = "is_default")]
     pub reach: Vec<Goal>,
-    /// What must never be true.
+    /// Conditions that must never be true.
     #[serde(skip_serializing_if = "is_default")]
     pub never: Vec<Goal>,
-    /// What must be true in the end.
+    /// Goals that must be true at the end of the run.
     #[serde(skip_serializing_if = "is_default")]
     pub end: Vec<Goal>,
-    /// The answers of a prediction, in place of goals. The right one is the first that becomes true after `at`.
+    /// The possible answers of a prediction, which has no goals. The correct one is the first to become true after `at`.
     #[serde(skip_serializing_if = "is_default")]
     pub choices: Vec<Goal>,
-    /// What the script of a code exercise decides. Such an exercise has tests in place of inputs and goals.
+    /// The kind of policy that the student writes in a code exercise. Such an exercise has tests instead of inputs and goals.
     #[serde(skip_serializing_if = "is_default")]
     pub write: Option<Role>,
-    /// The source that a student begins with.
+    /// The source of the starter script.
     #[serde(skip_serializing_if = "is_default")]
     pub start: String,
-    /// With how many seeds a script is run; 0 means 5.
+    /// The number of seeds that a script is run with; 0 means 5.
     #[serde(skip_serializing_if = "is_default")]
     pub seeds: u32,
-    /// Further forms of a code exercise's scenario, each by its `path=value`. Seeds go round the scenario and these, so that a
-    /// script cannot rely on what differs.
+    /// Variants of a code exercise's scenario, each a list of `path=value` overrides. Successive seeds cycle through the scenario and its variants, so that a script cannot rely on the values that differ.
     #[serde(skip_serializing_if = "is_default")]
     pub variants: Vec<Vec<String>>,
-    /// The seeds among which a student's id chooses. The exercise has to be solvable with each.
+    /// The seeds from which a student's ID selects one. The exercise must be solvable with each.
     #[serde(skip_serializing_if = "is_default")]
     pub student_seeds: Vec<u64>,
-    /// What must hold with every seed.
+    /// The tests that a script must pass with every seed.
     #[serde(skip_serializing_if = "is_default")]
     pub tests: Vec<Test>,
 }
@@ -94,33 +93,33 @@ pub struct ExerciseFile {
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Test {
-    /// A metric, as `expect` names it, or `turns.longest_wait`.
+    /// The name of a metric, as in a scenario's `expect` section, or `turns.longest_wait`.
     pub metric: String,
-    /// Its lower bound.
+    /// The metric's lower bound.
     #[serde(skip_serializing_if = "is_default")]
     pub min: Option<f64>,
-    /// Its upper bound.
+    /// The metric's upper bound.
     #[serde(skip_serializing_if = "is_default")]
     pub max: Option<f64>,
-    /// A policy, or `as-is` for the scenario's own. The bounds are then factors on its value with the same seed.
+    /// A reference policy, or `as-is` for the scenario's own. If set, the bounds are multiplied by the metric's value under that policy with the same seed.
     #[serde(skip_serializing_if = "is_default")]
     pub reference: Option<Value>,
-    /// True for a test that only keeps a solution from going too far. It earns its point when a test that is no guard passes.
+    /// Whether the test only guards against a solution that overshoots. A guard earns its point only if a test that is not a guard also passes.
     #[serde(skip_serializing_if = "is_default")]
     pub guard: bool,
-    /// The words that the student reads.
+    /// The description shown to the student.
     #[serde(skip_serializing_if = "is_default")]
     pub say: Words,
 }
 
 impl Test {
-    /// Its words in the language with this tag; the metric where it has none.
-    pub fn said(&self, tag: &str) -> &str {
-        self.say.translate_or(tag, &self.metric)
+    /// Returns the test's description for the tag `language`, or the metric's name if there is no description.
+    /*>>description*/ pub fn said(&self, language: &str) -> &str {
+        self.say.translate_or(language, &self.metric)
     }
 }
 
-/// A text: one for all readers, or `{en: …, zh: …}`.
+/// A localised text: either one string for all languages, or `{en: …, zh: …}`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Value", into = "Value")]
 pub struct Words {
@@ -129,13 +128,13 @@ pub struct Words {
 }
 
 impl Words {
-    fn translate_or<'a>(&'a self, tag: &str, fallback: &'a str) -> &'a str {
-        Some(self.say(tag)).filter(|words| !words.is_empty()).unwrap_or(fallback)
+    fn translate_or<'a>(&'a self, language: &str, fallback: &'a str) -> &'a str {
+        Some(self.say(language)).filter(|text| !text.is_empty()).unwrap_or(fallback)
     }
 
-    /// In the language with this tag, or else in the other.
-    pub fn say(&self, tag: &str) -> &str {
-        let is_chinese = self.english.is_empty() || tag.starts_with("zh") && !self.chinese.is_empty();
+    /// Returns the text for the tag `language`, falling back to the other language if it is missing.
+    /*>>translate*/ pub fn say(&self, language: &str) -> &str {
+        let is_chinese = self.english.is_empty() || language.starts_with("zh") && !self.chinese.is_empty();
         if is_chinese { &self.chinese } else { &self.english }
     }
 }
@@ -153,8 +152,8 @@ impl TryFrom<Value> for Words {
         let text = |key| value[key].as_str().unwrap_or_default().to_owned();
         match &value {
             Value::String(text) => Ok(text.as_str().into()),
-            Value::Object(each)
-                if each.iter().all(|(tag, text)| ["en", "zh"].contains(&&**tag) && text.is_string()) =>
+            Value::Object(translations)
+                if translations.iter().all(|(language, text)| ["en", "zh"].contains(&&**language) && text.is_string()) =>
             {
                 Ok(Self { english: text("en"), chinese: text("zh") })
             }
@@ -169,27 +168,27 @@ impl From<Words> for Value {
     }
 }
 
-/// A sentence about the run, alone or as `{when: …, say: …}` with the words that the student reads.
+/// A predicate about the run, written alone or as `{when: …, say: …}` with a description for the student.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Value")]
 #[non_exhaustive]
 pub struct Goal {
-    /// The sentence.
+    /// The source text of the predicate.
     pub when: String,
-    /// Its words.
+    /// The description shown to the student.
     #[serde(skip_serializing_if = "is_default")]
     pub say: Words,
 }
 
 impl Goal {
-    /// A sentence with its words, which may be empty.
-    pub fn new(when: &str, say: &str) -> Self {
-        Self { when: when.to_owned(), say: say.into() }
+    /// Creates a goal from a predicate's source text and a description, which may be empty.
+    pub fn new(predicate: &str, description: &str) -> Self {
+        Self { when: predicate.to_owned(), say: description.into() }
     }
 
-    /// Its words in the language with this tag; the sentence where it has none.
-    pub fn said(&self, tag: &str) -> &str {
-        self.say.translate_or(tag, &self.when)
+    /// Returns the goal's description for the tag `language`, or the predicate's text if there is no description.
+    /*>>description*/ pub fn said(&self, language: &str) -> &str {
+        self.say.translate_or(language, &self.when)
     }
 }
 
@@ -197,8 +196,8 @@ impl TryFrom<Value> for Goal {
     type Error = &'static str;
 
     fn try_from(value: Value) -> Result<Self, Self::Error> {
-        let is_known = value.as_object().is_none_or(|fields| fields.keys().all(|key| key == "when" || key == "say"));
-        let when = value.as_str().or(value["when"].as_str()).filter(|_| is_known);
+        let has_valid_keys = value.as_object().is_none_or(|fields| fields.keys().all(|key| key == "when" || key == "say"));
+        let when = value.as_str().or(value["when"].as_str()).filter(|_| has_valid_keys);
         let when = when.ok_or("expected a sentence, or one under when with its words under say")?.to_owned();
         Ok(Self { when, say: value.get("say").cloned().map_or(Ok(Words::default()), Words::try_from)? })
     }
@@ -208,39 +207,39 @@ impl ExerciseFile {
     /// Reads YAML or JSON.
     ///
     /// # Errors
-    /// What is wrong with it, with its line.
+    /// Returns an error if `text` cannot be parsed as an exercise file. The message includes the line.
     pub fn parse(text: &str) -> Result<Self, String> {
         from_text(text).map_err(|error| error.to_string())
     }
 
-    /// The goals in the order in which they are shown and graded.
+    /// Returns the goals in the order in which they are shown and graded.
     pub fn goals(&self) -> impl Iterator<Item = &Goal> {
         self.reach.iter().chain(&self.never).chain(&self.end)
     }
 
-    /// Its rules, with the texts of the scenarios that keys name.
+    /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the file may refer to.
     pub(super) fn to_exercise(&self, key: &'static str, scenarios: &[(&str, &str)]) -> Result<Exercise, String> {
         let (exercise, additions) = self.to_rules(key, scenarios)?;
         additions.is_empty().then_some(exercise).ok_or_else(|| "this scenario needs an Assignment".to_owned())
     }
 
-    /// The same with the later keys of its scenario.
+    /// Builds the exercise's rules like `to_exercise`, and also returns the scenario keys added after 0.1.0.
     pub(super) fn to_rules(
         &self,
         key: &'static str,
         scenarios: &[(&str, &str)],
     ) -> Result<(Exercise, Additions), String> {
         let text = match self.scenario.as_str() {
-            Some(name) => match scenarios.iter().find(|(known, _)| *known == name) {
+            Some(name) => match scenarios.iter().find(|(entry_name, _)| *entry_name == name) {
                 Some((_, text)) => (*text).to_owned(),
                 None => return Err(format!("there is no built-in scenario {:?}", hint::short(name))),
             },
             None => self.scenario.to_string(),
         };
-        let sets: Vec<_> = self.set.iter().filter_map(|set| set.split_once('=')).collect();
+        let overrides: Vec<_> = self.set.iter().filter_map(|set| set.split_once('=')).collect();
         let RunConfig { scenario, additions, .. } =
-            RunConfig::parse_with(&text, &sets).map_err(|error| error.to_string())?;
-        if scenario.until.is_none() || sets.len() < self.set.len() {
+            RunConfig::parse_with(&text, &overrides).map_err(|error| error.to_string())?;
+        if scenario.until.is_none() || overrides.len() < self.set.len() {
             return Err("an exercise ends, and replaces values by path=value".to_owned());
         }
         let [reach, never, end] = [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
@@ -251,11 +250,11 @@ impl ExerciseFile {
     }
 }
 
-/// The sentences of goals, checked against the names of a scenario.
+/// Parses the predicates of `goals` and checks that the names in them exist in `scenario`.
 pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
-    let sentence = |Goal { when: text, .. }: &Goal| {
-        let read = Predicate::parse(text).and_then(|read| read.check(&scenario.names()).map(|()| read));
-        read.map_err(|mistake| format!("{text:?}: {mistake}"))
+    let parse_goal = |Goal { when: text, .. }: &Goal| {
+        let predicate = Predicate::parse(text).and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
+        predicate.map_err(|error| format!("{text:?}: {error}"))
     };
-    goals.iter().map(sentence).collect()
+    goals.iter().map(parse_goal).collect()
 }

@@ -1,4 +1,4 @@
-//! The judge of a code exercise: it runs a script with each seed, and holds the metrics against the tests' bounds.
+//! The grader for code exercises. Runs a script with each seed and compares the metrics with the tests' bounds.
 //!
 //! A script fails every test when it stops a run, takes too many steps, or leaves tasks undone. The last rule is needed because
 //! times are measured over completed tasks: a script that ran only the first task would have no waiting time at all.
@@ -11,10 +11,10 @@ use switchyard_scenario::{Bounds, RunConfig, Scenario};
 use switchyard_world::expect::{self, Claim};
 use switchyard_world::world::World;
 
-/// The most steps of one run. The operations of a script count as steps.
+/// The maximum number of steps in one run. The operations of a script count as steps.
 const STEPS_MAX: u64 = 1_000_000;
-/// A script must complete this many percent of the tasks that the scenario's own policy completes.
-const DONE_MIN: f64 = 90.0;
+/// The minimum number of tasks that a script must complete, in percent of those that the scenario's own policy completes.
+/*>>COMPLETED_PERCENT_MIN*/ const DONE_MIN: f64 = 90.0;
 
 /// The result of one test, with the seed that came closest to a bound or went furthest beyond it.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,43 +24,43 @@ pub struct Judged {
     pub passed: bool,
     /// The worst seed.
     pub seed: u64,
-    /// The metric with that seed; `None` when the run has none.
+    /// The metric's value with the worst seed, or `None` if the run has no such value.
     pub value: Option<f64>,
-    /// The lower bound with that seed, in the metric's unit.
+    /// The lower bound with the worst seed, in the metric's unit.
     pub min: Option<f64>,
-    /// The upper bound with that seed, in the metric's unit.
+    /// The upper bound with the worst seed, in the metric's unit.
     pub max: Option<f64>,
-    /// Why the run does not count.
+    /// The error that invalidated the run, if any.
     pub fault: Option<Fault>,
 }
 
 impl Judged {
-    /// The value and its bounds as an expectation about `metric`, which prints them with their label and unit.
+    /// Converts the value and its bounds to an expectation about `metric`, which displays them with a label and unit.
     pub fn claim(&self, metric: &str) -> Claim {
         Claim { name: metric.to_owned(), bounds: Bounds { min: self.min, max: self.max }, value: self.value }
     }
 
-    /// The distance to the nearer bound: negative beyond it.
+    /// Returns the distance from the value to the nearer bound, which is negative if the value is out of bounds.
     fn slack(&self) -> f64 {
         let Some(value) = self.value else { return f64::NEG_INFINITY };
         self.min.map_or(f64::INFINITY, |min| value - min).min(self.max.map_or(f64::INFINITY, |max| max - value))
     }
 }
 
-/// The tests of an exercise with their bounds for some seeds.
+/// A grader that holds an exercise's tests and their bounds for a set of seeds.
 #[derive(Clone, Debug)]
 pub struct Judge {
     coding: Coding,
     trials: Vec<Trial>,
 }
 
-/// What is asked of a script with one seed.
+/// The requirements that a script must meet with one seed.
 #[derive(Clone, Debug)]
 struct Trial {
     seed: u64,
-    /// The tasks that the scenario's own policy completes.
-    done: f64,
-    /// For each test; `None` when the run of its reference has no such metric.
+    /// The number of tasks that the scenario's own policy completes.
+    /*>>baseline_completed*/ done: f64,
+    /// The bounds of each test, or `None` if the test's reference run lacks the metric.
     bounds: Vec<Option<Bounds>>,
 }
 
@@ -76,7 +76,7 @@ impl Run {
     }
 }
 
-/// What a run ended with.
+/// The results of a finished run.
 struct Measurement {
     done: f64,
     /// The metric of each test.
@@ -84,18 +84,18 @@ struct Measurement {
 }
 
 impl Judge {
-    /// Runs the references with these seeds; with the exercise's own when none is given.
+    /// Creates a judge by running the reference policies with `seeds`, or with the exercise's seeds if `seeds` is empty.
     pub fn new(coding: &Coding, seeds: &[u64]) -> Self {
         let seeds = if seeds.is_empty() { coding.seeds() } else { seeds.to_vec() };
         Self { coding: coding.clone(), trials: seeds.into_iter().map(|seed| Trial::new(coding, seed)).collect() }
     }
 
-    /// The first test whose reference gives no value with some seed, by its place: no script can pass it.
+    /// Returns the index of the first test whose reference policy yields no value with some seed. No script can pass that test.
     pub fn unbounded(&self) -> Option<usize> {
         self.trials.iter().find_map(|trial| trial.bounds.iter().position(Option::is_none))
     }
 
-    /// The result of each test.
+    /// Returns the result of each test for `script`.
     pub fn judge(&self, script: &Script) -> Vec<Judged> {
         let mut judging = Judging::new(script.clone());
         loop {
@@ -105,20 +105,20 @@ impl Judge {
         }
     }
 
-    /// Goes on for at most so many steps. It has a result after the last seed, or after the first run that does not count.
+    /// Continues grading for at most `steps` steps. Returns the results after the last seed or the first invalid run, and `None` until then.
     pub fn advance(&self, judging: &mut Judging, steps: u64) -> Option<Vec<Judged>> {
         let Some(trial) = self.trials.get(judging.trial) else { return Some(judging.worst.clone()) };
         let values = match trial.advance(&self.coding, judging, steps).transpose()? {
             Ok(values) => values,
             Err(fault) => {
-                let failed = |place| Judged { fault: Some(fault.clone()), ..trial.judge_value(place, None) };
+                let failed = |test_index| Judged { fault: Some(fault.clone()), ..trial.judge_value(test_index, None) };
                 return Some((0..trial.bounds.len()).map(failed).collect());
             }
         };
-        for (place, value) in values.into_iter().enumerate() {
-            let judged = trial.judge_value(place, value);
-            match judging.worst.get_mut(place) {
-                Some(known) if judged.slack() < known.slack() => *known = judged,
+        for (test_index, value) in values.into_iter().enumerate() {
+            let judged = trial.judge_value(test_index, value);
+            match judging.worst.get_mut(test_index) {
+                Some(worst) if judged.slack() < worst.slack() => *worst = judged,
                 Some(_) => {}
                 None => judging.worst.push(judged),
             }
@@ -128,17 +128,19 @@ impl Judge {
     }
 }
 
-/// A script part of the way through its tests, so that a page can judge it between frames.
+/// The state of a partly graded script, which lets the web page grade between animation frames.
 pub struct Judging {
     script: Script,
-    /// The place of the seed that runs, and its run once that has begun.
+    /// The index of the current seed.
     trial: usize,
+    /// The run with the current seed, once it has started.
     run: Option<Run>,
+    /// The worst result so far for each test.
     worst: Vec<Judged>,
 }
 
 impl Judging {
-    /// Before the first seed.
+    /// Creates the state for grading `script`, starting with the first seed.
     pub fn new(script: Script) -> Self {
         Self { script, trial: 0, run: None, worst: Vec::new() }
     }
@@ -149,29 +151,29 @@ impl Trial {
         let variant = coding.variant(seed);
         let mut runs = Vec::<(&RunConfig, Option<Measurement>)>::new();
         for config in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
-            if runs.iter().all(|(known, _)| *known != config) {
+            if runs.iter().all(|(run_config, _)| *run_config != config) {
                 let world =
                     World::from_config(&config.with_scenario(Scenario { seed, ..config.scenario.clone() })).ok();
                 runs.push((config, world.and_then(|world| measure(coding, &mut Run::new(world), STEPS_MAX).ok()?)));
             }
         }
-        let measured = |config: &RunConfig| runs.iter().find(|(known, _)| *known == config)?.1.as_ref();
-        let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(|(place, (test, reference))| {
-            let unit = reference.as_ref().map_or(Some(1.0), |config| measured(config)?.values[place])?;
-            Some(Bounds { min: test.min.map(|min| min * unit), max: test.max.map(|max| max * unit) })
+        let measured = |config: &RunConfig| runs.iter().find(|(run_config, _)| *run_config == config)?.1.as_ref();
+        let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(|(test_index, (test, reference))| {
+            let scale = reference.as_ref().map_or(Some(1.0), |config| measured(config)?.values[test_index])?;
+            Some(Bounds { min: test.min.map(|min| min * scale), max: test.max.map(|max| max * scale) })
         });
-        Self { seed, done: measured(&variant.baseline).map_or(0.0, |plain| plain.done), bounds: bounds.collect() }
+        Self { seed, done: measured(&variant.baseline).map_or(0.0, |baseline| baseline.done), bounds: bounds.collect() }
     }
 
-    /// The metric of each test under a script, once its run has ended.
+    /// Runs the script for at most `steps` steps. Returns the metric of each test once the run has ended.
     fn advance(&self, coding: &Coding, judging: &mut Judging, steps: u64) -> Result<Option<Vec<Option<f64>>>, Fault> {
-        let begun = || {
+        let start_run = || {
             script::sliders(coding.role(), &judging.script)?;
             World::from_config(&coding.config(&judging.script, self.seed))
                 .map(Run::new)
                 .map_err(|problem| Fault::new(0, problem.to_string()))
         };
-        let mut run = judging.run.take().map_or_else(begun, Ok)?;
+        let mut run = judging.run.take().map_or_else(start_run, Ok)?;
         let Some(Measurement { done, values }) = measure(coding, &mut run, steps)? else {
             judging.run = Some(run);
             return Ok(None);
@@ -183,15 +185,15 @@ impl Trial {
         Ok(Some(values))
     }
 
-    fn judge_value(&self, place: usize, value: Option<f64>) -> Judged {
-        let Bounds { min, max } = self.bounds[place].unwrap_or(Bounds { min: None, max: None });
-        let value = value.filter(|value| value.is_finite() && self.bounds[place].is_some());
+    fn judge_value(&self, test_index: usize, value: Option<f64>) -> Judged {
+        let Bounds { min, max } = self.bounds[test_index].unwrap_or(Bounds { min: None, max: None });
+        let value = value.filter(|value| value.is_finite() && self.bounds[test_index].is_some());
         let judged = Judged { passed: false, seed: self.seed, value, min, max, fault: None };
         Judged { passed: judged.slack() >= 0.0, ..judged }
     }
 }
 
-/// `None` while the run goes on.
+/// Advances `run` by at most `steps` steps and returns its results, or `None` if it has not ended yet.
 fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurement>, Fault> {
     let Run { world, turn_waits } = run;
     let steps = steps.min(STEPS_MAX - world.steps());
@@ -211,7 +213,7 @@ fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurem
         return Ok(None);
     }
     let view = world.view();
-    // With clients a task is an attempt, and a request is done when it is answered.
+    // In a scenario with clients, each task is one attempt at a request, so count answered requests instead.
     let done = expect::figure(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
     let value = |metric: &str| match metric {
         turn_waits::METRIC => Some(turn_waits.longest(expect::measured(&view, world, "all.response.max")?)),

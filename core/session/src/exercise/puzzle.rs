@@ -1,8 +1,6 @@
-//! Puzzles: the exercises of the laboratory, in which a student makes a few choices and a checker judges the result.
+//! Puzzles: exercises in which a student configures a laboratory experiment with a few choices, and a checker grades the result.
 //!
-//! A puzzle has so few combinations that its solutions are listed here, and a code is verified without the checkers. The site's
-//! build judges every combination, and stops when the list differs. The content of a code is base64url of the choices, a byte
-//! each, and the four bytes that check any code.
+//! A puzzle has so few combinations that its solutions are listed here, so completion codes are verified without the checkers. The website's build grades every combination and fails if this list differs. The content of a code is the base64url encoding of the choices (one byte each) and the four-byte checksum that every code has.
 
 use super::code::{FORMAT, checksum};
 use super::{Grade, Refused};
@@ -10,8 +8,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use switchyard_base::hint::short;
 
-/// Each puzzle's key and solutions, in rising order. A solution has the place of the chosen option for each choice.
-/// Invariant: a released solution stays, since codes carry it.
+/// The key of each puzzle and its solutions in ascending order. A solution holds the index of the selected option for each choice. Invariant: a released solution is never removed, since issued codes contain it.
 const SOLUTIONS: &[(&str, &[&[u8]])] = &[
     ("clocks", &[&[1, 2, 1]]),
     ("quorums", &[&[1, 2]]),
@@ -20,17 +17,17 @@ const SOLUTIONS: &[(&str, &[&[u8]])] = &[
     ("security", &[&[2, 1, 1]]),
 ];
 
-/// The keys of all puzzles, in the order of the lessons.
+/// Returns the keys of all puzzles, in the order of the lessons.
 pub fn keys() -> impl Iterator<Item = &'static str> {
     SOLUTIONS.iter().map(|(key, _)| *key)
 }
 
-/// The solutions of the puzzle with this key, if there is one.
+/// Returns the solutions of the puzzle named `key`, if it exists.
 pub fn solutions(key: &str) -> Option<&'static [&'static [u8]]> {
-    SOLUTIONS.iter().find(|(known, _)| *known == key).map(|(_, solutions)| *solutions)
+    SOLUTIONS.iter().find(|(entry_key, _)| *entry_key == key).map(|(_, solutions)| *solutions)
 }
 
-/// The completion code for choices that solve a puzzle.
+/// Returns the completion code for `choices`, if they solve the puzzle named `key`.
 pub fn code(key: &str, choices: &[u8]) -> Option<String> {
     solutions(key)?.contains(&choices).then(|| encode_code(key, choices))
 }
@@ -39,10 +36,10 @@ fn encode_code(key: &str, choices: &[u8]) -> String {
     format!("{FORMAT}.{key}.{}", URL_SAFE_NO_PAD.encode([choices, &checksum(key, choices)].concat()))
 }
 
-/// The key of the puzzle that a code solves.
+/// Verifies a completion code and returns the key of the puzzle that it solves.
 ///
 /// # Errors
-/// Why it is no proof; the code of any other exercise is [`Refused::Unknown`].
+/// Returns an error if the code does not prove a solution. A code for an exercise that is not a puzzle gives [`Refused::Unknown`].
 pub fn verify(text: &str) -> Result<&'static str, Refused> {
     let mut parts = text.trim().splitn(3, '.');
     let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next()) else {
@@ -51,7 +48,7 @@ pub fn verify(text: &str) -> Result<&'static str, Refused> {
     let &(key, solutions) =
         SOLUTIONS.iter().find(|(key, _)| *key == name).ok_or_else(|| Refused::Unknown(short(name)))?;
     let bytes = URL_SAFE_NO_PAD.decode(content).unwrap_or_default();
-    let checked = bytes.split_last_chunk::<4>().filter(|(choices, sum)| **sum == checksum(key, choices));
+    let checked = bytes.split_last_chunk::<4>().filter(|(choices, stored_checksum)| **stored_checksum == checksum(key, choices));
     if solutions.contains(&checked.ok_or(Refused::Changed)?.0) {
         Ok(key)
     } else {
@@ -64,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_unchanged_code_of_a_solution_holds() {
+    fn verify_accepts_only_the_unaltered_code_of_a_solution() {
         let solved = code("clocks", &[1, 2, 1]).unwrap();
         assert_eq!(verify(&solved), Ok("clocks"));
         assert_eq!(verify(&solved.replace("clocks", "commit")), Err(Refused::Changed));

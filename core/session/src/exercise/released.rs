@@ -1,19 +1,16 @@
-//! Exercises as they were released: a code is checked against the version that it was given for.
+//! The released versions of the exercises. A completion code is checked against the version that it was issued for.
 //!
-//! An exercise or the built-in scenario that it names may be improved. Then its file in `static/learn/exercises/` gets the
-//! next `version`, and its codes name that version. The files of each released version stay in `released/` there, and are
-//! changed for one reason alone: a corrected figure under which solutions that were handed in would miss a bound takes the
-//! bound along.
+//! If an exercise or its built-in scenario is improved, its file in `static/learn/exercises/` gets the next `version`, and new codes name that version. The files of each released version stay in the `released/` subfolder. They change for only one reason: if a correction to a metric would make submitted solutions miss a bound, the bound is adjusted to match.
 
 use super::{EXERCISES, Exercise, ExerciseFile};
 use crate::builtin;
 
-/// An exercise of a release: its key, its version, its text, and the key and text of its scenario if it names one.
+/// A released exercise: its key, version and YAML source, and the key and source of the built-in scenario that it uses, if any.
 type Released = (&'static str, u32, &'static str, &'static [(&'static str, &'static str)]);
 
 macro_rules! released {
     ($($version:literal $key:literal $($scenario:literal)?),+ $(,)?) => {
-        /// Every version of every exercise that codes were given for.
+        /// Every version of every exercise for which completion codes were issued.
         const RELEASED: &[Released] = &[$((
             $key,
             $version,
@@ -57,23 +54,23 @@ released! {
     2 "turns",
 }
 
-/// Every version that was released, with its students' seeds.
+/// Returns every released version of every exercise, with its student seeds.
 pub(super) fn all() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
     RELEASED.iter().map(|(key, _, text, scenarios)| read(key, text, scenarios))
 }
 
-/// The present version of every exercise, likewise.
+/// Returns the current version of every exercise, with its student seeds.
 pub(super) fn current() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
     EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS))
 }
 
-/// This version of an exercise, with its students' seeds; the present one when it was not released yet.
+/// Returns `version` of the exercise `key`, with its student seeds. Also finds a current version that is not yet released.
 pub(super) fn find_version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
-    if let Some((key, _, text, scenarios)) = RELEASED.iter().find(|(known, of, ..)| (*known, *of) == (key, version)) {
+    if let Some((key, _, text, scenarios)) = RELEASED.iter().find(|(entry_key, entry_version, ..)| (*entry_key, *entry_version) == (key, version)) {
         return Some(read(key, text, scenarios));
     }
-    let (key, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
-    Some(read(key, text, builtin::SCENARIOS)).filter(|(present, _)| present.version == version)
+    let (key, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
+    Some(read(key, text, builtin::SCENARIOS)).filter(|(latest, _)| latest.version == version)
 }
 
 fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> (Exercise, Vec<u64>) {
@@ -87,7 +84,7 @@ mod tests {
     use crate::exercise::exercise;
     use switchyard_scenario::Scenario;
 
-    /// What decides whether inputs solve it. What its scenario is called does not.
+    /// Formats everything that determines whether inputs solve `exercise`, which excludes the scenario's title and summary.
     fn describe(exercise: &Exercise) -> String {
         let Exercise { may, inputs_max, reach, never, end, .. } = exercise;
         let scenario = Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
@@ -97,17 +94,17 @@ mod tests {
     #[test]
     fn an_exercise_that_differs_from_its_release_has_another_version() {
         for (key, text) in EXERCISES {
-            let present = exercise(key).unwrap();
-            let (released, seeds) = find_version(key, present.version).unwrap();
+            let latest = exercise(key).unwrap();
+            let (released, seeds) = find_version(key, latest.version).unwrap();
             assert_eq!(seeds, ExerciseFile::parse(text).unwrap().student_seeds, "{key}");
             assert_eq!(released.key, *key);
-            assert_eq!(released.version, present.version);
+            assert_eq!(released.version, latest.version);
             assert!(
-                describe(&released) == describe(&present),
+                describe(&released) == describe(&latest),
                 "{key}: the exercise or its scenario is another than version {} as it was released: write `version: {}` \
                  into static/learn/exercises/{key}.yaml",
-                present.version,
-                present.version + 1
+                latest.version,
+                latest.version + 1
             );
         }
         assert!(all().all(|(released, _)| exercise(released.key).is_some()), "a released exercise stays");

@@ -1,7 +1,6 @@
 //! The longest wait for a turn, a metric that only the tests of a code exercise have.
 //!
-//! Response time covers only a task's first turn, and waiting time is a sum. Neither tells round robin from a policy that
-//! starts each task briefly and then leaves it waiting.
+//! Response time covers only a task's first turn on the processor, and waiting time is a sum. Neither distinguishes round robin from a policy that starts each task briefly and then leaves it waiting.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};

@@ -1,19 +1,19 @@
-//! Batch jobs and their queues in a summary.
+//! The section of the text summary on batch jobs and their queues.
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_text::count;
 use switchyard_world::view::{BatchQueueView, BatchStatus, BatchView, View};
 
-/// The most jobs that get a line of their own.
+/// The maximum number of jobs that are listed individually.
 const JOBS_MAX: usize = 32;
 
 pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
-    let Some(all) = view.metrics.batch.as_deref() else { return Ok(()) };
+    let Some(batch) = view.metrics.batch.as_deref() else { return Ok(()) };
     writeln!(out, "{:<20}{:>16}{:>12}{:>12}", "job", "tasks done", "wait", "turnaround")?;
-    for job in all.jobs.iter().take(JOBS_MAX) {
-        let [done, tasks] = job.stages.iter().fold([0; 2], |[done, tasks], it| [done + it.done, tasks + it.tasks]);
-        let end = match (job.status, job.turnaround) {
+    for job in batch.jobs.iter().take(JOBS_MAX) {
+        let [done, tasks] = job.stages.iter().fold([0; 2], |[done, tasks], stage| [done + stage.done, tasks + stage.tasks]);
+        let outcome = match (job.status, job.turnaround) {
             (BatchStatus::Failed, _) => "failed".to_owned(),
             (_, Some(turnaround)) => format_seconds(turnaround),
             (BatchStatus::Expected, _) => "not arrived".to_owned(),
@@ -22,7 +22,7 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
         };
         write!(
             out,
-            "{:<20.19}{:>16}{:>12}{end:>12}",
+            "{:<20.19}{:>16}{:>12}{outcome:>12}",
             job.name,
             format!("{done} of {tasks}"),
             format_seconds(job.wait)
@@ -32,23 +32,23 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
         }
         writeln!(out)?;
     }
-    if all.jobs.len() > JOBS_MAX {
-        writeln!(out, "and {} more; jobs completed: {}", all.jobs.len() - JOBS_MAX, all.done)?;
+    if batch.jobs.len() > JOBS_MAX {
+        writeln!(out, "and {} more; jobs completed: {}", batch.jobs.len() - JOBS_MAX, batch.done)?;
     }
-    if !all.queues.is_empty() {
+    if !batch.queues.is_empty() {
         writeln!(out, "\n{:<20}{:>16}{:>12}{:>24}", "queue", "guaranteed", "in use", "longest starvation")?;
     }
-    for BatchQueueView { name, depth, guaranteed, share, starved } in &all.queues {
+    for BatchQueueView { name, depth, guaranteed, share, starved } in &batch.queues {
         let name = "  ".repeat((*depth).min(4) as usize) + name;
         let [guaranteed, share] = [guaranteed, share].map(|share| format!("{:.1} %", share * 100.0));
         writeln!(out, "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}", format_seconds(*starved))?;
     }
-    let BatchView { preempted, wasted, copies, copies_won, .. } = all;
+    let BatchView { preempted, wasted, copies, copies_won, .. } = batch;
     write!(
         out,
         "\npreempted {preempted}; speculative copies {copies}, won {copies_won}; CPU time wasted {wasted:.0} s"
     )?;
-    if let Some(local) = all.locality {
+    if let Some(local) = batch.locality {
         write!(out, "; {:.0} % data-local", local * 100.0)?;
     }
     writeln!(out, "\n")

@@ -4,11 +4,12 @@ use switchyard_base::clock::{Duration, Time};
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct BusyTime {
-    /// Until `since`.
+    /// The busy time accumulated up to `since`.
     total: Duration,
     since: Time,
-    /// The end of its last I/O.
+    /// The end of the task's latest I/O.
     io_end: Time,
+    /// The number of attempts that are currently running.
     runs: u16,
 }
 
@@ -25,7 +26,7 @@ impl BusyTime {
         *self = Self { total: self.until(at), since: at, io_end: at, runs: self.runs - 1 };
     }
 
-    /// The task does I/O until `io_end`, whether it has run before or begins with it.
+    /// Records that the task does I/O from `at` until `io_end`, whether or not it has run before.
     pub fn block(&mut self, at: Time, io_end: Time) {
         *self = Self { total: self.until(at), since: at, io_end, runs: self.runs };
     }

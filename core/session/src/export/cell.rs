@@ -1,13 +1,13 @@
-//! Text as a cell of CSV.
+//! Escaping of text for CSV cells.
 //!
 //! A spreadsheet evaluates a cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return, in quotes or not, and
 //! names come from other people's files and links (CSV injection). An apostrophe in front makes it text.
 
 use std::borrow::Cow;
 
-/// A name or any other text for a cell: with an apostrophe before it if it would be a formula. A negative number stays one.
+/// Escapes `text` for a CSV cell by prefixing an apostrophe if a spreadsheet would treat it as a formula. Negative numbers are unchanged.
 ///
-/// Such a text that has apostrophes in front already gets one more, so a reader has the original when it takes one away.
+/// A formula that already has leading apostrophes gets one more, so removing one always restores the original.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_session::export; }
@@ -16,7 +16,7 @@ use std::borrow::Cow;
 /// assert_eq!(["=1+1", "-1.5", "P1"].map(text_cell), ["'=1+1", "-1.5", "P1"]);
 /// ```
 pub fn text_cell(text: &str) -> Cow<'_, str> {
-    // Some spreadsheets trim blanks before they look.
+    // Some spreadsheets trim leading spaces before they check for a formula.
     let is_formula = text.trim_start_matches(['\'', ' ']).starts_with(['=', '+', '-', '@', '\t', '\r', '\n']);
     if is_formula && !is_negative_number(text) { format!("'{text}").into() } else { text.into() }
 }

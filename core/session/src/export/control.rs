@@ -1,4 +1,4 @@
-//! The control plane in a summary: its metrics, an injected mistake, a safety violation, and the probe's measurements.
+//! The section of the text summary on the control plane: its metrics, an injected protocol mistake, any safety violation, and the measurements of the probe (a client that sends test writes).
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
@@ -9,17 +9,17 @@ use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlTally, ProbeFigures, Stat, View};
 
 pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
-    let broken = scenario.control.as_ref().and_then(|control| Some((control.entry().name, control.mistake()?)));
-    broken.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "{protocol} runs with a deliberate mistake: {mistake}"))
+    let injected = scenario.control.as_ref().and_then(|control| Some((control.entry().name, control.mistake()?)));
+    injected.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "{protocol} runs with a deliberate mistake: {mistake}"))
 }
 
 pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, progress: &Progress) -> Result {
-    let length = out.len();
+    let initial_len = out.len();
     if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
-        let ControlTally { term, offices, entries, leaderless_us, .. } = view.control_tally;
+        let ControlTally { term, offices: leaderships, entries, leaderless_us, .. } = view.control_tally;
         let protocol = control.entry().name;
         let leaderless = format_seconds(leaderless_us as f64 / 1e6);
-        let leaders = count(offices, "leader");
+        let leaders = count(leaderships, "leader");
         let term = describe_term(control, Term(term));
         let noun = if entries == 1 { "entry" } else { "entries" };
         writeln!(out, "{protocol}: {leaders}, {term}, {leaderless} without a leader, {entries} {noun} committed")?;
@@ -67,7 +67,7 @@ pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, 
             "per command: {messages:.1} messages, {disk_writes:.1} disk writes, {round_trips:.1} round trips"
         )?;
     }
-    if out.len() > length {
+    if out.len() > initial_len {
         out.push('\n');
     }
     Ok(())
@@ -95,12 +95,12 @@ fn describe_times(times: &Stat) -> String {
     format!("mean {mean}, p50 {p50}, p99 {p99}, max {max}")
 }
 
-/// `term 3`, or the ballot, epoch or view of another protocol.
+/// Formats a term as `term 3`, or as the ballot, epoch or view of a protocol other than Raft.
 fn describe_term(control: &ControlPolicy, term: Term) -> String {
     format!("{} {}", term_noun(control), control.numbering().label(term))
 }
 
-/// The name of a safety property in English, as in `safety violated: leader completeness`.
+/// Returns the English name of a safety property, as in `safety violated: leader completeness`.
 pub fn invariant_name(invariant: Invariant) -> &'static str {
     match invariant {
         Invariant::ElectionSafety => "election safety",
@@ -115,13 +115,13 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
     }
 }
 
-/// True when the script or random faults can set a clock to a rate for which the protocol's lease makes no allowance.
+/// Returns whether the script or the random faults can make a clock drift more than the protocol's lease allows.
 pub fn drifts_too_far(scenario: &Scenario) -> bool {
-    let Some(allowed) = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm()) else {
+    let Some(allowed_ppm) = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm()) else {
         return false;
     };
     let names = scenario.names();
-    let drawn = switchyard_world::swarm::steps(scenario, &names.control, &names.workers);
-    let is_beyond = |rate: f64| (rate - 1.0).abs() * 1e6 > f64::from(allowed) + 0.5;
-    scenario.script.iter().chain(&drawn).any(|step| matches!(step.input, Input::Drift { rate, .. } if is_beyond(rate)))
+    let random_faults = switchyard_world::swarm::steps(scenario, &names.control, &names.workers);
+    let exceeds_allowance = |rate: f64| (rate - 1.0).abs() * 1e6 > f64::from(allowed_ppm) + 0.5;
+    scenario.script.iter().chain(&random_faults).any(|step| matches!(step.input, Input::Drift { rate, .. } if exceeds_allowance(rate)))
 }

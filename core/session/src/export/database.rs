@@ -1,7 +1,6 @@
-//! The database of runs and sweeps: its format, and a run as its rows.
+//! The database of runs and sweeps: its schema, and the conversion of a run to rows.
 //!
-//! The file is SQLite's, and nothing here writes it. The command line hands the rows to SQLite while the run goes, and the
-//! page lays them out as pages itself.
+//! The database is an SQLite file, which this module does not write. The command-line program passes the rows to SQLite during the run, and the web page encodes them as SQLite pages itself.
 
 mod batch;
 mod design;
@@ -15,7 +14,7 @@ pub use recorder::{End, Origin, Reached, Recorder};
 
 /// "SwYd", SQLite's `application_id`.
 pub const APPLICATION: i32 = 0x5377_5964;
-/// What leads from each version of the format to the next. The version, SQLite's `user_version`, is the number of steps taken.
+/// The SQL that migrates each version of the format to the next. The version, SQLite's `user_version`, is the number of migrations applied.
 pub const MIGRATIONS: [&str; 1] = [include_str!("database/1.sql")];
-/// The tables of the work that sweeps leave undone. They are no step of the format, so older programs still read the file.
+/// The SQL for the tables that record unfinished work in sweeps. These tables are not a migration, so older programs can still read the file.
 pub const WORK_TABLES: &str = include_str!("database/work.sql");

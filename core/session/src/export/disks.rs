@@ -1,11 +1,11 @@
-//! Corrupted data in a summary.
+//! The section of the text summary on data corruption.
 
 use std::fmt::{Result, Write as _};
 use switchyard_world::view::{DiskFigures, View};
 
 pub(super) fn write_disks(out: &mut String, view: &View) -> Result {
-    let Some(all) = view.metrics.disks else { return Ok(()) };
-    let DiskFigures { corrupted, repaired, truncated, down, discarded_results, wrong_results, .. } = all;
+    let Some(metrics) = view.metrics.disks else { return Ok(()) };
+    let DiskFigures { corrupted, repaired, truncated, down, discarded_results, wrong_results, .. } = metrics;
     writeln!(
         out,
         "disks: {corrupted} corrupted; entries: {repaired} repaired, {truncated} truncated; nodes down: {down}"

@@ -1,12 +1,12 @@
-//! Autoscalers, data and the bill in a summary.
+//! The section of the text summary on autoscalers, sharded data and node costs.
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_world::view::{AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View};
 
 pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
-    let Some(all) = &view.metrics.elastic else { return Ok(()) };
-    for AutoscalerView { name, replicas, peak, changes, reversals, cpu } in &all.autoscalers {
+    let Some(elastic) = &view.metrics.elastic else { return Ok(()) };
+    for AutoscalerView { name, replicas, peak, changes, reversals, cpu } in &elastic.autoscalers {
         writeln!(
             out,
             "autoscaler {name:.20}: replicas {replicas}, peak {peak}; changes {changes}, reversals {reversals}"
@@ -15,13 +15,13 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
             writeln!(out, "  recommended CPU request: {target:.3} (bounds {lower:.3} to {upper:.3})")?;
         }
     }
-    if let Some(PoolFigures { nodes, peak, added, removed, replaced, reclaimed }) = all.pools {
+    if let Some(PoolFigures { nodes, peak, added, removed, replaced, reclaimed }) = elastic.pools {
         writeln!(
             out,
             "pools: nodes {nodes}, peak {peak}; added {added}, removed {removed}, replaced {replaced}, reclaimed {reclaimed}"
         )?;
     }
-    if let Some(data @ DataFigures { moved, pending, aborted, under_replicated, lost, .. }) = all.data {
+    if let Some(data @ DataFigures { moved, pending, aborted, under_replicated, lost, .. }) = elastic.data {
         let percent = data.moved_share * 100.0;
         writeln!(
             out,
@@ -34,11 +34,11 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
         )?;
     }
     writeln!(out, "\n{:<20}{:>12}{:>16}{:>12}", "bill", "node hours", "price per hour", "amount")?;
-    for BillLine { pool, hours, price } in &all.bill.lines {
+    for BillLine { pool, hours, price } in &elastic.bill.lines {
         let name = if pool.is_empty() { "fixed nodes" } else { pool };
         writeln!(out, "{name:<20.19}{hours:>12.4}{price:>16.4}{:>12.2}", hours * price)?;
     }
-    write!(out, "{:<20}{:>12.4}{:>28.2}", "total", all.bill.node_hours, all.bill.total)?;
+    write!(out, "{:<20}{:>12.4}{:>28.2}", "total", elastic.bill.node_hours, elastic.bill.total)?;
     if let Some(p99) = view.metrics.p99() {
         write!(out, "  at a p99 of {}", format_seconds(p99))?;
     }

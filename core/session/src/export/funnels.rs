@@ -1,7 +1,6 @@
-//! Every placement by the kube-scheduler's rules as a funnel, in lines of text: how many nodes each filter left and why,
-//! what each plugin gave those that were left, and which was chosen.
+//! Writes each kube-scheduler placement as a text "funnel": how many nodes passed each filter and why the others failed, how each plugin scored the remaining nodes, and which node was chosen.
 //!
-//! The world forgets decisions that are long past, so it is to be asked every now and then while it runs.
+//! The `World` discards old decisions, so they must be written periodically during the run.
 
 use std::io::{self, Write};
 use switchyard_algorithms::kube::{Outcome, Reason, Rejection};
@@ -11,14 +10,15 @@ use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::view::{FunnelNode, FunnelView};
 use switchyard_world::world::World;
 
-/// The most nodes of one decision that get a line of their own, and the most that are named behind a filter.
+/// The maximum number of scored nodes that are listed for one decision.
 const NODES_MAX: usize = 20;
+/// The maximum number of rejected nodes that are named for one filter.
 const NAMED_MAX: usize = 6;
 
-/// Gathers decisions, and tells each once.
+/// An event sink that collects placement decisions and writes each once.
 #[derive(Default)]
 pub struct Funnels {
-    /// Decisions that may have a funnel and were not told yet.
+    /// Decisions that may have a funnel and have not been written yet.
     unwritten: Vec<Event>,
     written_count: u64,
     evicted_count: u64,
@@ -32,13 +32,13 @@ impl Sink for Funnels {
     }
 }
 
-/// What a decision is about.
+/// The kind of object that a decision places.
 enum DecisionTarget {
     Container,
     Task,
 }
 
-fn of(kind: &EventKind) -> Option<DecisionTarget> {
+/*>>decision_target*/ fn of(kind: &EventKind) -> Option<DecisionTarget> {
     match kind {
         EventKind::ContainerPlaced { .. } | EventKind::ContainerUnplaced { .. } => Some(DecisionTarget::Container),
         EventKind::TaskAssigned { .. } => Some(DecisionTarget::Task),
@@ -47,11 +47,11 @@ fn of(kind: &EventKind) -> Option<DecisionTarget> {
 }
 
 impl Funnels {
-    /// Tells the decisions since it was last asked to. Those of other rules have no funnel.
+    /// Writes the decisions collected since the last call. Decisions by other policies have no funnel and are skipped.
     ///
     /// # Errors
-    /// What `out` says.
-    pub fn tell(&mut self, world: &World, out: &mut impl Write) -> io::Result<()> {
+    /// Returns an error if writing to `out` fails.
+    /*>>write_pending*/ pub fn tell(&mut self, world: &World, out: &mut impl Write) -> io::Result<()> {
         let first = world.funnels().next();
         for event in std::mem::take(&mut self.unwritten) {
             match world.funnel(event.seq) {
@@ -68,10 +68,10 @@ impl Funnels {
         Ok(())
     }
 
-    /// Tells what could not be told.
+    /// Writes a closing note if there were no funnels, or if some were discarded before they could be written.
     ///
     /// # Errors
-    /// What `out` says.
+    /// Returns an error if writing to `out` fails.
     pub fn finish(&self, out: &mut impl Write) -> io::Result<()> {
         match (self.written_count, self.evicted_count) {
             (0, 0) => writeln!(out, "no placement by the kube-scheduler's rules"),
@@ -82,48 +82,48 @@ impl Funnels {
 }
 
 fn write_funnel(world: &World, event: &Event, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
-    let node = |id: NodeId| world.node_name(id);
-    let (what, attempt) = match event.kind {
+    let node_name = |id: NodeId| world.node_name(id);
+    let (subject, attempt) = match event.kind {
         EventKind::ContainerPlaced { container, attempt, .. } => (world.container_name(container), attempt),
         EventKind::ContainerUnplaced { container, .. } => (world.container_name(container), 0),
         EventKind::TaskAssigned { task, attempt, .. } => (Some(world.task_name(task)), attempt),
         _ => (None, 0),
     };
-    let what = what.unwrap_or_default();
-    write!(out, "{} {} {what}", event.at, event.seq)?;
+    let subject = subject.unwrap_or_default();
+    write!(out, "{} {} {subject}", event.at, event.seq)?;
     match (funnel.chosen, &funnel.pending) {
-        (Some(chosen), _) => write!(out, " goes to {}, attempt {attempt}", node(chosen))?,
+        (Some(chosen), _) => write!(out, " goes to {}, attempt {attempt}", node_name(chosen))?,
         (None, Some(pending)) => write!(out, " waits: {pending}")?,
         (None, None) => write!(out, " waits")?,
     }
     writeln!(out)?;
     line(out, "nodes", funnel.looked_at, "")?;
     for stage in funnel.stages.iter().filter(|stage| stage.out > 0) {
-        let out_by = |known: &&FunnelNode| match &known.outcome {
+        let is_rejected_by_stage = |candidate: &&FunnelNode| match &candidate.outcome {
             Outcome::Rejected(reasons) => reasons.first().is_some_and(|first| first.filter == stage.filter),
             _ => false,
         };
-        let mut said: Vec<String> = Vec::new();
-        for known in funnel.nodes.iter().filter(out_by).take(NAMED_MAX) {
-            let Outcome::Rejected(reasons) = &known.outcome else { continue };
-            said.extend(reasons.first().map(|first| format!("{}: {}", node(known.node), reason(first))));
+        let mut rejections: Vec<String> = Vec::new();
+        for candidate in funnel.nodes.iter().filter(is_rejected_by_stage).take(NAMED_MAX) {
+            let Outcome::Rejected(reasons) = &candidate.outcome else { continue };
+            rejections.extend(reasons.first().map(|first| format!("{}: {}", node_name(candidate.node), reason(first))));
         }
         if stage.out as usize > NAMED_MAX {
-            said.push(format!("and {} more", stage.out as usize - NAMED_MAX));
+            rejections.push(format!("and {} more", stage.out as usize - NAMED_MAX));
         }
-        line(out, &format!("{:?}", stage.filter), stage.left, &format!("-{}  {}", stage.out, said.join("; ")))?;
+        line(out, &format!("{:?}", stage.filter), stage.left, &format!("-{}  {}", stage.out, rejections.join("; ")))?;
     }
     scores(world, funnel, out)
 }
 
-fn line(out: &mut impl Write, name: &str, left: u32, note: &str) -> io::Result<()> {
-    writeln!(out, "{}", format!("  {name:<20}{left:>6}  {note}").trim_end())
+/*>>write_stage*/ fn line(out: &mut impl Write, name: &str, remaining: u32, note: &str) -> io::Result<()> {
+    writeln!(out, "{}", format!("  {name:<20}{remaining:>6}  {note}").trim_end())
 }
 
-/// A line for each node that was scored, the chosen one first, then by total; a column for each plugin.
-fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
-    let scored = funnel.nodes.iter().filter_map(|known| match &known.outcome {
-        Outcome::Scored { plugins, total } => Some((known.node, plugins, *total)),
+/// Writes a row for each scored node, the chosen one first and the rest by descending total, with a column for each plugin.
+/*>>write_scores*/ fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
+    let scored = funnel.nodes.iter().filter_map(|candidate| match &candidate.outcome {
+        Outcome::Scored { plugins, total } => Some((candidate.node, plugins, *total)),
         _ => None,
     });
     let mut rows: Vec<_> = scored.collect();
@@ -131,16 +131,16 @@ fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Resul
         return Ok(());
     }
     rows.order_by_key(|(node, _, total)| (Some(*node) != funnel.chosen, -total));
-    let heads: Vec<String> = funnel.plugins.iter().map(|(plugin, weight)| format!("{plugin:?} x{weight}")).collect();
-    let head: String = heads.iter().map(|head| format!("  {head:>16}")).collect();
-    writeln!(out, "  {:<20}{:>6}{head}", "scored", "total")?;
+    let headings: Vec<String> = funnel.plugins.iter().map(|(plugin, weight)| format!("{plugin:?} x{weight}")).collect();
+    let heading: String = headings.iter().map(|heading| format!("  {heading:>16}")).collect();
+    writeln!(out, "  {:<20}{:>6}{heading}", "scored", "total")?;
     for (node, plugins, total) in rows.iter().take(NODES_MAX) {
-        let cell = |(head, (plugin, _)): (&String, &(switchyard_algorithms::kube::Plugin, i64))| {
+        let cell = |(heading, (plugin, _)): (&String, &(switchyard_algorithms::kube::Plugin, i64))| {
             let score = plugins.iter().find(|score| score.plugin == *plugin);
-            let words = score.map_or_else(|| "0".to_owned(), |it| format!("{} -> {}", it.normalized, it.weighted));
-            format!("  {words:>width$}", width = head.len().max(16))
+            let text = score.map_or_else(|| "0".to_owned(), |score| format!("{} -> {}", score.normalized, score.weighted));
+            format!("  {text:>width$}", width = heading.len().max(16))
         };
-        let cells: String = heads.iter().zip(&funnel.plugins).map(cell).collect();
+        let cells: String = headings.iter().zip(&funnel.plugins).map(cell).collect();
         let mark = if Some(*node) == funnel.chosen { "*" } else { "" };
         writeln!(out, "    {:<18}{total:>6}{cells}", format!("{}{mark}", world.node_name(*node)))?;
     }
@@ -153,12 +153,12 @@ fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Resul
     Ok(())
 }
 
-/// What was compared, in the scenario's units.
+/// Describes why a node was rejected, with resource amounts in the scenario's units.
 fn reason(rejection: &Rejection) -> String {
     match &rejection.reason {
-        Reason::Insufficient { resource, asked, free, allocatable } => {
-            let [asked, free, allocatable] = [asked, free, allocatable].map(|amount| *amount as f64 / 1_000.0);
-            format!("{resource}: {asked} asked, {free} free of {allocatable}")
+        Reason::Insufficient { resource, asked: requested, free, allocatable } => {
+            let [requested, free, allocatable] = [requested, free, allocatable].map(|amount| *amount as f64 / 1_000.0);
+            format!("{resource}: {requested} asked, {free} free of {allocatable}")
         }
         other => other.to_string(),
     }

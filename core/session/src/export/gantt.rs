@@ -10,13 +10,13 @@ use switchyard_world::world::World;
 
 const HEADER: [&str; 7] = ["node", "task", "class", "attempt", "start", "end", "outcome"];
 
-/// Gathers bars.
+/// An event sink that collects the bars of a Gantt chart.
 #[derive(Default)]
 pub struct Bars {
     bars: Vec<Bar>,
-    /// The bars that have no end yet.
+    /// The indices in `bars` of the bars that have not ended.
     open: BTreeMap<(NodeId, TaskId), usize>,
-    /// By task id.
+    /// The class of each task, indexed by task ID.
     classes: Vec<ClassId>,
     names: Vec<String>,
 }
@@ -31,17 +31,17 @@ struct Bar {
 }
 
 impl Bars {
-    /// Asks for the names of tasks that arrived since it was last called: the world forgets tasks that are long done.
+    /// Stores the names of the tasks that arrived since the last call, because `world` discards tasks that finished long ago.
     pub fn learn_names(&mut self, world: &World) {
         for task in self.names.len()..self.classes.len() {
             self.names.push(world.task_name(TaskId(task as u32)));
         }
     }
 
-    /// Writes the bars in the order of their start; those that have not ended have no end.
+    /// Writes the bars in order of their start. The `end` cell is empty for a task that is still running.
     ///
     /// # Errors
-    /// What `out` says.
+    /// Returns an error if writing to `out` fails.
     pub fn write(&self, world: &World, out: impl Write) -> io::Result<()> {
         let mut csv = csv::Writer::from_writer(out);
         csv.write_record(HEADER).map_err(io_error)?;
@@ -63,9 +63,9 @@ impl Bars {
     }
 
     fn end(&mut self, node: NodeId, task: TaskId, at: Time, outcome: &'static str) {
-        if let Some(place) = self.open.remove(&(node, task)) {
-            self.bars[place].end = Some(at);
-            self.bars[place].outcome = outcome;
+        if let Some(index) = self.open.remove(&(node, task)) {
+            self.bars[index].end = Some(at);
+            self.bars[index].outcome = outcome;
         }
     }
 }
@@ -83,8 +83,8 @@ impl Sink for Bars {
             EventKind::TaskBlocked { task, node, .. } => self.end(node, task, at, "blocked"),
             EventKind::TaskFinished { task, node, .. } => self.end(node, task, at, "finished"),
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                let here = self.open.range((node, TaskId(0))..=(node, TaskId(u32::MAX)));
-                for task in here.map(|(key, _)| key.1).collect::<Vec<_>>() {
+                let open_on_node = self.open.range((node, TaskId(0))..=(node, TaskId(u32::MAX)));
+                for task in open_on_node.map(|(key, _)| key.1).collect::<Vec<_>>() {
                     self.end(node, task, at, "lost");
                 }
             }

@@ -11,72 +11,72 @@ use switchyard_policies::queue::Queue;
 use switchyard_trace::trace::{Candidate, DecisionReason, Event, EventKind, RequeueReason, Rule};
 use switchyard_world::world::World;
 
-/// What became of a task.
+/// The lifecycle of one task.
 pub struct Life {
-    /// Its number.
+    /// The task's ID.
     pub task: TaskId,
-    /// Its name.
+    /// The task's name.
     pub name: String,
-    /// Its class.
+    /// The task's class.
     pub class: ClassId,
-    /// Its priority.
+    /// The task's priority.
     pub priority: i32,
-    /// When it arrived.
+    /// The arrival time.
     pub arrival: Time,
-    /// How much work it is.
+    /// The amount of work that the task needs.
     pub work: Duration,
-    /// When it first ran.
+    /// The time at which the task first ran.
     pub first_run: Option<Time>,
-    /// How long it ran or did I/O, lost attempts included.
+    /// The time spent running or doing I/O, including lost attempts.
     pub ran: Duration,
-    /// When it was completed or rejected.
+    /// The time at which the task was completed or rejected.
     pub end: Option<Time>,
-    /// `completed`, `rejected` or `open`.
+    /// The outcome: `completed`, `rejected` or `open`.
     pub outcome: &'static str,
-    /// True when it was completed after its deadline.
+    /// Whether the task was completed after its deadline.
     pub late: bool,
-    /// Its latest attempt.
+    /// The latest attempt.
     pub last: Option<Attempt>,
-    /// Those before that one, in order.
+    /// The attempts before `last`, oldest first.
     pub earlier: Vec<Attempt>,
-    /// Where it runs, as which attempt: on two nodes if one of them was declared dead.
+    /// The node and number of each running attempt. A task can run on two nodes if one of them was declared dead.
     running: Vec<(NodeId, u32)>,
     busy: BusyTime,
 }
 
-/// One time that a task was given to a node.
+/// One assignment of a task to a node.
 pub struct Attempt {
-    /// Its number among those of the task.
+    /// The attempt's number among the task's attempts.
     pub number: u32,
-    /// The node.
+    /// The node that the task was assigned to.
     pub node: NodeId,
-    /// When the task was given to it.
+    /// The time of the assignment.
     pub assigned: Time,
-    /// The rule that decided.
+    /// The rule that chose the assignment.
     pub why: DecisionReason,
-    /// The number by which the chosen candidate was compared.
+    /// The score of the chosen candidate.
     pub score: Option<i64>,
-    /// When it began to run.
+    /// The time at which the attempt started running.
     pub started: Option<Time>,
-    /// When and why the task went back to the dispatcher.
+    /// The time and reason of the task's return to the dispatcher.
     pub requeued: Option<(Time, &'static str)>,
 }
 
-/// The tasks of a run that have not been taken.
+/// A collector of task lifecycles, which holds each until the caller takes it.
 #[derive(Default)]
 pub struct Lives {
     open: BTreeMap<TaskId, Box<Life>>,
     ended: Vec<Life>,
-    /// Tasks below this number have their names.
+    /// The task ID below which names have already been looked up.
     named_below: TaskId,
 }
 
 impl Lives {
-    /// Takes note of an event.
+    /// Updates the lifecycles with `event`.
     pub fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
         match event.kind {
             EventKind::TaskArrived { task, class, work, priority } => {
-                let life = Life {
+                let lifecycle = Life {
                     task,
                     name: String::new(),
                     class,
@@ -93,10 +93,10 @@ impl Lives {
                     running: Vec::new(),
                     busy: BusyTime::default(),
                 };
-                self.open.insert(task, Box::new(life));
+                self.open.insert(task, Box::new(lifecycle));
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.open.values_mut().for_each(|life| life.stop(|run| run.0 == node, event.at));
+                self.open.values_mut().for_each(|lifecycle| lifecycle.stop(|run| run.0 == node, event.at));
             }
             EventKind::TaskCompleted { task, late, .. } => self.end(task, event.at, "completed", late),
             EventKind::TaskRejected { task, .. } => self.end(task, event.at, "rejected", false),
@@ -107,45 +107,45 @@ impl Lives {
             | EventKind::TaskBlocked { task, .. }
             | EventKind::TaskUnblocked { task }
             | EventKind::TaskRequeued { task, .. } => {
-                if let Some(life) = self.open.get_mut(&task) {
-                    life.follow(event, candidates);
+                if let Some(lifecycle) = self.open.get_mut(&task) {
+                    lifecycle.follow(event, candidates);
                 }
             }
             _ => {}
         }
     }
 
-    /// Those that ended since the last call. It has to come often: the world forgets the names of tasks that are long done.
+    /// Removes and returns the lifecycles that ended since the last call. Call this often, because `world` discards the names of tasks that finished long ago.
     pub fn take_ended(&mut self, world: &World) -> impl Iterator<Item = Life> {
-        for (task, life) in self.open.range_mut(self.named_below..) {
-            life.name = world.task_name(*task);
+        for (task, lifecycle) in self.open.range_mut(self.named_below..) {
+            lifecycle.name = world.task_name(*task);
             self.named_below = TaskId(task.0.saturating_add(1));
         }
-        for life in self.ended.iter_mut().filter(|life| life.name.is_empty()) {
-            life.name = world.task_name(life.task);
+        for lifecycle in self.ended.iter_mut().filter(|lifecycle| lifecycle.name.is_empty()) {
+            lifecycle.name = world.task_name(lifecycle.task);
         }
         self.ended.drain(..)
     }
 
-    /// Those that the end of the run finds open.
+    /// Removes and returns the lifecycles of unfinished tasks, at the end of the run.
     pub fn take_open(&mut self) -> impl Iterator<Item = Life> + use<> {
-        std::mem::take(&mut self.open).into_values().map(|life| *life)
+        std::mem::take(&mut self.open).into_values().map(|lifecycle| *lifecycle)
     }
 
     fn end(&mut self, task: TaskId, at: Time, outcome: &'static str, late: bool) {
-        if let Some(life) = self.open.remove(&task) {
-            self.ended.push(Life { end: Some(at), outcome, late, ran: life.busy.until(at), ..*life });
+        if let Some(lifecycle) = self.open.remove(&task) {
+            self.ended.push(Life { end: Some(at), outcome, late, ran: lifecycle.busy.until(at), ..*lifecycle });
         }
     }
 }
 
 impl Life {
-    fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
+    /*>>on_event*/ fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
         let at = event.at;
         match event.kind {
-            EventKind::TaskAssigned { node, attempt: number, why, .. } => {
+            EventKind::TaskAssigned { node, attempt: number, why: reason, .. } => {
                 let score = Candidate::chosen_score(candidates);
-                let next = Attempt { number, node, assigned: at, why, score, started: None, requeued: None };
+                let next = Attempt { number, node, assigned: at, why: reason, score, started: None, requeued: None };
                 self.earlier.extend(self.last.replace(next));
             }
             EventKind::TaskStarted { node, attempt, .. } => {
@@ -153,7 +153,7 @@ impl Life {
                 self.running.push((node, attempt));
                 self.busy.start(at);
                 let mut attempts = self.last.iter_mut().chain(self.earlier.iter_mut().rev());
-                if let Some(attempt) = attempts.find(|it| it.number == attempt) {
+                if let Some(attempt) = attempts.find(|candidate| candidate.number == attempt) {
                     attempt.started.get_or_insert(at);
                 }
             }
@@ -174,8 +174,8 @@ impl Life {
         }
     }
 
-    fn stop(&mut self, which: impl Fn((NodeId, u32)) -> bool, at: Time) {
-        for _ in self.running.extract_if(.., |run| which(*run)) {
+    fn stop(&mut self, should_stop: impl Fn((NodeId, u32)) -> bool, at: Time) {
+        for _ in self.running.extract_if(.., |run| should_stop(*run)) {
             self.busy.stop(at);
             self.ran = self.busy.until(at);
         }
@@ -183,15 +183,15 @@ impl Life {
 }
 
 impl Attempt {
-    /// The key of the policy that decided.
+    /// Returns the key of the policy that made the assignment.
     pub fn rule(&self) -> &'static str {
-        fn key<F: Family>(place: u8) -> &'static str {
-            F::TABLE.get(usize::from(place)).map_or(F::NAME, |entry| entry.key)
+        fn key<F: Family>(index: u8) -> &'static str {
+            F::TABLE.get(usize::from(index)).map_or(F::NAME, |entry| entry.key)
         }
         match self.why.rule {
-            Rule::Queue(place) => key::<Queue>(place),
-            Rule::Balance(place) => key::<Balance>(place),
-            Rule::Place(place) => key::<Place>(place),
+            Rule::Queue(index) => key::<Queue>(index),
+            Rule::Balance(index) => key::<Balance>(index),
+            Rule::Place(index) => key::<Place>(index),
             Rule::Slice => "slice",
             Rule::Order => "order",
             Rule::Inherited => "inherited",

@@ -1,16 +1,16 @@
 //! Time series as CSV: a row for each metric and interval. Times in seconds.
 //!
-//! Rows stand by themselves, because percentiles have longer stretches than the rest: `from,to,figure,value`.
+//! Each row has its own interval, because percentiles use longer intervals than the other metrics. The columns are `from,to,figure,value`.
 
 use super::io_error;
 use std::io::{self, Write};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_world::view::Series;
 
-/// Writes the table of a run that is at `now`.
+/// Writes the time series of a run whose current time is `now`.
 ///
 /// # Errors
-/// What `out` says.
+/// Returns an error if writing to `out` fails.
 pub fn write(series: &Series, now: Time, out: impl Write) -> io::Result<()> {
     let mut table = Table { csv: csv::Writer::from_writer(out), now };
     table.csv.write_record(["from", "to", "figure", "value"]).map_err(io_error)?;
@@ -22,7 +22,7 @@ pub fn write(series: &Series, now: Time, out: impl Write) -> io::Result<()> {
     for (name, values) in
         [("turnaround_p50", &latency.p50), ("turnaround_p95", &latency.p95), ("turnaround_p99", &latency.p99)]
     {
-        // No task was completed there.
+        // Zero means that no task was completed in the interval.
         table.rows(name, latency.width, values.iter().map(|value| (*value > 0.0).then_some(f64::from(*value))))?;
     }
     table.csv.flush()
@@ -34,11 +34,11 @@ struct Table<W: Write> {
 }
 
 impl<W: Write> Table<W> {
-    fn rows(&mut self, name: &str, width: Duration, values: impl Iterator<Item = Option<f64>>) -> io::Result<()> {
-        let edge = |place: usize| Time(width.0 * place as u64);
-        for (place, value) in values.enumerate() {
-            let from = edge(place);
-            let to = edge(place + 1).min(self.now);
+    /*>>write_rows*/ fn rows(&mut self, name: &str, width: Duration, values: impl Iterator<Item = Option<f64>>) -> io::Result<()> {
+        let interval_start = |index: usize| Time(width.0 * index as u64);
+        for (index, value) in values.enumerate() {
+            let from = interval_start(index);
+            let to = interval_start(index + 1).min(self.now);
             let Some(value) = value.filter(|_| from < to) else { continue };
             let seconds = [from, to].map(|at| at.as_secs_f64().to_string());
             let row = [seconds[0].as_str(), &seconds[1], name, &format!("{value:.6}")];
@@ -66,17 +66,17 @@ mod tests {
         write(&view.metrics.series, view.now, &mut out).unwrap();
         let text = String::from_utf8(out).unwrap();
         assert!(text.starts_with("from,to,figure,value\n0,"), "{text}");
-        let sum = |figure: &str, weighed: bool| -> f64 {
+        let sum = |metric: &str, is_time_weighted: bool| -> f64 {
             let rows = text.lines().skip(1).map(|line| line.split(',').collect::<Vec<_>>());
             let number = |text: &str| text.parse::<f64>().unwrap();
-            let weight = |row: &[&str]| if weighed { number(row[1]) - number(row[0]) } else { 1.0 };
-            rows.filter(|row| row[2] == figure).map(|row| number(row[3]) * weight(&row)).sum()
+            let weight = |row: &[&str]| if is_time_weighted { number(row[1]) - number(row[0]) } else { 1.0 };
+            rows.filter(|row| row[2] == metric).map(|row| number(row[3]) * weight(&row)).sum()
         };
         assert_eq!(sum("completed", false), 2.0);
-        // One waits for the two seconds that the other runs.
+        // One task waits for the two seconds that the other runs.
         assert!((sum("waiting", true) - 2.0).abs() < 0.01, "{}", sum("waiting", true));
         assert!((sum("running", true) - 4.0).abs() < 0.01, "{}", sum("running", true));
-        let tails = text.lines().filter(|line| line.contains("turnaround_p95")).count();
-        assert_eq!(tails, 2, "{text}");
+        let p95_rows = text.lines().filter(|line| line.contains("turnaround_p95")).count();
+        assert_eq!(p95_rows, 2, "{text}");
     }
 }

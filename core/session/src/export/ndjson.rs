@@ -1,6 +1,6 @@
 //! The trace as NDJSON: one event per line, each with the candidates of its decision.
 //!
-//! A time stands twice: `"at":"12.5ms"` as scenarios write it, and `"at_us":12500`.
+//! Each time value appears twice: as `"at":"12.5ms"`, the notation of scenarios, and as `"at_us":12500`.
 
 use serde::Serialize;
 use std::fmt::Write as _;
@@ -8,39 +8,39 @@ use std::io::{self, Write};
 use switchyard_base::clock::Duration;
 use switchyard_trace::trace::{Candidate, Event, Sink};
 
-/// Writes events as they come.
+/// An event sink that writes each event as a line of JSON.
 pub struct Lines<W> {
     out: W,
-    /// The first thing that went wrong; nothing is written after it.
+    /// The first write error. Nothing is written after it.
     error: Option<io::Error>,
 }
 
-/// An event, with what was compared for its decision.
+/// An event, with the candidates that were compared for its decision.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "TraceEvent"))]
 pub struct Line<'a> {
     /// The event.
     #[serde(flatten)]
     pub event: &'a Event,
-    /// What was compared, the chosen first; at most [`switchyard_trace::trace::CANDIDATES`] of them.
+    /// The compared candidates, the chosen one first; at most [`switchyard_trace::trace::CANDIDATES`] of them.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub candidates: &'a [Candidate],
 }
 
 impl Line<'_> {
-    /// The line without its end.
+    /// Returns the event as one line of JSON, without a trailing newline.
     pub fn json(&self) -> String {
-        // Events hold no text of the user, so a string that begins with a digit is a time.
-        let plain = serde_json::to_string(self).unwrap_or_default();
-        let mut json = String::with_capacity(plain.len() + 64);
-        let mut rest = plain.as_str();
+        // Events contain no user-supplied text, so a string that begins with a digit is a time.
+        let serialized = serde_json::to_string(self).unwrap_or_default();
+        let mut json = String::with_capacity(serialized.len() + 64);
+        let mut rest = serialized.as_str();
         while let Some(colon) =
-            rest.as_bytes().windows(4).position(|four| matches!(four, [b'"', b':', b'"', b'0'..=b'9']))
+            rest.as_bytes().windows(4).position(|window| matches!(window, [b'"', b':', b'"', b'0'..=b'9']))
         {
             let Some((value, after)) = rest[colon + 3..].split_once('"') else { break };
             json += &rest[..rest.len() - after.len()];
             if let (Some((_, key)), Ok(Duration(micros))) = (rest[..colon].rsplit_once('"'), value.parse()) {
-                // Writing to a text cannot fail.
+                // Writing to a `String` cannot fail.
                 let _ = write!(json, ",\"{key}_us\":{micros}");
             }
             rest = after;
@@ -50,15 +50,15 @@ impl Line<'_> {
 }
 
 impl<W: Write> Lines<W> {
-    /// Events go to `out`.
+    /// Creates a sink that writes to `out`.
     pub fn new(out: W) -> Self {
         Self { out, error: None }
     }
 
-    /// Whether everything until now could be written.
+    /// Checks that all events so far were written.
     ///
     /// # Errors
-    /// The first thing that went wrong, once.
+    /// Returns an error if a write failed. The first error is returned once and then cleared.
     pub fn check(&mut self) -> io::Result<()> {
         self.error.take().map_or(Ok(()), Err)
     }

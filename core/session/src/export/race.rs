@@ -1,4 +1,4 @@
-//! The results of a race: as text, as CSV with a row for each lane, as JSON.
+//! Formats the results of a race as text, CSV or JSON. A race runs the same workload under several settings, each called a lane.
 
 use super::summary::format_seconds;
 use super::{io_error, text_cell};
@@ -12,15 +12,19 @@ use std::io::{self, Write};
 use switchyard_base::order::Gather as _;
 use switchyard_scenario::Scenario;
 
-/// The width of the column with the figures' names.
+/// The width of the column of metric names.
 const NAME_WIDTH: usize = 18;
-/// The narrowest column of a lane, and one that has room for intervals.
-const COLUMN_WIDTHS: [usize; 2] = [13, 19];
+/// The width of a lane's column without confidence intervals.
+const COLUMN_WIDTH: usize = 13;
+/// The width of a lane's column with confidence intervals.
+const INTERVAL_COLUMN_WIDTH: usize = 19;
 
-/// What the utilisation is called where containers reserve processors, and what is said of it.
-const RESERVED: [&str; 2] = ["CPU requested", "the utilisation includes the CPU requests of containers, used or not"];
+/// The label of the utilisation row when containers reserve CPU.
+const RESERVED_LABEL: &str = "CPU requested";
+/// The footnote that explains `RESERVED_LABEL`.
+const RESERVED_NOTE: &str = "the utilisation includes the CPU requests of containers, used or not";
 
-/// The table for a terminal: a column for each lane, `*` beside the best, `!` beside what a lane that falls short cannot win.
+/// Returns the results as a text table with a column for each lane. `*` marks the best value, and `!` marks a metric that a lane cannot win because it leaves work undone.
 pub fn text(scenario: &Scenario, table: &Table) -> String {
     text_with_percentiles(scenario, table, &[])
 }
@@ -29,47 +33,47 @@ pub fn text(scenario: &Scenario, table: &Table) -> String {
 #[doc(hidden)]
 pub fn text_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> String {
     let mut out = String::new();
-    // Writing to a text cannot fail.
+    // Writing to a `String` cannot fail.
     let _ = page(&mut out, scenario, table, percentiles);
     trim_lines(&out)
 }
 
-/// The same without blanks at the ends of lines.
-pub(super) fn trim_lines(page: &str) -> String {
-    page.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
+/// Returns `text` with trailing whitespace removed from each line.
+pub(super) fn trim_lines(text: &str) -> String {
+    text.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
 }
 
-fn page(out: &mut String, scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> std::fmt::Result {
+/*>>write_text*/ fn page(out: &mut String, scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
     super::control::write_mistake(out, scenario)?;
     writeln!(out, "the same tasks in {} lanes, {}\n", table.lanes.len(), seeds(scenario.seed, table.seeds))?;
-    // Where clients wait, what counts is what they saw, not what the servers did.
+    // In a scenario with clients, show the clients' metrics instead of the servers' task metrics.
     let has_tasks = !scenario.has_clients()
         && (scenario.compare.is_none() && !scenario.is_supervised() || !scenario.workload.is_empty());
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
-    let width = COLUMN_WIDTHS[usize::from(table.seeds > 1)];
-    let heads = column_headings(out, &names, width)?;
+    let width = if table.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
+    let headings = column_headings(out, &names, width)?;
     write!(out, "{:<NAME_WIDTH$}", "")?;
-    for head in &heads {
-        write!(out, "{head:>width$}  ")?;
+    for heading in &headings {
+        write!(out, "{heading:>width$}  ")?;
     }
     let shortfalls = table.shortfalls();
-    let reserves = has_tasks && scenario.reserves_cpu();
-    for (place, figure) in metrics(&table.lanes) {
-        if is_row_shown(table, place) && (has_tasks || figure.is_optional()) {
+    let reserves_cpu = has_tasks && scenario.reserves_cpu();
+    for (index, metric) in metrics(&table.lanes) {
+        if is_row_shown(table, index) && (has_tasks || metric.is_optional()) {
             write!(
                 out,
                 "\n{:<NAME_WIDTH$}",
-                if reserves && figure.key == "utilisation" { RESERVED[0] } else { figure.name }
+                if reserves_cpu && metric.key == "utilisation" { RESERVED_LABEL } else { metric.name }
             )?;
             for (lane, shortfall) in table.lanes.iter().zip(&shortfalls) {
-                let mark = mark(lane.best[place], figure.bars(*shortfall) && lane.figures[place].is_some());
-                write!(out, "{:>width$}{mark} ", format_cell(figure.unit, lane.figures[place]))?;
+                let mark = mark(lane.best[index], metric.bars(*shortfall) && lane.figures[index].is_some());
+                write!(out, "{:>width$}{mark} ", format_cell(metric.unit, lane.figures[index]))?;
             }
-            let cells: Vec<_> = percentiles.iter().map(|lane| lane[place]).collect();
-            write_percentiles(out, &cells, figure.unit, table.seeds, width)?;
+            let cells: Vec<_> = percentiles.iter().map(|lane| lane[index]).collect();
+            write_percentiles(out, &cells, metric.unit, table.seeds, width)?;
         }
     }
     writeln!(
@@ -77,38 +81,38 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table, percentiles: &[Lan
         "\n\n* best{}",
         if table.seeds > 1 { "; ± is the 95 % confidence interval of the mean" } else { "" }
     )?;
-    write_shortfalls(out, table, &heads)?;
+    write_shortfalls(out, table, &headings)?;
     if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.probe.is_zero()) {
         writeln!(out, "outage: writes took over {} (compare.timeout)", compare.timeout)?;
     }
     if scenario.has_clients() {
         writeln!(out, "outage: over 10 % of a second's requests failed or stalled; recovered: none in the last 5 s")?;
     }
-    if reserves {
-        writeln!(out, "{}", RESERVED.join(": "))?;
+    if reserves_cpu {
+        writeln!(out, "{RESERVED_LABEL}: {RESERVED_NOTE}")?;
     }
     if scenario.autoscale.is_some() {
-        cost_against_p99(out, table, &heads)?;
+        cost_against_p99(out, table, &headings)?;
     }
     if !has_tasks {
         return Ok(());
     }
-    let others = || table.lanes.iter().zip(&heads).skip(1);
+    let other_lanes = || table.lanes.iter().zip(&headings).skip(1);
     // The tasks of jobs are not paired: later stages and copies differ between lanes.
     if scenario.batch.is_none() {
-        writeln!(out, "\npaired difference in turnaround time from {}", heads[0])?;
-        for (lane, head) in others() {
+        writeln!(out, "\npaired difference in turnaround time from {}", headings[0])?;
+        for (lane, heading) in other_lanes() {
             let text = lane
                 .paired
                 .map_or_else(|| "no task completed in both lanes".to_owned(), |paired| describe_paired(&paired));
-            writeln!(out, "  {head}: {text}")?;
+            writeln!(out, "  {heading}: {text}")?;
         }
     }
-    writeln!(out, "\nfirst difference from {}", heads[0])?;
-    for (lane, head) in others() {
+    writeln!(out, "\nfirst difference from {}", headings[0])?;
+    for (lane, heading) in other_lanes() {
         let text =
-            lane.parted.as_ref().map_or_else(|| "none".to_owned(), |parted| describe_difference(parted, &heads[0]));
-        writeln!(out, "  {head}: {text}")?;
+            lane.parted.as_ref().map_or_else(|| "none".to_owned(), |divergence| describe_difference(divergence, &headings[0]));
+        writeln!(out, "  {heading}: {text}")?;
     }
     Ok(())
 }
@@ -139,19 +143,19 @@ fn write_percentiles(
     Ok(())
 }
 
-/// The mark beside a value.
-pub(super) fn mark(is_best: bool, is_barred: bool) -> char {
-    match (is_best, is_barred) {
+/// Returns the marker for a value: `*` for the best, or `!` for one that cannot win because its lane leaves work undone.
+pub(super) fn mark(is_best: bool, is_disqualified: bool) -> char {
+    match (is_best, is_disqualified) {
         (true, _) => '*',
         (_, true) => '!',
         _ => ' ',
     }
 }
 
-/// A line for each lane that falls short.
-fn write_shortfalls(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result {
+/// Writes a footnote for each lane that leaves too much work undone.
+fn write_shortfalls(out: &mut String, table: &Table, headings: &[String]) -> std::fmt::Result {
     let count = |mean: f64| format_cell(Unit::Count, Some(Estimate { mean, interval: None }));
-    for ((lane, head), shortfall) in table.lanes.iter().zip(heads).zip(table.shortfalls()) {
+    for ((lane, heading), shortfall) in table.lanes.iter().zip(headings).zip(table.shortfalls()) {
         let Some(work) = shortfall else { continue };
         let undone = count(work.undone);
         let offered = count(work.offered);
@@ -159,68 +163,68 @@ fn write_shortfalls(out: &mut String, table: &Table, heads: &[String]) -> std::f
         let stuck = if work.is_stuck() { format!(" ({} stuck)", count(work.stuck)) } else { String::new() };
         writeln!(
             out,
-            "! {head} leaves {undone} of {offered} {unit} undone{stuck}, so it cannot win the marked metrics"
+            "! {heading} leaves {undone} of {offered} {unit} undone{stuck}, so it cannot win the marked metrics"
         )?;
     }
     Ok(())
 }
 
-/// The lanes from cheap to expensive, and which of them are on the Pareto frontier.
-fn cost_against_p99(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result {
+/// Writes the lanes in order of ascending cost, and marks those on the Pareto frontier of cost and p99 latency.
+/*>>write_cost_against_p99*/ fn cost_against_p99(out: &mut String, table: &Table, headings: &[String]) -> std::fmt::Result {
     let points = table.cost_and_p99();
-    let standing = |(is_on, shortfall): (bool, Option<Work>)| match (is_on, shortfall) {
+    let status = |(is_on_frontier, shortfall): (bool, Option<Work>)| match (is_on_frontier, shortfall) {
         (true, _) => "Pareto frontier",
         (false, None) => "dominated",
         (false, Some(_)) => "leaves work undone",
     };
-    let marked = points.iter().zip(heads).zip(table.frontier().into_iter().zip(table.shortfalls()).map(standing));
-    let mut rows: Vec<_> = marked.filter_map(|((point, head), standing)| Some(((*point)?, head, standing))).collect();
-    // The bits of numbers that are not negative are in their order.
+    let marked = points.iter().zip(headings).zip(table.frontier().into_iter().zip(table.shortfalls()).map(status));
+    let mut rows: Vec<_> = marked.filter_map(|((point, heading), status)| Some(((*point)?, heading, status))).collect();
+    // Non-negative floats sort in the same order as their bit patterns.
     switchyard_base::order::sort_by_key(&mut rows, |([cost, _], ..)| (cost.abs().to_bits(), 0));
     if !rows.is_empty() {
         writeln!(out, "\n{:<NAME_WIDTH$}{:>13}{:>13}", "cost against p99", "cost", "p99")?;
     }
-    for ([cost, p99], head, standing) in rows {
-        writeln!(out, "{head:<NAME_WIDTH$}{cost:>13.2}{:>13}  {standing}", format_seconds(p99))?;
+    for ([cost, p99], heading, status) in rows {
+        writeln!(out, "{heading:<NAME_WIDTH$}{cost:>13.2}{:>13}  {status}", format_seconds(p99))?;
     }
     Ok(())
 }
 
-pub(super) fn seeds(first: u64, count: u32) -> String {
+/*>>describe_seeds*/ pub(super) fn seeds(first: u64, count: u32) -> String {
     match count {
         1 => format!("seed {first}"),
         _ => format!("{count} seeds starting at {first}"),
     }
 }
 
-/// The column headings: the lanes' names, or letters when a name is too long. The letters' legend is written to `out`.
+/// Returns the column headings: the lanes' names, or letters if a name is too long. The letters' legend is written to `out`.
 pub(super) fn column_headings(out: &mut String, names: &[&str], width: usize) -> Result<Vec<String>, std::fmt::Error> {
     if names.iter().all(|name| name.chars().count() < width) {
         return Ok(names.iter().map(|name| (*name).to_owned()).collect());
     }
-    let letters: Vec<_> = ('A'..='F').map(String::from).take(names.len()).collect();
-    for (letter, name) in letters.iter().zip(names) {
-        writeln!(out, "{letter}  {name}")?;
+    let labels: Vec<_> = ('A'..='F').map(String::from).take(names.len()).collect();
+    for (label, name) in labels.iter().zip(names) {
+        writeln!(out, "{label}  {name}")?;
     }
     writeln!(out)?;
-    Ok(letters)
+    Ok(labels)
 }
 
-/// The figures with their places: optional ones only where a lane has them.
+/// Returns the metrics to report, with their indices. An optional metric is included only if some lane has it.
 fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
     FIGURES[..WORK_START]
         .iter()
         .enumerate()
-        .filter(|(place, figure)| !figure.is_optional() || lanes.iter().any(|lane| lane.figures[*place].is_some()))
+        .filter(|(index, metric)| !metric.is_optional() || lanes.iter().any(|lane| lane.figures[*index].is_some()))
 }
 
-/// False for what never happened in any lane, where its absence is no surprise.
-fn is_row_shown(table: &Table, place: usize) -> bool {
-    let happened = |lane: &Row| lane.figures[place].is_some_and(|estimate| estimate.mean != 0.0);
-    !["missed", "rejected", "failovers"].contains(&FIGURES[place].key) || table.lanes.iter().any(happened)
+/// Returns whether to show the metric at `index`. Missed deadlines, rejections and failovers are hidden if no lane has any.
+fn is_row_shown(table: &Table, index: usize) -> bool {
+    let is_nonzero = |lane: &Row| lane.figures[index].is_some_and(|estimate| estimate.mean != 0.0);
+    !["missed", "rejected", "failovers"].contains(&FIGURES[index].key) || table.lanes.iter().any(is_nonzero)
 }
 
-/// A figure with its unit, and half of its interval.
+/// Formats an estimate with its unit and the half-width of its confidence interval.
 pub(super) fn format_cell(unit: Unit, estimate: Option<Estimate>) -> String {
     let Some(Estimate { mean, interval }) = estimate else { return "-".to_owned() };
     let value = match unit {
@@ -234,20 +238,20 @@ pub(super) fn format_cell(unit: Unit, estimate: Option<Estimate>) -> String {
     match interval {
         None => value,
         Some([low, high]) => {
-            let half = (high - low) / 2.0;
+            let half_width = (high - low) / 2.0;
             let scale = if unit == Unit::Share { 100.0 } else { 1.0 };
-            // In the unit of the mean, which seconds choose by its size.
-            let half = match unit {
-                Unit::Seconds if mean > 0.0 && mean < 0.001 => half * 1e6,
-                Unit::Seconds if mean > 0.0 && mean < 1.0 => half * 1e3,
-                _ => half * scale,
+            // Use the same unit as the mean, for which `format_seconds` picks µs, ms or s.
+            let half_width = match unit {
+                Unit::Seconds if mean > 0.0 && mean < 0.001 => half_width * 1e6,
+                Unit::Seconds if mean > 0.0 && mean < 1.0 => half_width * 1e3,
+                _ => half_width * scale,
             };
-            format!("{value} ±{}", format_short(half))
+            format!("{value} ±{}", format_short(half_width))
         }
     }
 }
 
-/// About 2 significant digits.
+/// Formats `value` with about 2 significant digits.
 fn format_short(value: f64) -> String {
     match value {
         0.0 => "0".to_owned(),
@@ -260,36 +264,35 @@ fn format_short(value: f64) -> String {
 
 fn describe_paired(paired: &Paired) -> String {
     let Estimate { mean, interval } = paired.difference;
-    let sign = |value: f64| format!("{}{}", if value < 0.0 { "-" } else { "+" }, format_seconds(value.abs()));
-    let sure = interval.map(|[low, high]| format!(" (95 %: {} to {})", sign(low), sign(high))).unwrap_or_default();
+    let signed = |value: f64| format!("{}{}", if value < 0.0 { "-" } else { "+" }, format_seconds(value.abs()));
+    let interval_text = interval.map(|[low, high]| format!(" (95 %: {} to {})", signed(low), signed(high))).unwrap_or_default();
     let Paired { faster, alike, slower, .. } = paired;
-    format!("{}{sure}; {faster} sooner, {slower} later, {alike} equal", sign(mean))
+    format!("{}{interval_text}; {faster} sooner, {slower} later, {alike} equal", signed(mean))
 }
 
-fn describe_difference(parted: &FirstDifference, first: &str) -> String {
-    let FirstDifference { difference, here, first: there } = parted;
-    let what = match (here.is_empty(), there.is_empty()) {
-        (false, false) => format!("it {here}, and {first} {there}"),
-        (false, true) => format!("it {here}, and {first} does not"),
-        (true, _) => format!("{first} {there}, and it does not"),
+fn describe_difference(divergence: &FirstDifference, first: &str) -> String {
+    let FirstDifference { difference, here: lane_action, first: first_action } = divergence;
+    let description = match (lane_action.is_empty(), first_action.is_empty()) {
+        (false, false) => format!("it {lane_action}, and {first} {first_action}"),
+        (false, true) => format!("it {lane_action}, and {first} does not"),
+        (true, _) => format!("{first} {first_action}, and it does not"),
     };
-    format!("at {} {what}", difference.at)
+    format!("at {} {description}", difference.at)
 }
 
-/// The figures that are estimated, and then the paired differences, for the columns of CSV.
+/// Returns the CSV column names: the estimated metrics, followed by the paired differences.
 fn columns(table: &Table) -> Vec<String> {
-    let names = metrics(&table.lanes).map(|(_, figure)| figure.key);
-    let spread = |key: &str| [key.to_owned(), format!("{key}_low"), format!("{key}_high")];
+    let names = metrics(&table.lanes).map(|(_, metric)| metric.key);
+    let with_bounds = |key: &str| [key.to_owned(), format!("{key}_low"), format!("{key}_high")];
     let rest = ["sooner", "alike", "later", "first_difference", "fingerprint"].map(str::to_owned);
-    let head = ["lane".to_owned(), "seeds".to_owned()];
-    head.into_iter().chain(names.chain(["difference"]).flat_map(spread)).chain(rest).collect()
+    let leading = ["lane".to_owned(), "seeds".to_owned()];
+    leading.into_iter().chain(names.chain(["difference"]).flat_map(with_bounds)).chain(rest).collect()
 }
 
-/// Writes the table as CSV: a row for each lane; columns that end in `_low` and `_high` hold the interval's ends. If a
-/// lane falls short, a last column `undone` has how much of its work, 0 to 1.
+/// Writes the table as CSV, with a row for each lane. Columns that end in `_low` and `_high` hold the bounds of the confidence interval. If a lane leaves too much work undone, a final column `undone` holds that fraction of its work, from 0 to 1.
 ///
 /// # Errors
-/// What `out` says.
+/// Returns an error if writing to `out` fails.
 pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
     csv_with_percentiles(table, &[], out)
 }
@@ -302,15 +305,15 @@ pub fn csv_with_percentiles(table: &Table, percentiles: &[LanePercentiles], out:
     let has_undone = shortfalls.iter().any(Option::is_some);
     let mut header = columns(table);
     if !percentiles.is_empty() {
-        for (_, figure) in metrics(&table.lanes) {
-            header.extend(Percentiles::NAMES.map(|name| format!("{}_{name}", figure.key)));
+        for (_, metric) in metrics(&table.lanes) {
+            header.extend(Percentiles::NAMES.map(|name| format!("{}_{name}", metric.key)));
         }
     }
     header.extend(has_undone.then(|| "undone".to_owned()));
     csv.write_record(header).map_err(io_error)?;
     for (lane_index, (lane, shortfall)) in table.lanes.iter().zip(shortfalls).enumerate() {
         let estimates = metrics(&table.lanes)
-            .map(|(place, _)| lane.figures[place])
+            .map(|(index, _)| lane.figures[index])
             .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
         row.extend(estimates.flat_map(interval_cells));
@@ -318,7 +321,7 @@ pub fn csv_with_percentiles(table: &Table, percentiles: &[LanePercentiles], out:
         row.extend(
             counts.map_or_else(|| [(); 3].map(|()| String::new()), |counts| counts.map(|count| count.to_string())),
         );
-        row.push(lane.parted.as_ref().map_or_else(String::new, |it| it.difference.at.as_secs_f64().to_string()));
+        row.push(lane.parted.as_ref().map_or_else(String::new, |divergence| divergence.difference.at.as_secs_f64().to_string()));
         row.push(format!("{:016x}", lane.fingerprint));
         if let Some(percentiles) = percentiles.get(lane_index) {
             let values = metrics(&table.lanes).flat_map(|(index, _)| Percentiles::values(percentiles[index]));
@@ -330,79 +333,78 @@ pub fn csv_with_percentiles(table: &Table, percentiles: &[LanePercentiles], out:
     csv.flush()
 }
 
-/// The cell of the column `undone`: empty for a lane that does not fall short.
+/// Returns the cell for the `undone` column, which is empty for a lane without a shortfall.
 pub(super) fn share_undone(shortfall: Option<Work>) -> String {
     shortfall.map_or_else(String::new, |work| work.share_undone().to_string())
 }
 
-/// A mean and the ends of its interval as cells, empty where there is none.
+/// Returns cells for a mean and the bounds of its confidence interval. Missing values are empty.
 pub(super) fn interval_cells(estimate: Option<Estimate>) -> [String; 3] {
     let cell = |value: Option<f64>| value.map_or_else(String::new, |value| value.to_string());
-    let ends = estimate.and_then(|it| it.interval);
-    [cell(estimate.map(|it| it.mean)), cell(ends.map(|it| it[0])), cell(ends.map(|it| it[1]))]
+    let bounds = estimate.and_then(|estimate| estimate.interval);
+    [cell(estimate.map(|value| value.mean)), cell(bounds.map(|[low, _]| low)), cell(bounds.map(|[_, high]| high))]
 }
 
-/// The table as JSON. With autoscalers, `frontier` names the lanes that no other beats in both cost and p99. A lane that
-/// falls short has its work as `shortfall`. `utilisation_is_reserved` is there when containers reserve processors.
+/// Returns the table as JSON. If there are autoscalers, `frontier` names the lanes that no other beats in both cost and p99. A lane that leaves too much work undone has its work counts in `shortfall`. `utilisation_is_reserved` is present if containers reserve CPU.
 pub fn json(scenario: &Scenario, table: &Table) -> Value {
-    let mut all = json!({
+    let mut document = json!({
         "title": scenario.title,
         "seed": scenario.seed,
         "seeds": table.seeds,
         "lanes": table.lanes.iter().zip(table.shortfalls()).map(lane).collect::<Vec<_>>(),
     });
     if scenario.reserves_cpu() {
-        all["utilisation_is_reserved"] = true.into();
+        document["utilisation_is_reserved"] = true.into();
     }
     if scenario.autoscale.is_some() {
         let marked = table.lanes.iter().zip(table.frontier());
-        all["frontier"] = marked.filter(|it| it.1).map(|(lane, _)| lane.setting.name.as_str()).collect();
+        document["frontier"] = marked.filter(|entry| entry.1).map(|(lane, _)| lane.setting.name.as_str()).collect();
     }
-    all
+    document
 }
 
-/// Returns [`json()`] with `percentiles` in each figure that has them.
+/// Returns [`json()`] with `percentiles` in each metric that has them.
 #[doc(hidden)]
 pub fn json_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> Value {
     let mut document = json(scenario, table);
     for (lane_index, lane) in percentiles.iter().enumerate() {
-        for (index, figure) in metrics(&table.lanes).filter(|(index, _)| lane[*index].is_some()) {
-            document["lanes"][lane_index]["figures"][figure.key]["percentiles"] = json!(lane[index]);
+        for (index, metric) in metrics(&table.lanes).filter(|(index, _)| lane[*index].is_some()) {
+            document["lanes"][lane_index]["figures"][metric.key]["percentiles"] = json!(lane[index]);
         }
     }
     document
 }
 
-fn lane((lane, shortfall): (&Row, Option<Work>)) -> Value {
-    let figure = |(place, figure): (usize, &Figure)| {
-        let mut value = estimate(lane.figures[place]);
+/*>>lane_json*/ fn lane((lane, shortfall): (&Row, Option<Work>)) -> Value {
+    let metric = |(index, metric): (usize, &Figure)| {
+        let mut value = estimate(lane.figures[index]);
         if let Value::Object(fields) = &mut value {
-            fields.insert("unit".to_owned(), json!(figure.unit));
-            fields.insert("best".to_owned(), lane.best[place].into());
+            fields.insert("unit".to_owned(), json!(metric.unit));
+            fields.insert("best".to_owned(), lane.best[index].into());
         }
-        (figure.key.to_owned(), value)
+        (metric.key.to_owned(), value)
     };
     let paired = lane.paired.map(|paired| {
         let Paired { difference, faster, alike, slower } = paired;
         json!({"turnaround": estimate(Some(difference)), "sooner": faster, "alike": alike, "later": slower})
     });
-    let parted = lane.parted.as_ref().map(|parted| {
-        let or_null = |what: &str| (!what.is_empty()).then(|| what.to_owned());
-        json!({"at": parted.difference.at, "here": or_null(&parted.here), "first": or_null(&parted.first)})
+    let divergence = lane.parted.as_ref().map(|divergence| {
+        let or_null = |action: &str| (!action.is_empty()).then(|| action.to_owned());
+        json!({"at": divergence.difference.at, "here": or_null(&divergence.here), "first": or_null(&divergence.first)})
     });
     json!({
         "name": lane.setting.name,
         "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).gather::<Map<_, _>>(),
-        "figures": metrics(std::slice::from_ref(lane)).map(figure).gather::<Map<_, _>>(),
+        "figures": metrics(std::slice::from_ref(lane)).map(metric).gather::<Map<_, _>>(),
         "shortfall": shortfall,
         "against_first": paired,
-        "first_difference": parted,
+        "first_difference": divergence,
         "fingerprint": format!("{:016x}", lane.fingerprint),
     })
 }
 
-/// `{mean, low, high}`; without ends for a single run, nothing for no run.
-pub(super) fn estimate(estimate: Option<Estimate>) -> Value {
+/// Returns `{mean, low, high}`, only `{mean}` for a single run, or `null` if there is no estimate.
+/*>>estimate_json*/ pub(super) fn estimate(estimate: Option<Estimate>) -> Value {
     match estimate {
         None => Value::Null,
         Some(Estimate { mean, interval: None }) => json!({ "mean": mean }),

@@ -1,4 +1,4 @@
-//! Clients, failure detection, self-healing, alerts and availability in a summary.
+//! The section of the text summary on clients, failure detection, self-healing, alerts and availability.
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
@@ -7,31 +7,31 @@ use switchyard_text::count;
 use switchyard_world::view::{AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View};
 
 pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
-    let Some(all) = &view.metrics.resilience else { return Ok(()) };
-    if let Some(figures) = &all.clients {
-        clients(out, view, figures)?;
+    let Some(resilience) = &view.metrics.resilience else { return Ok(()) };
+    if let Some(metrics) = &resilience.clients {
+        clients(out, view, metrics)?;
     }
-    if let Some(it @ DetectorFigures { detected, false_alarms, messages, .. }) = &all.detector {
-        let after = if *detected > 0 {
-            format!(" after {} on average", format_seconds(it.time_to_detect))
+    if let Some(detector @ DetectorFigures { detected, false_alarms, messages, .. }) = &resilience.detector {
+        let delay_text = if *detected > 0 {
+            format!(" after {} on average", format_seconds(detector.time_to_detect))
         } else {
             String::new()
         };
         writeln!(
             out,
-            "failures detected: {detected}{after}; false alarms: {false_alarms}; {messages:.2} messages per node per second\n"
+            "failures detected: {detected}{delay_text}; false alarms: {false_alarms}; {messages:.2} messages per node per second\n"
         )?;
     }
-    if let Some(healing) = all.healing {
-        let done: Vec<_> =
-            healing.named().iter().filter(|it| it.1 > 0).map(|(name, count)| format!("{name} {count}")).collect();
+    if let Some(healing) = resilience.healing {
+        let actions: Vec<_> =
+            healing.named().iter().filter(|entry| entry.1 > 0).map(|(name, count)| format!("{name} {count}")).collect();
         writeln!(
             out,
             "self-healing: {}\n",
-            if done.is_empty() { "nothing to do".to_owned() } else { done.join(", ") }
+            if actions.is_empty() { "nothing to do".to_owned() } else { actions.join(", ") }
         )?;
     }
-    for alarm in &all.alarms {
+    for alarm in &resilience.alarms {
         writeln!(
             out,
             "alert {}: {}; fired {}\n",
@@ -40,23 +40,23 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
             count(alarm.fired, "time")
         )?;
     }
-    all.availability.as_ref().map_or(Ok(()), |figures| availability(out, figures))
+    resilience.availability.as_ref().map_or(Ok(()), |metrics| availability(out, metrics))
 }
 
-fn clients(out: &mut String, view: &View, figures: &ClientFigures) -> Result {
+/*>>write_clients*/ fn clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Result {
     writeln!(
         out,
         "{:<20}{:>10}{:>10}{:>10}{:>10}{:>15}",
         "clients", "requests", "answered", "failed", "attempts", "amplification"
     )?;
-    for LayerFigures { class, requests, answered, failed, attempts, amplification, .. } in &figures.layers {
+    for LayerFigures { class, requests, answered, failed, attempts, amplification, .. } in &metrics.layers {
         writeln!(
             out,
             "{:<20.19}{requests:>10}{answered:>10}{failed:>10}{attempts:>10}{amplification:>15.2}",
             view.classes[class.index()].name
         )?;
     }
-    let ClientFigures { goodput, latency, outage, wasted, .. } = figures;
+    let ClientFigures { goodput, latency, outage, wasted, .. } = metrics;
     let [p50, p99] = [latency.p50, latency.p99].map(format_seconds);
     writeln!(
         out,
@@ -64,11 +64,11 @@ fn clients(out: &mut String, view: &View, figures: &ClientFigures) -> Result {
         wasted * 100.0
     )?;
     let failures: Vec<_> =
-        figures.failures.iter().map(|it| format!("{} {}", Failure::ALL[it.reason as usize].1, it.requests)).collect();
+        metrics.failures.iter().map(|failure| format!("{} {}", Failure::ALL[failure.reason as usize].1, failure.requests)).collect();
     if !failures.is_empty() {
         writeln!(out, "failed: {}", failures.join(", "))?;
     }
-    let open = figures.requests - figures.answered - figures.failed;
+    let open = metrics.requests - metrics.answered - metrics.failed;
     if open > 0 {
         writeln!(out, "{} still open, and not in the latency", count(open, "request"))?;
     }
@@ -78,20 +78,20 @@ fn clients(out: &mut String, view: &View, figures: &ClientFigures) -> Result {
     writeln!(out)
 }
 
-fn availability(out: &mut String, figures: &AvailabilityFigures) -> Result {
-    let AvailabilityFigures { measured, formula, downtime, outages, failovers, .. } = figures;
-    let nines = figures.nines.map_or_else(String::new, |nines| format!(" ({nines:.2} nines)"));
+/*>>write_availability*/ fn availability(out: &mut String, metrics: &AvailabilityFigures) -> Result {
+    let AvailabilityFigures { measured, formula, downtime, outages, failovers, .. } = metrics;
+    let nines = metrics.nines.map_or_else(String::new, |nines| format!(" ({nines:.2} nines)"));
     writeln!(
         out,
         "availability {measured:.6}{nines}, by formula {formula:.6}; {downtime:.1} minutes of downtime per year"
     )?;
-    let [mttr, rpo] = [figures.mttr, figures.rpo].map(format_seconds);
+    let [mttr, rpo] = [metrics.mttr, metrics.rpo].map(format_seconds);
     writeln!(
         out,
         "outages: {outages}, mean time to recover {mttr}; failovers: {failovers}, data lost at most {rpo}\n"
     )?;
     writeln!(out, "{:>6}{:>8}{:>18}{:>16}", "spares", "nines", "minutes per year", "price per hour")?;
-    for SpareOption { spares, nines, downtime, price } in &figures.options {
+    for SpareOption { spares, nines, downtime, price } in &metrics.options {
         writeln!(out, "{spares:>6}{nines:>8.2}{downtime:>18.1}{price:>16.2}")?;
     }
     writeln!(out)

@@ -1,4 +1,4 @@
-//! Services and containers in a summary.
+//! The section of the text summary on services and containers.
 
 use super::summary::format_seconds;
 use std::fmt::Write;
@@ -6,10 +6,10 @@ use switchyard_scenario::ServiceKind;
 use switchyard_trace::trace::Verdict;
 use switchyard_world::view::{ContainerView, ServiceView, View};
 
-/// The most services, and the most containers, that get a line of their own.
+/// The maximum number of services, and of containers, that are listed individually.
 const LINES_MAX: usize = 40;
 
-/// A line for each service, and one for each container that is pending or blocks a drain.
+/// Writes a line for each service, and one for each container that is pending or blocks a drain.
 pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result {
     if view.services.is_empty() {
         return Ok(());
@@ -21,7 +21,7 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     }
     let tally = &view.container_tally;
     write!(out, "\n{} of {} containers ready", tally.ready, tally.desired)?;
-    for (count, what) in [
+    for (count, label) in [
         (tally.completed, "completed"),
         (tally.failed, "failed"),
         (tally.pending, "pending"),
@@ -31,15 +31,15 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
         (tally.blocked, "blocking a drain"),
     ] {
         if count > 0 {
-            write!(out, ", {count} {what}")?;
+            write!(out, ", {count} {label}")?;
         }
     }
     writeln!(out)?;
-    for container in view.containers.iter().filter(|it| !it.ruled_out.is_empty()).take(LINES_MAX) {
+    for container in view.containers.iter().filter(|container| !container.ruled_out.is_empty()).take(LINES_MAX) {
         writeln!(out, "{} is pending; nodes ruled out: {}", container.name, reasons(container))?;
     }
     for blocked in view.protected.iter().take(LINES_MAX) {
-        let container = view.containers.iter().find(|it| it.id == blocked.container).map_or("", |it| &it.name);
+        let container = view.containers.iter().find(|container| container.id == blocked.container).map_or("", |container| &container.name);
         let ready = blocked.ready;
         let must_stay = blocked.must_stay;
         writeln!(out, "{container} cannot be evicted: ready replicas {ready}, disruption budget needs {must_stay}")?;
@@ -47,21 +47,21 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     Ok(())
 }
 
-fn line(out: &mut String, service: &ServiceView) -> std::fmt::Result {
+/*>>write_service*/ fn line(out: &mut String, service: &ServiceView) -> std::fmt::Result {
     let done = match service.kind {
         ServiceKind::Service | ServiceKind::Daemon => service.ready,
         ServiceKind::Job => service.completed,
     };
     let ready = format!("{done}/{}", service.desired);
-    let after = service.time_to_ready.map_or_else(|| "-".to_owned(), format_seconds);
+    let ready_after = service.time_to_ready.map_or_else(|| "-".to_owned(), format_seconds);
     let name: String = service.name.chars().take(23).collect();
     let image: String = service.image.chars().take(34).collect();
-    writeln!(out, "{name:<24}{:>6}{ready:>10}{:>10}{after:>14}  {image}", service.wave, service.restarts)
+    writeln!(out, "{name:<24}{:>6}{ready:>10}{:>10}{ready_after:>14}  {image}", service.wave, service.restarts)
 }
 
-/// How many nodes were ruled out, for each reason.
+/// Describes how many nodes were ruled out for `container`, by reason.
 fn reasons(container: &ContainerView) -> String {
-    let words = |verdict: Verdict| match verdict {
+    let describe = |verdict: Verdict| match verdict {
         Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved => "feasible",
         Verdict::Down => "down",
         Verdict::NoRoom => "with insufficient resources",
@@ -74,6 +74,6 @@ fn reasons(container: &ContainerView) -> String {
         Verdict::TooClose => "failing pod anti-affinity",
         Verdict::Skewed => "failing topology spread",
     };
-    let parts = container.ruled_out.iter().map(|(verdict, count)| format!("{count} {}", words(*verdict)));
+    let parts = container.ruled_out.iter().map(|(verdict, count)| format!("{count} {}", describe(*verdict)));
     parts.collect::<Vec<_>>().join(", ")
 }

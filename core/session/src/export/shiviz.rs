@@ -1,9 +1,6 @@
-//! The trace as a log for ShiViz: two lines for each event, what happened, and where with its vector clock.
+//! The trace as a log for ShiViz. Each event takes two lines: its description, then its host and vector clock.
 //!
-//! ShiViz takes the first line of a file that is uploaded for its regular expression, and the second, which is empty here, for a
-//! delimiter of executions (<https://bestchai.bitbucket.io/shiviz/>). A place's own part of its clock counts its events from 1; the
-//! clock of an event that another one led to, or whose message it is, takes in that one's (Fidge, "Timestamps in message-passing
-//! systems that preserve the partial ordering", 1988; Mattern, "Virtual time and global states of distributed systems", 1989).
+//! ShiViz reads the first line of an uploaded file as its regular expression, and the second, which is empty here, as the delimiter between executions (<https://bestchai.bitbucket.io/shiviz/>). A host's own component of its clock counts its events from 1. An event's clock is merged with the clock of its cause and, for a delivery, of the send event (Fidge, "Timestamps in message-passing systems that preserve the partial ordering", 1988; Mattern, "Virtual time and global states of distributed systems", 1989).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -11,23 +8,22 @@ use switchyard_base::ids::Seq;
 use switchyard_trace::trace::{Candidate, Event, EventKind, Sink, Site};
 use switchyard_world::world::World;
 
-/// The most parts that all clocks together have: 32 MB. Later events are left out; ShiViz draws far fewer.
+/// The maximum total number of vector clock components, which take 32 MB. Later events are dropped; ShiViz can draw far fewer anyway.
 const COMPONENTS_MAX: usize = 8_000_000;
 
-/// ShiViz's default expression allows an empty event. It would find one at the end of each clock, and take the next line,
-/// `2ms {"event":…}`, for its host and clock.
+/// The regular expression with which ShiViz parses the log. Its default expression allows an empty event, so it would match one at the end of each clock and mistake the next line, `2ms {"event":…}`, for a host and clock.
 const EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
 
-/// ShiViz keeps hosts as the keys of plain objects of JavaScript, which have these already.
-const INHERITED: &str = "constructor hasOwnProperty isPrototypeOf propertyIsEnumerable toLocaleString toString valueOf \
+/// Property names that every JavaScript object inherits. ShiViz uses host names as object keys, so they must avoid these.
+/*>>JS_INHERITED_PROPERTIES*/ const INHERITED: &str = "constructor hasOwnProperty isPrototypeOf propertyIsEnumerable toLocaleString toString valueOf \
     __proto__ __defineGetter__ __defineSetter__ __lookupGetter__ __lookupSetter__";
 
-/// Gathers events with their clocks.
+/// An event sink that collects events with their vector clocks.
 #[derive(Default)]
 pub struct Clocks {
-    /// By place, its number: in the order in which something first happened there.
+    /// The host index of each site, assigned in the order of the sites' first events.
     hosts: BTreeMap<Site, usize>,
-    /// By host, the clock of its last event.
+    /// The clock of each host's latest event.
     latest: Vec<Vec<u32>>,
     entries: Vec<Entry>,
     first: Seq,
@@ -38,12 +34,12 @@ pub struct Clocks {
 struct Entry {
     host: usize,
     event: String,
-    /// By host; hosts that are not reached stand for 0.
+    /// The vector clock, indexed by host. Missing trailing components are 0.
     clock: Vec<u32>,
 }
 
 impl Clocks {
-    /// How many events came when there was no more room.
+    /// Returns the number of events that were dropped because the size limit was reached.
     pub fn left_out(&self) -> u64 {
         self.dropped_count
     }
@@ -51,44 +47,44 @@ impl Clocks {
     /// Writes the log.
     ///
     /// # Errors
-    /// What `out` says.
+    /// Returns an error if writing to `out` fails.
     pub fn write(&self, world: &World, mut out: impl Write) -> io::Result<()> {
         let names = self.names(world);
         writeln!(out, "{EXPRESSION}\n")?;
         for entry in &self.entries {
-            let parts = entry.clock.iter().enumerate().filter(|(_, count)| **count > 0);
-            let clock: Vec<String> = parts.map(|(host, count)| format!("{}:{count}", quoted(&names[host]))).collect();
+            let components = entry.clock.iter().enumerate().filter(|(_, count)| **count > 0);
+            let clock: Vec<String> = components.map(|(host, count)| format!("{}:{count}", quoted(&names[host]))).collect();
             writeln!(out, "{}\n{} {{{}}}", entry.event, names[entry.host], clock.join(","))?;
         }
         out.flush()
     }
 
-    /// What hosts are called: their names without spaces, each once.
+    /// Returns a unique name without whitespace for each host.
     fn names(&self, world: &World) -> Vec<String> {
         let mut names = vec![String::new(); self.hosts.len()];
         let mut taken = BTreeSet::new();
-        for (site, place) in &self.hosts {
+        for (site, index) in &self.hosts {
             let name = match *site {
                 Site::Client(class) => format!("client:{}", world.class_name(class)),
                 Site::Gateway => "gateway".to_owned(),
                 Site::Control(id) => id.to_string(),
                 Site::Worker(node) => world.node_name(node),
             };
-            // To JavaScript the byte order mark is a space too.
+            // JavaScript also treats the byte order mark as whitespace.
             let is_space = |c: char| c.is_whitespace() || c.is_control() || c == '\u{feff}';
             let mut name: String = name.chars().map(|c| if is_space(c) { '_' } else { c }).collect();
             while INHERITED.split(' ').any(|key| key == name) || !taken.insert(name.clone()) {
                 name.push('\'');
             }
-            names[*place] = name;
+            names[*index] = name;
         }
         names
     }
 
-    /// The clock of an event that is kept.
+    /// Returns the clock of event `seq`, or an empty clock if the event was not recorded.
     fn clock_of(&self, seq: Seq) -> &[u32] {
-        let place = seq.0.checked_sub(self.first.0);
-        place.and_then(|place| self.entries.get(place as usize)).map_or(&[], |entry| &entry.clock)
+        let index = seq.0.checked_sub(self.first.0);
+        index.and_then(|index| self.entries.get(index as usize)).map_or(&[], |entry| &entry.clock)
     }
 }
 
@@ -111,8 +107,8 @@ impl Sink for Clocks {
             EventKind::MessageDelivered { message, .. } => Some(message),
             _ => None,
         };
-        for from in [event.cause, message].into_iter().flatten() {
-            merge_clock(&mut clock, self.clock_of(from));
+        for predecessor in [event.cause, message].into_iter().flatten() {
+            merge_clock(&mut clock, self.clock_of(predecessor));
         }
         if clock.len() <= host {
             clock.resize(host + 1, 0);
@@ -125,13 +121,13 @@ impl Sink for Clocks {
     }
 }
 
-/// The larger of both, part by part.
+/// Sets `clock` to the component-wise maximum of `clock` and `other`.
 fn merge_clock(clock: &mut Vec<u32>, other: &[u32]) {
     if clock.len() < other.len() {
         clock.resize(other.len(), 0);
     }
-    for (own, other) in clock.iter_mut().zip(other) {
-        *own = (*own).max(*other);
+    for (component, other) in clock.iter_mut().zip(other) {
+        *component = (*component).max(*other);
     }
 }
 
@@ -148,7 +144,7 @@ mod tests {
 
     type Clock = BTreeMap<String, u32>;
 
-    /// Event, host and clock. The command line's tests apply the expression itself, in JavaScript.
+    /// Parses a log into `(event, host, clock)` triples. The command-line tests apply the actual regular expression, in JavaScript.
     fn read(text: &str) -> Vec<(String, String, Clock)> {
         let lines: Vec<&str> = text.lines().skip(2).collect();
         let entry = |pair: &[&str]| {
@@ -168,7 +164,7 @@ mod tests {
         read(&String::from_utf8(out).unwrap())
     }
 
-    const PLANE: &str = "
+    /*>>RAFT_SCENARIO*/ const PLANE: &str = "
 version: 1
 until: 10s
 control: {raft: {nodes: 3}}
@@ -191,7 +187,7 @@ workload: [{class: 'two words', arrivals: {poisson: {rate: 3}}, service: {fixed:
     }
 
     #[test]
-    fn what_arrives_knows_all_that_its_sender_knew() {
+    fn clock_of_a_delivery_dominates_the_clock_of_its_send() {
         let log = log(PLANE);
         let mut deliveries = 0;
         for (event, _, clock) in &log {

@@ -14,20 +14,20 @@ use switchyard_world::expect::Claim;
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{PolicyView, Series, Summary, Tally, View, WorkerView};
 
-/// The most workers that get a line of their own.
+/// The maximum number of workers that are listed individually.
 const WORKERS_MAX: usize = 32;
 /// The width of bars and sparklines, in characters.
 const WIDTH: usize = 60;
 
-/// The page of a run of which only the view is known.
+/// Returns the text summary of a run for which no `Progress` is available.
 pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     with_progress(scenario, view, report, &Progress::default())
 }
 
-/// The page. Every line is shorter than 100 characters, the title, the summary and the sentence on unfinished work aside.
+/// Returns the text summary of a run. Every line is shorter than 100 characters, except for the scenario's title and summary and the sentence on unfinished work.
 pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress: &Progress) -> String {
     let mut out = String::new();
-    // Writing to a text cannot fail.
+    // Writing to a `String` cannot fail.
     let _ = write_header(&mut out, scenario, view);
     let _ = super::control::write_control(&mut out, scenario, view, progress);
     let _ = super::resilience::write_resilience(&mut out, view);
@@ -35,16 +35,16 @@ pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress
     let _ = super::batch::write_batch(&mut out, view);
     let _ = super::disks::write_disks(&mut out, view);
     let _ = write_services(&mut out, view);
-    let alone = (!view.services.is_empty() || view.metrics.resilience.is_some() || view.metrics.elastic.is_some())
+    let omit_tasks = (!view.services.is_empty() || view.metrics.resilience.is_some() || view.metrics.elastic.is_some())
         && view.classes.is_empty();
-    if !alone {
+    if !omit_tasks {
         if !view.services.is_empty() {
             out.push('\n');
         }
         let _ = tasks(&mut out, view, progress);
     }
     let _ = workers(&mut out, scenario, &view.workers);
-    if !alone {
+    if !omit_tasks {
         let _ = queue(&mut out, &view.metrics.series);
     }
     let _ = write_footer(&mut out, view, report);
@@ -63,23 +63,23 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
         Binding::Late => "late binding",
     };
     let queue = policy::<Queue>(&view.queue_policy);
-    let node = match view.place_policy.key {
+    let node_selection = match view.place_policy.key {
         _ if scenario.workload.is_empty() && scenario.batch.is_some() => "nodes by the batch scheduler".to_owned(),
         _ if view.binding.reserves_nodes(view.queue_policy.key) => "nodes by backfilling".to_owned(),
         "balancer" => format!("balance {}", policy::<Balance>(&view.balance_policy)),
         _ => format!("place {}", policy::<Place>(&view.place_policy)),
     };
-    writeln!(out, "\n{binding}, queue {queue}, {node}, seed {}, until {}\n", scenario.seed, view.now)
+    writeln!(out, "\n{binding}, queue {queue}, {node_selection}, seed {}, until {}\n", scenario.seed, view.now)
 }
 
-fn policy<F: Family>(policy: &PolicyView) -> String {
+/*>>describe_policy*/ fn policy<F: Family>(policy: &PolicyView) -> String {
     let entry = F::TABLE.iter().find(|entry| entry.key == policy.key);
     let kinds = entry.into_iter().flat_map(|entry| entry.params).map(|param| param.kind);
-    let shown = kinds.zip(&policy.params).map(|(kind, (key, value))| match (kind, value) {
-        (ParamKind::Choice { options, .. }, Value::Choice(place)) => format!("{key} {}", options[*place]),
+    let formatted = kinds.zip(&policy.params).map(|(kind, (key, value))| match (kind, value) {
+        (ParamKind::Choice { options, .. }, Value::Choice(index)) => format!("{key} {}", options[*index]),
         _ => format!("{key} {}", format_value(value)),
     });
-    let params: Vec<_> = shown.collect();
+    let params: Vec<_> = formatted.collect();
     if params.is_empty() { policy.key.to_owned() } else { format!("{} ({})", policy.key, params.join(", ")) }
 }
 
@@ -97,7 +97,7 @@ fn unquoted(value: &serde_json::Value) -> String {
     }
 }
 
-fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result {
+/*>>write_tasks*/ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result {
     writeln!(
         out,
         "{:<20}{:>8}  {:<11}{:>10}{:>10}{:>10}{:>10}{:>10}",
@@ -113,7 +113,7 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
         view.tally;
     let reclaims = view.queue_policy.params.contains(&("reclaim", Value::Flag(true)));
     write!(out, "\n{arrived} arrived, {completed} completed")?;
-    for (count, what) in [
+    for (count, label) in [
         (submitting, "in transit"),
         (waiting, "waiting"),
         (running, "running"),
@@ -125,7 +125,7 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
         (moved, "remapped to another node"),
     ] {
         if count > 0 {
-            write!(out, ", {count} {what}")?;
+            write!(out, ", {count} {label}")?;
         }
     }
     if let Some(unfinished) = &progress.unfinished {
@@ -144,17 +144,17 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
     )?;
     let Summary { due, late, max_lateness, mean_tardiness, .. } = metrics.all;
     if due > 0 || metrics.missed > 0 {
-        let early = if max_lateness < 0.0 { "-" } else { "" };
+        let sign = if max_lateness < 0.0 { "-" } else { "" };
         let lateness = format_seconds(max_lateness.abs());
         let tardiness = format_seconds(mean_tardiness);
         let missed = count(metrics.missed, "deadline");
         // The lateness of an unfinished task is a lower bound.
-        let (undone, least) = match metrics.missed - late {
+        let (undone, qualifier) = match metrics.missed - late {
             0 => (String::new(), ""),
             undone => (format!(" ({undone} unfinished or rejected)"), "at least "),
         };
-        let lateness = format!("maximum lateness {least}{early}{lateness}");
-        writeln!(out, "{missed} missed{undone}, {lateness}, mean tardiness {least}{tardiness}")?;
+        let lateness = format!("maximum lateness {qualifier}{sign}{lateness}");
+        writeln!(out, "{missed} missed{undone}, {lateness}, mean tardiness {qualifier}{tardiness}")?;
     }
     if view.predict_policy.key != "exact" {
         let error = format_seconds(metrics.prediction_error);
@@ -163,7 +163,7 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
     Ok(())
 }
 
-fn summary(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result {
+/*>>write_task_stats*/ fn summary(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result {
     let name: String = name.chars().take(19).collect();
     let rows = [
         ("response", &summary.response, format_seconds as fn(f64) -> String),
@@ -171,15 +171,15 @@ fn summary(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result 
         ("turnaround", &summary.turnaround, format_seconds),
         ("slowdown", &summary.slowdown, |ratio| format!("{ratio:.2}")),
     ];
-    for (place, (what, stat, shown)) in rows.into_iter().enumerate() {
-        let (name, done) = if place == 0 { (name.as_str(), summary.tasks.to_string()) } else { ("", String::new()) };
-        let [mean, p50, p90, p99, max] = [stat.mean, stat.p50, stat.p90, stat.p99, stat.max].map(shown);
-        writeln!(out, "{name:<20}{done:>8}  {what:<11}{mean:>10} {p50:>9} {p90:>9} {p99:>9} {max:>9}")?;
+    for (index, (label, stat, format_stat)) in rows.into_iter().enumerate() {
+        let (name, done) = if index == 0 { (name.as_str(), summary.tasks.to_string()) } else { ("", String::new()) };
+        let [mean, p50, p90, p99, max] = [stat.mean, stat.p50, stat.p90, stat.p99, stat.max].map(format_stat);
+        writeln!(out, "{name:<20}{done:>8}  {label:<11}{mean:>10} {p50:>9} {p90:>9} {p99:>9} {max:>9}")?;
     }
     Ok(())
 }
 
-/// Seconds with about four digits.
+/// Formats a duration in seconds with a suitable unit and about four significant digits.
 pub(super) fn format_seconds(seconds: f64) -> String {
     match seconds {
         0.0 => "0".to_owned(),
@@ -190,13 +190,13 @@ pub(super) fn format_seconds(seconds: f64) -> String {
     }
 }
 
-fn workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std::fmt::Result {
+/*>>write_workers*/ fn workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std::fmt::Result {
     let note = if scenario.reserves_cpu() { "includes the CPU requests of containers, used or not" } else { "" };
     writeln!(out, "\n{:<20}{note:<WIDTH$}  {:>6}{:>9}", "utilisation", "", "tasks")?;
     for worker in workers.iter().take(WORKERS_MAX) {
         let share = worker.utilisation.clamp(0.0, 1.0);
-        let full = (share * WIDTH as f64 + 0.5) as usize;
-        let bar = "█".repeat(full) + &"░".repeat(WIDTH - full);
+        let filled = (share * WIDTH as f64 + 0.5) as usize;
+        let bar = "█".repeat(filled) + &"░".repeat(WIDTH - filled);
         let name: String = worker.name.chars().take(19).collect();
         writeln!(out, "{name:<20}{bar}  {:>5.1}%{:>9}", share * 100.0, worker.finished)?;
     }
@@ -208,7 +208,7 @@ fn workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std
     Ok(())
 }
 
-fn queue(out: &mut String, series: &Series) -> std::fmt::Result {
+/*>>write_queue_sparkline*/ fn queue(out: &mut String, series: &Series) -> std::fmt::Result {
     let length = series.waiting.len();
     if length == 0 {
         return Ok(());
@@ -228,7 +228,7 @@ fn queue(out: &mut String, series: &Series) -> std::fmt::Result {
     writeln!(out, "\n{:<20}{line:<WIDTH$}  peak {peak:.1}", "tasks waiting")
 }
 
-const LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
+/*>>SPARKLINE_LEVELS*/ const LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
 
 fn write_footer(out: &mut String, view: &View, report: &Report) -> std::fmt::Result {
     writeln!(out, "\nfingerprint {} of {} events", report.fingerprint, view.next.0)?;

@@ -1,4 +1,4 @@
-//! One row for each task, in the order of arrival. Times in seconds.
+//! The tasks of a run as CSV, with one row per task in order of arrival. Times are in seconds.
 
 use super::busy_time::BusyTime;
 use super::{Seconds, io_error, text_cell};
@@ -10,8 +10,8 @@ use switchyard_base::ids::{ClassId, NodeId, TaskId};
 use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
-/// Bytes that are written at once.
-const BUFFER: usize = 1 << 16;
+/// The size of the CSV writer's buffer.
+/*>>BUFFER_BYTES*/ const BUFFER: usize = 1 << 16;
 
 const HEADER: [&str; 15] = [
     "task",
@@ -31,12 +31,12 @@ const HEADER: [&str; 15] = [
     "late",
 ];
 
-/// Gathers what happens to tasks.
+/// An event sink that collects a row for each task.
 #[derive(Default)]
 pub struct Table {
-    /// By task id: tasks are numbered in the order of arrival.
+    /// The rows, indexed by task ID. Tasks are numbered in order of arrival.
     rows: Vec<Row>,
-    /// The attempts that run.
+    /// The node, task and attempt number of each running attempt.
     running: BTreeSet<(NodeId, TaskId, u32)>,
 }
 
@@ -51,21 +51,22 @@ struct Row {
     attempts: u32,
     first_run: Option<Time>,
     busy: BusyTime,
+    /// The completion time, and whether it was after the deadline.
     completed: Option<(Time, bool)>,
 }
 
 impl Table {
-    /// Asks for the names of tasks that arrived since it was last called: the world forgets tasks that are long done.
+    /// Stores the names of the tasks that arrived since the last call, because `world` discards tasks that finished long ago.
     pub fn learn_names(&mut self, world: &World) {
-        for (place, row) in self.rows.iter_mut().enumerate().rev().take_while(|(_, row)| row.name.is_none()) {
-            row.name = Some(world.task_name(TaskId(place as u32)));
+        for (index, row) in self.rows.iter_mut().enumerate().rev().take_while(|(_, row)| row.name.is_none()) {
+            row.name = Some(world.task_name(TaskId(index as u32)));
         }
     }
 
     /// Writes the table.
     ///
     /// # Errors
-    /// What `out` says.
+    /// Returns an error if writing to `out` fails.
     pub fn write(&self, world: &World, out: impl Write) -> io::Result<()> {
         let mut csv = csv::WriterBuilder::new().buffer_capacity(BUFFER).from_writer(out);
         let mut cells = Cells::default();
@@ -74,10 +75,10 @@ impl Table {
         let nodes: BTreeMap<_, _> = nodes.into_iter().map(|node| (node, world.node_name(node))).collect();
         let classes: BTreeSet<_> = self.rows.iter().map(|row| row.class).collect();
         let classes: BTreeMap<_, _> = classes.into_iter().map(|class| (class, world.class_name(class))).collect();
-        for (place, row) in self.rows.iter().enumerate() {
+        for (index, row) in self.rows.iter().enumerate() {
             let node = row.node.and_then(|node| nodes.get(&node)).map_or("", String::as_str);
             let class = classes.get(&row.class).map_or("", String::as_str);
-            row.write(TaskId(place as u32), class, node, &mut cells);
+            row.write(TaskId(index as u32), class, node, &mut cells);
             csv.write_byte_record(&cells.record).map_err(io_error)?;
         }
         csv.flush()
@@ -197,7 +198,7 @@ impl Row {
     }
 }
 
-/// One row, filled cell by cell without a text of its own for each. The writer takes a whole record faster than its fields.
+/// A reusable CSV row that is filled without allocating a string per cell. The writer handles a whole record faster than separate fields.
 #[derive(Default)]
 struct Cells {
     record: csv::ByteRecord,
@@ -205,18 +206,18 @@ struct Cells {
 }
 
 impl Cells {
-    fn word(&mut self, word: &str) {
-        self.record.push_field(text_cell(word).as_bytes());
+    /*>>write_text*/ fn word(&mut self, text: &str) {
+        self.record.push_field(text_cell(text).as_bytes());
     }
 
     fn write(&mut self, value: impl fmt::Display) {
         self.text.clear();
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = write!(self.text, "{value}");
         self.record.push_field(self.text.as_bytes());
     }
 
-    /// Empty for what is not there.
+    /// Appends `value`, or an empty cell for `None`.
     fn optional(&mut self, value: Option<impl fmt::Display>) {
         match value {
             Some(value) => self.write(value),
@@ -225,8 +226,8 @@ impl Cells {
     }
 
     fn time(&mut self, at: Option<Time>) {
-        let mut room = [0; 16];
-        match at.and_then(|at| Seconds(at).digits(&mut room)) {
+        let mut buffer = [0; 16];
+        match at.and_then(|at| Seconds(at).digits(&mut buffer)) {
             Some(digits) => self.record.push_field(digits),
             None => self.optional(at.map(Seconds)),
         }

@@ -1,7 +1,6 @@
-//! The first divergence of two lanes: the first moment at which their workers do not start and stop the same tasks.
+//! Finds the first divergence of two lanes (runs of the same tasks under different settings): the first time at which their workers do not start and stop the same tasks.
 //!
-//! What happens at one instant is compared as a whole, since the order within it means nothing. Once two lanes have parted,
-//! whatever follows is another history and is not looked at.
+//! The events of one instant are compared together, since their order is irrelevant. Events after the divergence are ignored, because the histories are no longer comparable.
 
 use serde::Serialize;
 use std::collections::VecDeque;
@@ -9,10 +8,10 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_trace::trace::{Event, EventKind};
 
-/// A worker starts or stops a task.
+/// The start or stop of a task on a worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Move {
-    /// Which way.
+    /// Whether the task starts or stops.
     pub doing: WorkerAction,
     /// The worker.
     pub node: NodeId,
@@ -20,39 +19,39 @@ pub struct Move {
     pub task: TaskId,
 }
 
-/// What a worker does with a task.
+/// An action of a worker on a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum WorkerAction {
-    /// It begins or resumes it.
+    /// The worker starts or resumes the task.
     Starts,
-    /// It finishes it or puts it back.
+    /// The worker finishes or preempts the task.
     Stops,
 }
 
 /// The first difference between two lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Difference {
-    /// When.
+    /// The time of the difference.
     pub at: Time,
-    /// What the one lane does then and the other does not.
+    /// An action that occurs at that time in lane 0 but not in lane 1.
     pub here: Option<Move>,
-    /// The other way round. At least one of both is there.
+    /// An action that occurs at that time in lane 1 but not in lane 0. At least one of `here` and `there` is `Some`.
     pub there: Option<Move>,
 }
 
-/// Looks for the first difference between two lanes whose events it is told.
+/// A detector that is fed the events of two lanes and finds their first difference.
 #[derive(Clone, Debug, Default)]
 pub struct Divergence {
-    /// What was not compared yet, by lane.
+    /// Each lane's actions that have not been compared yet.
     pending: [VecDeque<(Time, Move)>; 2],
     found: Option<Difference>,
 }
 
 impl Divergence {
-    /// Takes in an event of lane 0, the one, or of lane 1, the other. Events of a lane come in their order.
+    /// Records an event of `lane`, which is 0 or 1. Each lane's events must be passed in order.
     pub fn take(&mut self, lane: usize, event: &Event) {
-        let (doing, node, task) = match event.kind {
+        let (action, node, task) = match event.kind {
             EventKind::TaskStarted { node, task, .. } => (WorkerAction::Starts, node, task),
             EventKind::TaskFinished { node, task, .. } | EventKind::TaskPreempted { node, task, .. } => {
                 (WorkerAction::Stops, node, task)
@@ -60,39 +59,39 @@ impl Divergence {
             _ => return,
         };
         if self.found.is_none() {
-            self.pending[lane].push_back((event.at, Move { doing, node, task }));
+            self.pending[lane].push_back((event.at, Move { doing: action, node, task }));
         }
     }
 
-    /// Compares everything before `end`, of which both lanes have told all.
+    /// Compares the actions before `end`. All events of both lanes before `end` must have been recorded.
     pub fn settle(&mut self, end: Time) {
         while self.found.is_none() {
-            let [here, there] = &self.pending;
-            let next = here.front().into_iter().chain(there.front()).map(|(at, _)| *at).min();
+            let [left, right] = &self.pending;
+            let next = left.front().into_iter().chain(right.front()).map(|(at, _)| *at).min();
             let Some(at) = next.filter(|at| *at < end) else { return };
-            let [here, there] = [0, 1].map(|lane| self.take_instant(lane, at));
-            if here != there {
-                let only = |these: &[Move], those: &[Move]| these.iter().copied().find(|one| !those.contains(one));
-                self.found = Some(Difference { at, here: only(&here, &there), there: only(&there, &here) });
+            let [left, right] = [0, 1].map(|lane| self.take_instant(lane, at));
+            if left != right {
+                let first_missing = |moves: &[Move], other_moves: &[Move]| moves.iter().copied().find(|entry| !other_moves.contains(entry));
+                self.found = Some(Difference { at, here: first_missing(&left, &right), there: first_missing(&right, &left) });
                 self.pending = Default::default();
             }
         }
     }
 
-    /// The first difference, as far as it is known.
+    /// Returns the first difference, if one has been found.
     pub fn found(&self) -> Option<Difference> {
         self.found
     }
 
-    /// Takes out what a lane does at one instant, starts first.
+    /// Removes and returns the actions of `lane` at time `at`, with starts before stops.
     fn take_instant(&mut self, lane: usize, at: Time) -> Vec<Move> {
         let moves = &mut self.pending[lane];
-        let count = moves.iter().take_while(|(then, _)| *then == at).count();
-        let mut moves: Vec<_> = moves.drain(..count).map(|(_, one)| one).collect();
-        // A task that starts and stops at once does so any number of times.
-        switchyard_base::order::sort_by_key(&mut moves, |one| {
-            let doing = u64::from(one.doing == WorkerAction::Stops) << 48;
-            (doing | u64::from(one.node.0) << 32 | u64::from(one.task.0), 0)
+        let count = moves.iter().take_while(|(time, _)| *time == at).count();
+        let mut moves: Vec<_> = moves.drain(..count).map(|(_, entry)| entry).collect();
+        // Keep duplicates: a task can start and stop any number of times in one instant.
+        switchyard_base::order::sort_by_key(&mut moves, |entry| {
+            let stop_bit = u64::from(entry.doing == WorkerAction::Stops) << 48;
+            (stop_bit | u64::from(entry.node.0) << 32 | u64::from(entry.task.0), 0)
         });
         moves
     }
@@ -107,8 +106,8 @@ mod tests {
     fn starts(at: u64, node: u16, task: u32) -> Event {
         let node = NodeId(node);
         let task = TaskId(task);
-        let why = DecisionReason { rule: Rule::Order, among: 1 };
-        let kind = EventKind::TaskStarted { node, task, attempt: 1, remaining: Default::default(), why };
+        let reason = DecisionReason { rule: Rule::Order, among: 1 };
+        let kind = EventKind::TaskStarted { node, task, attempt: 1, remaining: Default::default(), why: reason };
         Event { seq: Seq(0), at: Time(at), site: Site::Worker(node), cause: None, kind }
     }
 
@@ -117,7 +116,7 @@ mod tests {
         Event { kind, ..starts(at, node, task) }
     }
 
-    fn found(lanes: [&[Event]; 2], end: u64) -> Option<Difference> {
+    /*>>first_difference*/ fn found(lanes: [&[Event]; 2], end: u64) -> Option<Difference> {
         let mut divergence = Divergence::default();
         for (lane, events) in lanes.into_iter().enumerate() {
             events.iter().for_each(|event| divergence.take(lane, event));
@@ -128,27 +127,27 @@ mod tests {
 
     #[test]
     fn the_order_within_an_instant_is_no_difference() {
-        let here = [starts(5, 0, 1), starts(5, 1, 2), stops(9, 0, 1)];
-        let there = [starts(5, 1, 2), starts(5, 0, 1), stops(9, 0, 1)];
-        assert_eq!(found([&here, &there], 100), None);
+        let left = [starts(5, 0, 1), starts(5, 1, 2), stops(9, 0, 1)];
+        let right = [starts(5, 1, 2), starts(5, 0, 1), stops(9, 0, 1)];
+        assert_eq!(found([&left, &right], 100), None);
     }
 
     #[test]
-    fn the_first_other_start_is_found_with_both_sides() {
-        let here = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 3)];
-        let there = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 2)];
-        let one = |task| Some(Move { doing: WorkerAction::Starts, node: NodeId(0), task: TaskId(task) });
-        let difference = Difference { at: Time(9), here: one(3), there: one(2) };
-        assert_eq!(found([&here, &there], 10), Some(difference));
-        assert_eq!(found([&here, &there], 9), None, "the instant is not over");
+    fn difference_reports_the_task_started_in_each_lane() {
+        let left = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 3)];
+        let right = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 2)];
+        let start_of = |task| Some(Move { doing: WorkerAction::Starts, node: NodeId(0), task: TaskId(task) });
+        let difference = Difference { at: Time(9), here: start_of(3), there: start_of(2) };
+        assert_eq!(found([&left, &right], 10), Some(difference));
+        assert_eq!(found([&left, &right], 9), None, "the instant is not over");
     }
 
     #[test]
     fn one_lane_may_do_something_while_the_other_does_nothing() {
         let stop = Some(Move { doing: WorkerAction::Stops, node: NodeId(0), task: TaskId(1) });
-        let here = [starts(5, 0, 1)];
-        let there = [starts(5, 0, 1), stops(7, 0, 1)];
-        assert_eq!(found([&here, &there], 100), Some(Difference { at: Time(7), here: None, there: stop }));
-        assert_eq!(found([&there, &here], 100), Some(Difference { at: Time(7), here: stop, there: None }));
+        let left = [starts(5, 0, 1)];
+        let right = [starts(5, 0, 1), stops(7, 0, 1)];
+        assert_eq!(found([&left, &right], 100), Some(Difference { at: Time(7), here: None, there: stop }));
+        assert_eq!(found([&right, &left], 100), Some(Difference { at: Time(7), here: stop, there: None }));
     }
 }

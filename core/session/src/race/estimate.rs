@@ -2,18 +2,18 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A mean, and the interval that holds the true mean in 95 of 100 such experiments.
+/// A mean with its 95% confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Estimate {
     /// The mean over the runs.
     pub mean: f64,
-    /// The interval's ends; `None` for a single run, which says nothing of its spread.
+    /// The bounds of the confidence interval, or `None` for a single run, whose variance is unknown.
     pub interval: Option<[f64; 2]>,
 }
 
 impl Estimate {
-    /// Over one value of each run; `None` without values. An infinite value makes the mean infinite, without an interval.
-    pub fn of(values: &[f64]) -> Option<Self> {
+    /// Estimates the mean from one value per run. Returns `None` if `values` is empty. An infinite value gives an infinite mean without an interval.
+    /*>>from_values*/ pub fn of(values: &[f64]) -> Option<Self> {
         let count = values.len() as f64;
         let mean = values.iter().sum::<f64>() / count;
         match values.len() {
@@ -22,31 +22,30 @@ impl Estimate {
             _ if mean.is_infinite() => Some(Self { mean, interval: None }),
             runs => {
                 let squares: f64 = values.iter().map(|value| (value - mean) * (value - mean)).sum();
-                let half = quantile(runs - 1) * (squares / (count - 1.0) / count).sqrt();
-                Some(Self { mean, interval: Some([mean - half, mean + half]) })
+                let half_width = quantile(runs - 1) * (squares / (count - 1.0) / count).sqrt();
+                Some(Self { mean, interval: Some([mean - half_width, mean + half_width]) })
             }
         }
     }
 
-    /// True when the interval does not hold 0: the sign of the mean is no accident. Equal differences in every run have
-    /// an interval without width.
-    pub fn is_clear(&self) -> bool {
+    /// Returns whether the mean differs significantly from 0, that is, the interval excludes 0. Identical values in every run give an interval of zero width.
+    /*>>is_significant*/ pub fn is_clear(&self) -> bool {
         self.interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0)
     }
 }
 
-/// The 97.5 % quantile of Student's t distribution with so many degrees of freedom, from 1 up.
-fn quantile(freedom: usize) -> f64 {
-    if let Some(value) = QUANTILES.get(freedom - 1) {
+/// Returns the 97.5% quantile of Student's t distribution. `degrees_of_freedom` must be at least 1.
+fn quantile(degrees_of_freedom: usize) -> f64 {
+    if let Some(value) = QUANTILES.get(degrees_of_freedom - 1) {
         return *value;
     }
-    // Cornish and Fisher's expansion around the normal quantile (Abramowitz and Stegun 26.7.5): exact to four places here.
-    let (z, v) = (1.959_963_985, freedom as f64);
+    // The Cornish-Fisher expansion around the normal quantile `z` (Abramowitz and Stegun 26.7.5), accurate to four decimals in this range.
+    let (z, v) = (1.959_963_985, degrees_of_freedom as f64);
     let (z3, z5) = (z * z * z, z * z * z * z * z);
     z + (z3 + z) / (4.0 * v) + (5.0 * z5 + 16.0 * z3 + 3.0 * z) / (96.0 * v * v)
 }
 
-/// For 1 to 30 degrees of freedom.
+/// The 97.5% quantiles of Student's t distribution for 1 to 30 degrees of freedom.
 const QUANTILES: [f64; 30] = [
     12.7062, 4.3027, 3.1824, 2.7764, 2.5706, 2.4469, 2.3646, 2.3060, 2.2622, 2.2281, 2.2010, 2.1788, 2.1604, 2.1448,
     2.1314, 2.1199, 2.1098, 2.1009, 2.0930, 2.0860, 2.0796, 2.0739, 2.0687, 2.0639, 2.0595, 2.0555, 2.0518, 2.0484,
@@ -69,17 +68,17 @@ mod tests {
     }
 
     #[test]
-    fn the_interval_is_students() {
+    fn interval_uses_the_t_distribution() {
         // Mean 2, variance 1, three runs.
         let [low, high] = Estimate::of(&[1.0, 2.0, 3.0]).unwrap().interval.unwrap();
-        let half = 4.3027 / 3.0_f64.sqrt();
-        assert!((low - (2.0 - half)).abs() < 1e-12);
-        assert!((high - (2.0 + half)).abs() < 1e-12);
+        let half_width = 4.3027 / 3.0_f64.sqrt();
+        assert!((low - (2.0 - half_width)).abs() < 1e-12);
+        assert!((high - (2.0 + half_width)).abs() < 1e-12);
     }
 
     #[test]
-    fn the_table_goes_on_where_the_expansion_begins() {
-        assert!((1..200).all(|freedom| quantile(freedom) > quantile(freedom + 1)));
+    fn quantile_table_and_expansion_are_consistent() {
+        assert!((1..200).all(|degrees_of_freedom| quantile(degrees_of_freedom) > quantile(degrees_of_freedom + 1)));
         assert!((quantile(60) - 2.0003).abs() < 1e-4);
         assert!((quantile(120) - 1.9799).abs() < 1e-4);
         // With one and two degrees of freedom the quantile has a closed form.
@@ -88,15 +87,15 @@ mod tests {
     }
 
     #[test]
-    fn it_holds_the_truth_in_95_of_100_experiments() {
+    fn interval_covers_the_true_mean_95_percent_of_the_time() {
         let mut rng = Rng::stream(1, "estimate");
-        let mut held = 0;
+        let mut covered = 0;
         for _ in 0..4_000 {
             // Sums of twelve uniform draws are near enough to normal, with mean 6.
             let values: Vec<f64> = (0..5).map(|_| (0..12).map(|_| rng.unit()).sum()).collect();
             let [low, high] = Estimate::of(&values).unwrap().interval.unwrap();
-            held += u32::from(low <= 6.0 && 6.0 <= high);
+            covered += u32::from(low <= 6.0 && 6.0 <= high);
         }
-        assert!((3_740..3_860).contains(&held), "{held} of 4000");
+        assert!((3_740..3_860).contains(&covered), "{covered} of 4000");
     }
 }

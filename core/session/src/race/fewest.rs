@@ -1,11 +1,8 @@
-//! The search for the fewest replicas, or the least of any whole number in a scenario, with which it meets its expectations.
+//! Searches for the smallest replica count, or other integer parameter, with which a scenario meets its expectations.
 //!
-//! It is a sweep that runs only the trials that it needs. A value counts if the expectations hold under every seed, as in
-//! `switchyard sweep`. Bisection on the first seed finds the boundary, which takes for granted that more is not worse; then the
-//! values around it get all seeds. A smaller value that holds under some of them cannot be told apart from the answer.
+//! The search is a parameter sweep that runs only the trials it needs. A value passes if the expectations hold with every seed, as in `switchyard sweep`. Bisection with the first seed finds the boundary, assuming that larger values are never worse. The values around the boundary then run with all seeds. A smaller value that passes with some seeds cannot be distinguished from the answer.
 //!
-//! Trials may run side by side: the search names those that it expects to need, and takes their results in its own order. So
-//! its findings do not depend on how many run at once.
+//! Trials may run in parallel. The search lists those that it expects to need and consumes their results in a fixed order, so its findings do not depend on how many run at once.
 
 use super::estimate::Estimate;
 use serde::{Deserialize, Serialize};
@@ -15,21 +12,21 @@ use switchyard_scenario::RunConfig;
 use switchyard_world::expect;
 use switchyard_world::world::World;
 
-/// The search gives up this far above its start.
-const REACH: u32 = 64;
-/// The most steps of one trial.
+/// The distance above the starting value at which the search gives up.
+/*>>DISTANCE_MAX*/ const REACH: u32 = 64;
+/// The maximum number of simulation steps in one trial.
 const STEPS_MAX: u64 = 20_000_000;
 
-/// What is searched.
+/// The parameters of a search for the smallest sufficient value.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct FewestPlan {
     /// The path of the number, such as `nodes.0.count`.
     pub path: String,
-    /// Its present value, where the search begins.
+    /// The number's current value, at which the search starts.
     pub start: u32,
-    /// The metric of the curve.
+    /// The metric that is plotted against the value.
     pub metric: String,
-    /// How many seeds, from the scenario's own on.
+    /// The number of consecutive seeds, starting at the scenario's.
     pub seeds: u32,
 }
 
@@ -37,19 +34,19 @@ pub struct FewestPlan {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct FewestTrial {
     value: u32,
-    /// Added to the scenario's seed.
+    /// The offset that is added to the scenario's seed.
     seed: u32,
 }
 
-/// What a [`FewestTrial`] came to.
+/// The result of a [`FewestTrial`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum FewestOutcome {
     /// Whether the run met the expectations, and its metric if that is finite.
     Ran(bool, Option<f64>),
-    /// Why no scenario has this value.
+    /// The value makes the scenario invalid, for the given reason.
     Invalid(String),
-    /// Why the run has no result.
+    /// The run failed, for the given reason.
     Failed(String),
 }
 
@@ -73,21 +70,21 @@ impl FewestPlan {
         world.check_scripts().map_err(|problem| problem.to_string())?;
         let view = world.view();
         let is_met = expect::claims(&config.scenario, &view, &world).iter().all(expect::Claim::is_met);
-        Ok(FewestOutcome::Ran(is_met, expect::measured(&view, &world, &self.metric).filter(|it| it.is_finite())))
+        Ok(FewestOutcome::Ran(is_met, expect::measured(&view, &world, &self.metric).filter(|value| value.is_finite())))
     }
 }
 
 /// The trials of one value, in the order of their seeds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ValueTrials {
-    /// How many met the expectations.
+    /// The number of trials that met the expectations.
     pub met: u32,
-    /// The metric in each; `None` where it has no finite value.
+    /// The metric in each trial, or `None` if it has no finite value.
     pub values: Vec<Option<f64>>,
 }
 
 impl ValueTrials {
-    /// The mean of the metric, if every trial has one.
+    /// Returns the mean of the metric, if every trial has a value.
     pub fn estimate(&self) -> Option<Estimate> {
         Estimate::of(&self.values.iter().copied().collect::<Option<Vec<_>>>()?)
     }
@@ -97,66 +94,65 @@ impl ValueTrials {
     }
 }
 
-/// What a search has found so far.
+/// The results of a search so far.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Findings {
-    /// By value.
+    /// The trials of each value, in ascending order of value.
     pub trials: Vec<(u32, ValueTrials)>,
-    /// The least value that meets the expectations under every seed, once the value below it has failed them.
+    /// The smallest value that meets the expectations with every seed. Set once the value below it has failed them.
     pub fewest: Option<u32>,
 }
 
 impl Findings {
-    /// The values below the answer that met the expectations under some seeds.
+    /// Returns the values below the answer that met the expectations with some seeds.
     pub fn doubtful(&self) -> impl Iterator<Item = &(u32, ValueTrials)> {
         self.trials.iter().filter(|(value, trials)| Some(*value) < self.fewest && trials.met > 0)
     }
 }
 
-/// A search, which is told the outcomes of its trials.
+/// The state of a search. The caller runs the trials and records their outcomes.
 #[derive(Clone)]
 pub struct FewestSearch {
     start: u32,
     seeds: u32,
     trials: BTreeMap<u32, ValueTrials>,
-    /// The least value that may make a scenario: a fault may name a replica that a smaller group lacks.
+    /// The smallest value that may give a valid scenario. For example, a fault may name a replica that a smaller group lacks.
     floor: u32,
-    /// Outcomes that came before their turn.
-    early: BTreeMap<FewestTrial, FewestOutcome>,
+    /// Outcomes that were recorded before the search needed them.
+    /*>>buffered*/ early: BTreeMap<FewestTrial, FewestOutcome>,
 }
 
 impl FewestSearch {
-    /// A search at its start.
+    /// Creates a search that has not run any trials.
     pub fn new(plan: &FewestPlan) -> Self {
         let start = plan.start.max(1);
         let seeds = plan.seeds.max(1);
         Self { start, seeds, trials: BTreeMap::new(), floor: 1, early: BTreeMap::new() }
     }
 
-    /// The trials to run, the most urgent first; none when the search is over. All but the first rest on a guess: that a
-    /// value goes on as it began, and that a new one meets the expectations only above the start and all that failed.
+    /// Returns the trials to run, most urgent first, or none if the search is finished. All but the first are speculative: they assume that a value's later seeds behave like its earlier ones, and that an untried value passes only if it is above the start and above every failed value.
     pub fn due(&self) -> Vec<FewestTrial> {
         let failed = self.trials.iter().rfind(|(_, trials)| trials.met < trials.runs());
-        let bar = failed.map_or(self.start, |(value, _)| self.start.max(*value));
-        let mut guessed = self.clone();
+        let threshold = failed.map_or(self.start, |(value, _)| self.start.max(*value));
+        let mut speculative = self.clone();
         let mut due = Vec::new();
-        while let Some(trial) = guessed.next() {
+        while let Some(trial) = speculative.next() {
             due.push(trial);
-            let is_met = guessed.trials.get(&trial.value).map_or(trial.value > bar, |trials| trials.met > 0);
-            if guessed.record(trial, FewestOutcome::Ran(is_met, None)).is_err() {
+            let is_met = speculative.trials.get(&trial.value).map_or(trial.value > threshold, |trials| trials.met > 0);
+            if speculative.record(trial, FewestOutcome::Ran(is_met, None)).is_err() {
                 break;
             }
         }
         due
     }
 
-    /// Takes the outcome of a trial.
+    /// Records the outcome of `trial`.
     ///
     /// # Errors
-    /// When the search needs a trial that failed, or a value from the start upward that the scenario cannot have.
+    /// Returns an error if the search needs a trial that failed, or a value at or above the start that makes the scenario invalid.
     pub fn record(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<(), String> {
         self.early.insert(trial, outcome);
-        while let Some((FewestTrial { value, .. }, outcome)) = self.next().and_then(|it| self.early.remove_entry(&it)) {
+        while let Some((FewestTrial { value, .. }, outcome)) = self.next().and_then(|needed| self.early.remove_entry(&needed)) {
             match outcome {
                 FewestOutcome::Ran(is_met, metric) => {
                     let trials = self.trials.entry(value).or_default();
@@ -164,21 +160,21 @@ impl FewestSearch {
                     trials.values.push(metric);
                 }
                 FewestOutcome::Invalid(_) if value < self.start => self.floor = value + 1,
-                FewestOutcome::Invalid(why) | FewestOutcome::Failed(why) => return Err(why),
+                FewestOutcome::Invalid(reason) | FewestOutcome::Failed(reason) => return Err(reason),
             }
         }
         Ok(())
     }
 
-    /// How many trials its findings rest on.
+    /// Returns the number of trials that the findings are based on.
     pub fn done(&self) -> u32 {
         self.trials.values().map(ValueTrials::runs).sum()
     }
 
-    /// What is known so far.
+    /// Returns the results so far.
     pub fn findings(&self) -> Findings {
-        let is_least = |&(low, high): &(u32, u32)| low + 1 == high && self.runs(high) == self.seeds;
-        let fewest = self.bracket().filter(is_least).map(|(_, high)| high);
+        let is_minimal = |&(low, high): &(u32, u32)| low + 1 == high && self.runs(high) == self.seeds;
+        let fewest = self.bracket().filter(is_minimal).map(|(_, high)| high);
         Findings { trials: self.trials.clone().into_iter().collect(), fewest }
     }
 
@@ -186,7 +182,7 @@ impl FewestSearch {
         self.trials.get(&value).map_or(0, ValueTrials::runs)
     }
 
-    /// The least value that has never failed, after the greatest below it that has failed or cannot be.
+    /// Returns `(low, high)`, where `high` is the smallest tried value that has never failed, and `low` is the largest value below it that failed or is invalid.
     fn bracket(&self) -> Option<(u32, u32)> {
         let (&high, _) = self.trials.iter().find(|(_, trials)| trials.met == trials.runs())?;
         Some((self.trials.range(..high).next_back().map_or(0, |(value, _)| *value).max(self.floor - 1), high))
@@ -198,12 +194,12 @@ impl FewestSearch {
 
     fn next_value(&self) -> Option<u32> {
         let Some((low, high)) = self.bracket() else {
-            let Some((&top, _)) = self.trials.last_key_value() else { return Some(self.start) };
-            let gap = top.saturating_sub(self.start).max(1);
-            return (gap < REACH).then_some(top + gap);
+            let Some((&largest, _)) = self.trials.last_key_value() else { return Some(self.start) };
+            let gap = largest.saturating_sub(self.start).max(1);
+            return (gap < REACH).then_some(largest + gap);
         };
         if low + 1 < high {
-            // Steps down from the start double, until they would pass the middle.
+            // Double the step down from the start each time, but do not go below the midpoint.
             return Some(high.saturating_sub(self.start.saturating_sub(high).max(1)).max(low.midpoint(high)));
         }
         let mut value = high;
@@ -214,7 +210,7 @@ impl FewestSearch {
                 Some(_) => value -= 1,
             }
         }
-        // The ends of the curve.
+        // Extend the plotted curve by one value at each end.
         [high + 1, value.saturating_sub(1)].into_iter().find(|end| *end >= self.floor && self.runs(*end) == 0)
     }
 }

@@ -1,7 +1,6 @@
 //! The seeds under which a setting has no usable value of a metric.
 //!
-//! A mean over the remaining seeds would leave out exactly the runs that went worst. A setting with such gaps therefore
-//! cannot be best in that metric. Races, load sweeps and the sweeps of plans all apply this rule.
+//! A mean over the remaining seeds would leave out exactly the worst runs, so a setting with such gaps cannot be best in that metric. Races, load sweeps and sweeps from plan files all apply this rule.
 
 use serde::Serialize;
 

@@ -1,7 +1,6 @@
-//! One heat of a race: every lane with one seed, in lockstep.
+//! One heat of a race: a run of every lane (compared setting) with the same seed, in lockstep.
 //!
-//! The first lane that is not over leads: it takes some steps, and the others follow to its moment. So memory holds what
-//! lies between the lanes and not whole runs.
+//! The first unfinished lane leads: it takes some steps, and the others catch up to its time. Only the events between the lanes are buffered, not whole runs.
 
 use super::divergence::{Difference, Divergence};
 use super::metric::{FIGURES, WORK_START};
@@ -16,9 +15,9 @@ use switchyard_world::world::World;
 pub(super) struct Heat {
     runners: Vec<Runner>,
     pairs: PairedTasks,
-    /// By lane but the first: where it parts from the first one.
+    /// A detector of divergence from the first lane, for each other lane.
     divergences: Vec<Divergence>,
-    /// The names of what the first differences are about, while they are still known.
+    /// Each lane's first difference. Names are resolved at once, before the world discards them.
     first_differences: Vec<Option<NamedDifference>>,
 }
 
@@ -28,21 +27,21 @@ struct Runner {
     is_finished: bool,
 }
 
-/// A first difference in names.
+/// A first difference between two lanes, with its node and task names resolved.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct NamedDifference {
     pub difference: Difference,
-    /// Node and task of what this lane does, and of what the first does.
+    /// The node and task names of this lane's action, followed by those of the first lane's action.
     pub names: [Option<(String, String)>; 2],
 }
 
-/// What came of a heat, by lane.
+/// The results of a heat. Each field is indexed by lane.
 pub(super) struct HeatOutcome {
-    /// In the order of [`FIGURES`].
-    pub figures: Vec<Vec<Option<f64>>>,
+    /// Each lane's metric values, in the order of [`FIGURES`].
+    /*>>metrics*/ pub figures: Vec<Vec<Option<f64>>>,
     pub fingerprints: Vec<Fingerprint>,
     pub paired_totals: Vec<PairedTotals>,
-    /// The first lane has none.
+    /// Each lane's first difference from the first lane, which itself has `None`.
     pub first_differences: Vec<Option<NamedDifference>>,
 }
 
@@ -62,11 +61,11 @@ impl Heat {
         })
     }
 
-    /// Goes on for about so many steps of each lane; true when all lanes are over.
+    /// Advances each lane by about `steps` steps, and returns whether all lanes are finished.
     pub fn advance(&mut self, lanes: &[LaneConfig], steps: u64) -> Result<bool, Refused> {
         let Some(leader) = self.runners.iter().position(|runner| !runner.is_finished) else { return Ok(true) };
-        let over = self.run(leader, Time::NEVER, steps.max(1));
-        self.runners[leader].is_finished = over;
+        let is_leader_finished = self.run(leader, Time::NEVER, steps.max(1));
+        self.runners[leader].is_finished = is_leader_finished;
         let now = self.runners[leader].world.now();
         for lane in leader + 1..self.runners.len() {
             self.catch_up(lane, now);
@@ -74,11 +73,11 @@ impl Heat {
         for (runner, lane) in self.runners.iter().zip(lanes) {
             runner.world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
         }
-        let over = self.runners.iter().all(|runner| runner.is_finished);
-        self.compare(if over { Time::NEVER } else { now });
-        let unlike = if over { self.pairs.final_mismatch() } else { self.pairs.mismatch() };
-        match unlike {
-            None => Ok(over),
+        let all_finished = self.runners.iter().all(|runner| runner.is_finished);
+        self.compare(if all_finished { Time::NEVER } else { now });
+        let mismatch = if all_finished { self.pairs.final_mismatch() } else { self.pairs.mismatch() };
+        match mismatch {
+            None => Ok(all_finished),
             Some((lane, task)) => {
                 let name = self.runners[lane].world.task_name(task);
                 let message =
@@ -88,8 +87,7 @@ impl Heat {
         }
     }
 
-    /// Brings a lane to the leader's moment. Its clock stays at what happened last: when that was all, a run by itself would
-    /// end there, or at the end of the scenario.
+    /// Advances `lane` to the leader's time `now`. The lane's clock stays at its latest event, because if that was its last, a standalone run would end there or at the end of the scenario.
     fn catch_up(&mut self, lane: usize, now: Time) {
         while !self.runners[lane].is_finished {
             match self.runners[lane].world.next_time() {
@@ -100,15 +98,15 @@ impl Heat {
         }
     }
 
-    /// True when it came to its end.
+    /// Runs `lane` up to `until` for at most `steps` steps, and returns whether it got to the end.
     fn run(&mut self, lane: usize, until: Time, steps: u64) -> bool {
         let runner = &mut self.runners[lane];
         let divergences = match lane {
             0 => &mut self.divergences[..],
             _ => &mut self.divergences[lane - 1..lane],
         };
-        let mut watch = LaneSink { lane, pairs: &mut self.pairs, divergences, fingerprint: &mut runner.fingerprint };
-        runner.world.run_some(until, steps, &mut watch)
+        let mut sink = LaneSink { lane, pairs: &mut self.pairs, divergences, fingerprint: &mut runner.fingerprint };
+        runner.world.run_some(until, steps, &mut sink)
     }
 
     /// Looks for first differences before `end`, which all lanes have reached.
@@ -119,25 +117,25 @@ impl Heat {
             let Some(difference) = divergence.found().filter(|_| self.first_differences[lane].is_none()) else {
                 continue;
             };
-            let name = |lane: usize, one: Option<super::Move>| {
+            let name = |lane: usize, action: Option<super::Move>| {
                 let world = &self.runners[lane].world;
-                one.map(|one| (world.node_name(one.node), world.task_name(one.task)))
+                action.map(|action| (world.node_name(action.node), world.task_name(action.task)))
             };
             let names = [name(lane, difference.there), name(0, difference.here)];
             self.first_differences[lane] = Some(NamedDifference { difference, names });
         }
     }
 
-    /// How much of it is over, 0 to 1.
+    /// Returns the finished fraction of the heat, from 0 to 1.
     pub fn progress(&self, lanes: &[LaneConfig]) -> f64 {
-        let shares = self.runners.iter().zip(lanes).map(|(runner, lane)| {
+        let fractions = self.runners.iter().zip(lanes).map(|(runner, lane)| {
             if runner.is_finished { 1.0 } else { progress_of(&runner.world, &lane.config.scenario) }
         });
-        shares.sum::<f64>() / lanes.len() as f64
+        fractions.sum::<f64>() / lanes.len() as f64
     }
 
     pub fn outcome(&self, lanes: &[LaneConfig]) -> HeatOutcome {
-        let figures = |(runner, lane): (&Runner, &LaneConfig)| {
+        let lane_metrics = |(runner, lane): (&Runner, &LaneConfig)| {
             let metrics = runner.world.metrics();
             let tally = runner.world.tally();
             let Work { offered, undone, in_flight, stuck, .. } =
@@ -145,12 +143,12 @@ impl Heat {
             let work = [offered, undone, in_flight, stuck].map(Some);
             FIGURES[..WORK_START]
                 .iter()
-                .map(|figure| figure.measure(&runner.world, &metrics, &tally))
+                .map(|metric| metric.measure(&runner.world, &metrics, &tally))
                 .chain(work)
                 .collect()
         };
         HeatOutcome {
-            figures: self.runners.iter().zip(lanes).map(figures).collect(),
+            figures: self.runners.iter().zip(lanes).map(lane_metrics).collect(),
             fingerprints: self.runners.iter().map(|runner| runner.fingerprint).collect(),
             paired_totals: self.pairs.totals(),
             first_differences: self.first_differences.clone(),
@@ -158,9 +156,9 @@ impl Heat {
     }
 }
 
-/// About how much of a run is over: of its time, or of its tasks when it ends with them.
+/// Estimates the finished fraction of a run from its time or, if it has no end time, from its completed tasks.
 pub(super) fn progress_of(world: &World, scenario: &Scenario) -> f64 {
-    let share = match scenario.until {
+    let fraction = match scenario.until {
         Some(until) => world.now().0 as f64 / until.0.max(1) as f64,
         None => {
             let tasks = |source: &switchyard_scenario::Source| source.limit.unwrap_or(source.tasks.len() as u64);
@@ -168,14 +166,14 @@ pub(super) fn progress_of(world: &World, scenario: &Scenario) -> f64 {
             world.tally().completed as f64 / tasks.max(1) as f64
         }
     };
-    share.clamp(0.0, 1.0)
+    fraction.clamp(0.0, 1.0)
 }
 
-/// Sees the events of one lane.
+/// The event sink of one lane.
 struct LaneSink<'a> {
     lane: usize,
     pairs: &'a mut PairedTasks,
-    /// All for the first lane, its own for another.
+    /// The detectors to feed: all of them for the first lane, and only its own for any other lane.
     divergences: &'a mut [Divergence],
     fingerprint: &'a mut Fingerprint,
 }

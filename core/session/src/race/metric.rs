@@ -1,4 +1,4 @@
-//! The metrics by which lanes and sweeps are compared. One table: the command line, the page and the tests read it.
+//! The metrics by which sweeps and the lanes (settings) of a race are compared. The command line, the web page and the tests share this table.
 
 use super::estimate::Estimate;
 use super::work::Work;
@@ -8,53 +8,53 @@ use switchyard_world::view::{Metrics, Tally};
 
 /// A metric of a whole run.
 pub struct Figure {
-    /// Its released key, in files, JSON and CSV.
+    /// The metric's stable key in files, JSON and CSV.
     pub key: &'static str,
-    /// Its label in the table of a race, at most 17 characters.
+    /// The metric's label in the table of a race, at most 17 characters.
     pub name: &'static str,
-    /// What it is measured in.
+    /// The unit of measurement.
     pub unit: Unit,
-    /// Which lane does better.
+    /// The direction in which values are better.
     pub better: Better,
     source: Source,
 }
 
-/// The source of a figure's value.
+/// The source of a metric's value.
 enum Source {
     View(fn(&Metrics, &Tally) -> Option<f64>),
-    /// The figure's key is an alias of a metric of `expect`, which [`Metrics`] does not hold.
+    /// A lookup through `Facts`, for values that [`Metrics`] does not hold. The key is an alias of a metric in a scenario's `expect` section.
     Facts,
 }
 
-/// What a figure is measured in.
+/// The unit of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Unit {
-    /// A number of things.
+    /// A count.
     Count,
     /// Seconds.
     Seconds,
     /// A number without a unit.
     Ratio,
-    /// A share of one.
+    /// A fraction from 0 to 1.
     Share,
-    /// The scenario's money.
+    /// An amount in the scenario's currency.
     Money,
 }
 
-/// Which of two different values is better.
+/// The direction in which a metric's values are better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Better {
-    /// The larger.
+    /// Larger values are better.
     More,
-    /// The smaller.
+    /// Smaller values are better.
     Less,
-    /// Neither by itself.
+    /// Neither direction is better in itself.
     Neither,
 }
 
-/// Released keys that are obscure, each with the plain name that a sweep's plan accepts too.
+/// Obscure keys that are kept for compatibility, each with a clearer alias that a sweep's plan also accepts.
 const ALIASES: [(&str, &str); 4] = [
     ("missed", "missed_deadlines"),
     ("probe_broken", "probe_safety_violations"),
@@ -63,22 +63,19 @@ const ALIASES: [(&str, &str); 4] = [
 ];
 
 impl Figure {
-    /// The key as it is shown: the plain name where the released key is obscure.
+    /// Returns the key to display, which is the clearer alias if the metric has one.
     pub fn plain_key(&self) -> &'static str {
-        ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, plain)| plain)
+        ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, alias)| alias)
     }
 
-    /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy, of
-    /// autoscalers and data, of batch jobs, of disks, of a replicated control plane.
+    /// Returns whether only some scenarios have this metric: those with a probe, clients, a failure detector, redundancy, autoscalers or data, batch jobs, disks or a replicated control plane.
     pub fn is_optional(&self) -> bool {
         ["probe_", "failover", "stale_reads", "clients_", "detector_", "availability_", "elastic_", "batch_", "disks_"]
             .iter()
             .any(|prefix| self.key.starts_with(prefix))
     }
 
-    /// True for those that a run can improve by leaving work undone. Times and ratios are over finished work only. What is
-    /// not done costs and wastes nothing, a request that hangs has not failed, and a task counts as completed although
-    /// its client has given up.
+    /// Returns whether a run can improve this metric by leaving work undone. Times and ratios cover finished work only, undone work costs and wastes nothing, a hanging request has not failed, and a task counts as completed even if its client has given up.
     pub fn favours_undone_work(&self) -> bool {
         let families = ["makespan", "turnaround_", "wait_", "response_", "slowdown_", "fairness", "cost"];
         let clients = ["clients_outage", "clients_failed", "clients_wasted", "clients_p99"];
@@ -86,13 +83,12 @@ impl Figure {
         families.iter().chain(&clients).chain(&others).any(|prefix| self.key.starts_with(prefix))
     }
 
-    /// Whether a lane cannot win it. `shortfall` is the lane's, of [`super::shortfalls`].
-    pub fn bars(&self, shortfall: Option<Work>) -> bool {
+    /// Returns whether a lane with `shortfall`, as computed by [`super::shortfalls`], is disqualified from winning this metric.
+    /*>>disqualifies*/ pub fn bars(&self, shortfall: Option<Work>) -> bool {
         shortfall.is_some() && self.favours_undone_work()
     }
 
-    /// Marks the best of the lanes: none when all are equally good. Where two intervals overlap, neither mean beats the other.
-    /// A lane that the figure [bars](Figure::bars) is never best, and beats no other.
+    /// Returns whether each lane is best in this metric; none is if all are equally good. If two confidence intervals overlap, neither mean beats the other. A lane that is disqualified by its shortfall is never best and beats no other.
     pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
         self.best_among(estimates, shortfalls.iter().map(|shortfall| !self.bars(*shortfall)))
     }
@@ -100,24 +96,23 @@ impl Figure {
     /// Marks the best of the lanes for which `may_win` yields `true`.
     pub(super) fn best_among(&self, estimates: &[Option<Estimate>], may_win: impl Iterator<Item = bool>) -> Vec<bool> {
         let lanes = estimates.iter().zip(may_win);
-        let rivals: Vec<_> = lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
-        clear_winners(self.better, estimates, &rivals)
+        let eligible: Vec<_> = lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
+        clear_winners(self.better, estimates, &eligible)
     }
 
-    /// Its value in a run with these figures; `None` when the run has none, as when no task was done.
-    /// Write latencies, failovers and stale reads are not among these figures, and need [`Figure::measure`].
-    pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
+    /// Returns the metric's value in a run with `metrics` and `tally`, or `None` if it has none, as when no task was completed. Write latencies, failovers and stale reads are not available this way, and need [`Figure::measure`].
+    /*>>value*/ pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
         match self.source {
             Source::View(read) => read(metrics, tally),
             Source::Facts => None,
         }
     }
 
-    /// Returns the figure's value in a world that has these metrics and this tally, or `None` if the run has none.
+    /// Returns the metric's value in `world`, which has `metrics` and `tally`, or `None` if the run has no value.
     pub fn measure(&self, world: &dyn Facts, metrics: &Metrics, tally: &Tally) -> Option<f64> {
         match self.source {
             Source::View(read) => read(metrics, tally),
-            // A run without reads says nothing about their freshness.
+            // A run without reads gives no evidence about stale reads.
             Source::Facts if self.key == "stale_reads" && world.metric("control.reads")? == 0.0 => None,
             Source::Facts => world.metric(&released_name(self.key)),
         }
@@ -125,7 +120,7 @@ impl Figure {
 }
 
 impl Better {
-    /// True when `a` is better than `b`.
+    /// Returns whether `a` is better than `b`.
     pub fn than(self, a: f64, b: f64) -> bool {
         match self {
             Self::More => a > b,
@@ -135,28 +130,28 @@ impl Better {
     }
 }
 
-/// Marks the best of some values: none when all are equally good.
+/// Returns whether each of `values` is best; none is if all are equally good.
 pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
-    let beaten = |value: f64| values.iter().flatten().any(|other| better.than(*other, value));
-    let all_alike = !values.iter().flatten().any(|value| beaten(*value));
-    values.iter().map(|value| !all_alike && value.is_some_and(|value| !beaten(value))).collect()
+    let is_beaten = |value: f64| values.iter().flatten().any(|other| better.than(*other, value));
+    let all_equal = !values.iter().flatten().any(|value| is_beaten(*value));
+    values.iter().map(|value| !all_equal && value.is_some_and(|value| !is_beaten(value))).collect()
 }
 
-/// The same of means over several runs. `rivals` are those of `all` that may win.
-fn clear_winners(better: Better, all: &[Option<Estimate>], rivals: &[Option<Estimate>]) -> Vec<bool> {
+/// Returns whether each estimate is best, treating overlapping confidence intervals as a tie. `eligible` is `all` with `None` for the lanes that may not win.
+fn clear_winners(better: Better, all: &[Option<Estimate>], eligible: &[Option<Estimate>]) -> Vec<bool> {
     let beats = |a: &Estimate, b: &Estimate| {
-        let apart = match (a.interval, b.interval) {
+        let are_disjoint = match (a.interval, b.interval) {
             (Some([low, high]), Some([other_low, other_high])) => high < other_low || low > other_high,
             _ => true,
         };
-        apart && better.than(a.mean, b.mean)
+        are_disjoint && better.than(a.mean, b.mean)
     };
-    let beaten = |it: &Estimate, by: &[Option<Estimate>]| by.iter().flatten().any(|other| beats(other, it));
-    let all_alike = !all.iter().flatten().any(|it| beaten(it, all));
-    rivals.iter().map(|it| !all_alike && it.as_ref().is_some_and(|it| !beaten(it, rivals))).collect()
+    let is_beaten = |estimate: &Estimate, competitors: &[Option<Estimate>]| competitors.iter().flatten().any(|other| beats(other, estimate));
+    let all_equal = !all.iter().flatten().any(|estimate| is_beaten(estimate, all));
+    eligible.iter().map(|estimate| !all_equal && estimate.as_ref().is_some_and(|estimate| !is_beaten(estimate, eligible))).collect()
 }
 
-/// Something over the completed tasks, if there are any.
+/// Returns `value` if any task was completed.
 fn if_completed(metrics: &Metrics, value: f64) -> Option<f64> {
     (metrics.all.tasks > 0).then_some(value)
 }
@@ -166,7 +161,7 @@ fn if_committed(metrics: &Metrics, cost: f64) -> Option<f64> {
     (cost > 0.0 || metrics.probe?.answered > 0).then_some(cost)
 }
 
-/// The rejected tasks without the losers of speculation, which were cancelled: 1 for each copy that runs no more.
+/// Returns the number of rejected tasks, excluding those cancelled by speculative execution: one for each copy that is no longer running.
 fn rejected_count(metrics: &Metrics, tally: &Tally) -> u64 {
     let Some(batch) = &metrics.batch else { return tally.rejected };
     let running: u32 = batch.jobs.iter().flat_map(|job| &job.stages).map(|stage| stage.copies).sum();
@@ -183,11 +178,11 @@ const fn metric(
     Figure { key, name, unit, better, source: Source::View(read) }
 }
 
-const fn fact(key: &'static str, name: &'static str, unit: Unit, better: Better) -> Figure {
+/*>>metric_from_facts*/ const fn fact(key: &'static str, name: &'static str, unit: Unit, better: Better) -> Figure {
     Figure { key, name, unit, better, source: Source::Facts }
 }
 
-/// Every figure, in the order of the table.
+/// All metrics, in the order of the results table.
 pub const FIGURES: &[Figure] = &[
     metric("completed", "completed", Unit::Count, Better::More, |_, tally| Some(tally.completed as f64)),
     metric("makespan", "makespan", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.makespan)),
@@ -234,10 +229,10 @@ pub const FIGURES: &[Figure] = &[
     }),
     metric("clients_wasted", "work wasted", Unit::Share, Better::Less, |m, _| Some(m.clients()?.wasted)),
     metric("clients_p99", "latency p99", Unit::Seconds, Better::Less, |m, _| {
-        m.clients().filter(|clients| clients.goodput > 0.0).map(|it| it.latency.p99)
+        m.clients().filter(|clients| clients.goodput > 0.0).map(|clients| clients.latency.p99)
     }),
     metric("detector_time", "time to detect", Unit::Seconds, Better::Less, |m, _| {
-        m.detector().filter(|it| it.detected > 0).map(|it| it.time_to_detect)
+        m.detector().filter(|detector| detector.detected > 0).map(|detector| detector.time_to_detect)
     }),
     metric("detector_false_alarms", "false alarms", Unit::Count, Better::Less, |m, _| {
         Some(m.detector()?.false_alarms as f64)
@@ -251,7 +246,7 @@ pub const FIGURES: &[Figure] = &[
     metric("availability_rpo", "data lost", Unit::Seconds, Better::Less, |m, _| Some(m.availability()?.rpo)),
     metric("availability_price", "price/hour", Unit::Money, Better::Less, |m, _| Some(m.availability()?.price)),
     metric("elastic_reversals", "scaling reversals", Unit::Count, Better::Less, |m, _| {
-        m.elastic.as_ref()?.autoscalers.iter().map(|it| f64::from(it.reversals)).reduce(|a, b| a + b)
+        m.elastic.as_ref()?.autoscalers.iter().map(|autoscaler| f64::from(autoscaler.reversals)).reduce(|a, b| a + b)
     }),
     metric("elastic_moved", "data moved", Unit::Share, Better::Less, |m, _| {
         Some(m.elastic.as_ref()?.data?.moved_share)
@@ -265,7 +260,7 @@ pub const FIGURES: &[Figure] = &[
         m.batch.as_ref()?.queues.iter().map(|queue| queue.starved).reduce(f64::max)
     }),
     metric("batch_preempted", "tasks preempted", Unit::Count, Better::Neither, |m, _| {
-        m.batch.as_ref().filter(|it| !it.queues.is_empty()).map(|it| it.preempted as f64)
+        m.batch.as_ref().filter(|batch| !batch.queues.is_empty()).map(|batch| batch.preempted as f64)
     }),
     metric("batch_wasted", "CPU time wasted", Unit::Seconds, Better::Less, |m, _| Some(m.batch.as_ref()?.wasted)),
     metric("batch_locality", "data-local starts", Unit::Share, Better::More, |m, _| m.batch.as_ref()?.locality),
@@ -287,7 +282,7 @@ pub const FIGURES: &[Figure] = &[
     metric("work_stuck", "work stuck", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).stuck)),
 ];
 
-/// Where the counts of [`Work`] begin in [`FIGURES`], which they end. Reports tell them as a shortfall, not as figures.
+/// The index of the first [`Work`] count in [`FIGURES`]. These counts come last, and reports show them as a shortfall instead of as metrics.
 pub(crate) const WORK_START: usize = FIGURES.len() - 4;
 
 #[cfg(test)]
@@ -306,7 +301,7 @@ mod tests {
 
     #[test]
     fn a_mean_within_the_interval_of_another_is_not_beaten() {
-        let mean = |mean: f64, half: f64| Some(Estimate { mean, interval: Some([mean - half, mean + half]) });
+        let mean = |mean: f64, half_width: f64| Some(Estimate { mean, interval: Some([mean - half_width, mean + half_width]) });
         let marks = |estimates: &[Option<Estimate>]| clear_winners(Better::Less, estimates, estimates);
         assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3), mean(4.0, 0.3)]), [true, true, false]);
         assert_eq!(marks(&[mean(1.0, 0.2), mean(1.5, 0.2), None]), [true, false, false]);
@@ -315,7 +310,7 @@ mod tests {
 
     #[test]
     fn keys_are_different() {
-        let mut keys: Vec<_> = FIGURES.iter().map(|figure| figure.key).collect();
+        let mut keys: Vec<_> = FIGURES.iter().map(|metric| metric.key).collect();
         keys.sort_unstable();
         keys.dedup();
         assert_eq!(keys.len(), FIGURES.len());

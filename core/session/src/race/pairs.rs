@@ -1,14 +1,13 @@
-//! Paired comparison: checks that a task is the same in all lanes, and compares its turnaround times.
+//! Paired comparison: checks that each task is the same in all lanes (compared settings) of a race, and compares its turnaround times.
 //!
-//! Tasks are numbered in the order of arrival, so the same number is the same task. A task is kept until it has ended in
-//! all lanes, and so long only.
+//! Tasks are numbered in order of arrival, so equal IDs mean the same task. A task is retained only until it has ended in all lanes.
 
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, TaskId};
 use switchyard_trace::trace::{Event, EventKind, Incident};
 
-/// What makes a task the same task.
+/// The attributes of a task that must be equal in all lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct TaskIdentity {
     arrival: Time,
@@ -17,15 +16,15 @@ struct TaskIdentity {
     priority: i32,
 }
 
-/// A task in all lanes.
+/// The state of one task in all lanes.
 struct PairedTask {
     task: TaskIdentity,
-    /// By lane: whether it arrived there, and how it ended.
+    /// Whether the task has arrived and how it ended, indexed by lane.
     lanes: Vec<(bool, End)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum End {
+/*>>TaskOutcome*/ enum End {
     Open,
     Rejected,
     Done(Duration),
@@ -33,23 +32,23 @@ enum End {
 
 /// The tasks of one race.
 pub(super) struct PairedTasks {
-    /// Invariant: `open[i]` is numbered `first + i`.
+    /// The retained tasks. Invariant: `open[i]` has the ID `first + i`.
     open: VecDeque<PairedTask>,
     first: u32,
     totals: Vec<PairedTotals>,
-    /// The first lane and task that is not like in the lane before.
+    /// The lane and ID of the first task that differed from its arrival in another lane.
     mismatch: Option<(usize, TaskId)>,
-    /// True once a lane has clients or jobs. Attempts, later stages and copies differ between lanes by design.
+    /// Whether pairing is off because a lane has clients or batch jobs. Their attempts, later stages and speculative copies differ between lanes by design.
     is_disabled: bool,
 }
 
-/// Differences in turnaround between a lane and the first one, over the tasks that both have done.
+/// Differences in turnaround time between a lane and the first lane, over the tasks that both completed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct PairedTotals {
-    /// Microseconds, this lane less the first.
+    /// The sum of this lane's turnaround times minus the first lane's, in microseconds.
     pub difference: i128,
     pub faster: u64,
-    pub alike: u64,
+    /*>>equal*/ pub alike: u64,
     pub slower: u64,
 }
 
@@ -81,42 +80,42 @@ impl PairedTasks {
         }
     }
 
-    /// A lane whose tasks are not those of the others, once that is known.
+    /// Returns the first lane and task found to differ from the other lanes.
     pub fn mismatch(&self) -> Option<(usize, TaskId)> {
         self.mismatch
     }
 
-    /// The same at the end of the race, when every lane must have had every task.
+    /// Returns the first mismatch at the end of the race, when a task that is missing from a lane also counts.
     pub fn final_mismatch(&self) -> Option<(usize, TaskId)> {
-        let missing = |(place, pair): (usize, &PairedTask)| {
+        let missing = |(index, pair): (usize, &PairedTask)| {
             let lane = pair.lanes.iter().position(|(arrived, _)| !arrived)?;
-            Some((lane, TaskId(self.first + place as u32)))
+            Some((lane, TaskId(self.first + index as u32)))
         };
         self.mismatch.or_else(|| self.open.iter().enumerate().find_map(missing))
     }
 
-    /// By lane, over the tasks that have ended in all lanes.
+    /// Returns each lane's totals, over the tasks that both it and the first lane have completed.
     pub fn totals(&self) -> Vec<PairedTotals> {
         let mut sums = self.totals.clone();
         self.open.iter().for_each(|pair| pair.add_to(&mut sums));
         sums
     }
 
-    fn arrive(&mut self, lane: usize, task: TaskId, likeness: TaskIdentity) {
+    fn arrive(&mut self, lane: usize, task: TaskId, identity: TaskIdentity) {
         let lanes = self.totals.len();
-        let place = task.0.checked_sub(self.first).map(|place| place as usize);
-        if place == Some(self.open.len()) {
-            self.open.push_back(PairedTask { task: likeness, lanes: vec![(false, End::Open); lanes] });
+        let index = task.0.checked_sub(self.first).map(|index| index as usize);
+        if index == Some(self.open.len()) {
+            self.open.push_back(PairedTask { task: identity, lanes: vec![(false, End::Open); lanes] });
         }
-        match place.and_then(|place| self.open.get_mut(place)) {
-            Some(pair) if pair.task == likeness => pair.lanes[lane].0 = true,
+        match index.and_then(|index| self.open.get_mut(index)) {
+            Some(pair) if pair.task == identity => pair.lanes[lane].0 = true,
             _ => self.mismatch = self.mismatch.or(Some((lane, task))),
         }
     }
 
     fn end(&mut self, lane: usize, task: TaskId, end: End) {
-        let place = task.0.checked_sub(self.first).map(|place| place as usize);
-        if let Some(pair) = place.and_then(|place| self.open.get_mut(place)) {
+        let index = task.0.checked_sub(self.first).map(|index| index as usize);
+        if let Some(pair) = index.and_then(|index| self.open.get_mut(index)) {
             pair.lanes[lane].1 = end;
         }
         while self.open.front().is_some_and(|pair| pair.lanes.iter().all(|(_, end)| *end != End::Open)) {
@@ -181,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn other_tasks_are_noticed() {
+    fn different_or_missing_tasks_are_mismatches() {
         let mut pairs = PairedTasks::new(2);
         pairs.on_event(0, &arrives(0, 5));
         pairs.on_event(1, &arrives(0, 6));

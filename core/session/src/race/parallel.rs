@@ -6,47 +6,46 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
 use switchyard_base::order::Sort as _;
 
-/// Does so many runs and gives what came of them, or the error of the first that failed. A run tells how much of it is
-/// over, 0 to 1, and `tell` hears the same of all together.
+/// Calls `run` for each index below `count` and returns the results, or the error with the lowest index. Each run reports its progress from 0 to 1 to its callback, and `on_progress` receives the overall progress.
 pub(super) fn run_all<T: Send, E: Send>(
     count: usize,
     run: impl Fn(usize, &dyn Fn(f64)) -> Result<T, E> + Sync,
-    tell: &(dyn Fn(f64) + Sync),
+    on_progress: &(dyn Fn(f64) + Sync),
 ) -> Result<Vec<T>, E> {
     let next = AtomicUsize::new(0);
     let failed = AtomicBool::new(false);
-    let shares = Mutex::new(vec![0.0; count]);
+    let progress = Mutex::new(vec![0.0; count]);
     let work = || {
         let mut done = Vec::new();
-        // Runs are taken in their order: when one fails, all before it are under way, and the first error is found.
+        // Indices are claimed in order, so when a run fails, all earlier ones have started and the first error is still found.
         while !failed.load(Ordering::Relaxed) {
-            let place = next.fetch_add(1, Ordering::Relaxed);
-            if place >= count {
+            let index = next.fetch_add(1, Ordering::Relaxed);
+            if index >= count {
                 break;
             }
-            let share = |share: f64| {
-                let Ok(mut shares) = shares.lock() else { return };
-                shares[place] = share;
-                tell(shares.iter().sum::<f64>() / count as f64);
+            let report = |fraction: f64| {
+                let Ok(mut progress) = progress.lock() else { return };
+                progress[index] = fraction;
+                on_progress(progress.iter().sum::<f64>() / count as f64);
             };
-            let result = run(place, &share);
-            share(1.0);
+            let result = run(index, &report);
+report(1.0);
             failed.fetch_or(result.is_err(), Ordering::Relaxed);
-            done.push((place, result));
+            done.push((index, result));
         }
         done
     };
     let cores = thread::available_parallelism().map_or(1, NonZero::get).min(count);
-    let mut all: Vec<_> = thread::scope(|scope| {
-        let others: Vec<_> = (1..cores).map(|_| scope.spawn(work)).collect();
-        let mut all = work();
-        for other in others {
-            all.extend(other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+    let mut results: Vec<_> = thread::scope(|scope| {
+        let handles: Vec<_> = (1..cores).map(|_| scope.spawn(work)).collect();
+        let mut results = work();
+        for handle in handles {
+            results.extend(handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
         }
-        all
+        results
     });
-    all.order_by_key(|(place, _)| *place);
-    all.into_iter().map(|(_, result)| result).collect()
+    results.order_by_key(|(index, _)| *index);
+    results.into_iter().map(|(_, result)| result).collect()
 }
 
 #[cfg(test)]
@@ -55,14 +54,14 @@ mod tests {
 
     #[test]
     fn results_come_in_order_and_the_first_error_counts() {
-        let told = Mutex::new(Vec::new());
-        let tell = |share: f64| told.lock().unwrap().push(share);
-        assert_eq!(run_all(50, |place, _| Ok::<_, ()>(place * 2), &tell), Ok((0..50).map(|place| place * 2).collect()));
-        let told = told.into_inner().unwrap();
-        assert!(told.len() == 50, "{told:?}");
-        assert!(told.is_sorted(), "{told:?}");
-        assert!((told[49] - 1.0).abs() < 1e-9, "{told:?}");
-        let run = |place: usize, _: &dyn Fn(f64)| if place % 7 == 3 { Err(place) } else { Ok(()) };
+        let reported = Mutex::new(Vec::new());
+        let on_progress = |fraction: f64| reported.lock().unwrap().push(fraction);
+        assert_eq!(run_all(50, |index, _| Ok::<_, ()>(index * 2), &on_progress), Ok((0..50).map(|index| index * 2).collect()));
+        let reported = reported.into_inner().unwrap();
+        assert!(reported.len() == 50, "{reported:?}");
+        assert!(reported.is_sorted(), "{reported:?}");
+        assert!((reported[49] - 1.0).abs() < 1e-9, "{reported:?}");
+        let run = |index: usize, _: &dyn Fn(f64)| if index % 7 == 3 { Err(index) } else { Ok(()) };
         assert_eq!(run_all(1_000, run, &|_| ()), Err(3));
     }
 }

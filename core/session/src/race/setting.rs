@@ -1,4 +1,4 @@
-//! Settings: the overrides that define the lanes of a race, parsed from the command line.
+//! Settings: the scenario overrides that define the lanes (competing configurations) of a race, parsed from the command line.
 //!
 //! `queue=fcfs,sjf` is an axis: a path and the values it takes. Several axes give every combination. Paths that begin with
 //! a policy (`queue`, `balance`, `place`, `predict`, `binding`, `detect`, `retry`, ...) need no `policies.` before them.
@@ -11,12 +11,14 @@ use std::ops::RangeInclusive;
 use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenario, Step};
 
-/// How many lanes a race has.
+/// The allowed number of lanes in a race.
 pub const LANES: RangeInclusive<usize> = 2..=6;
-/// How many seeds.
+/// The allowed number of seeds in a race.
 pub const SEEDS: RangeInclusive<u32> = 1..=1_000;
+/// The maximum number of values that a range expands to, which is more than any race or sweep accepts.
+const RANGE_VALUES_MAX: usize = 10_000;
 
-/// What stands under `policies` in a scenario.
+/// The keys under `policies` in a scenario.
 const POLICIES: [&str; 14] = [
     "binding",
     "queue",
@@ -33,52 +35,52 @@ const POLICIES: [&str; 14] = [
     "standby",
     "autoscaler",
 ];
-/// Policies whose value says enough without their name.
-const PLAIN: [&str; 6] = ["binding", "queue", "balance", "place", "predict", "standby"];
+/// The policies whose value alone is a clear lane name, such as `sjf` for `queue=sjf`.
+/*>>NAMED_BY_VALUE*/ const PLAIN: [&str; 6] = ["binding", "queue", "balance", "place", "predict", "standby"];
 
-/// What one lane replaces in the scenario, as in [`Scenario::with`]; nothing for the scenario as it is.
+/// The overrides that one lane applies to the scenario, as in [`Scenario::with`]. There are none for the unchanged scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
-    /// What tables and charts call the lane.
+    /// The lane's name in tables and charts.
     pub name: String,
-    /// Paths and values in YAML.
+    /// The overrides, as paths and YAML values.
     pub sets: Vec<(String, String)>,
 }
 
 /// A lane of a race.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
-    /// What is replaced.
+    /// The lane's name and overrides.
     pub setting: Setting,
-    /// The scenario with that.
+    /// The scenario with the overrides applied.
     pub scenario: Scenario,
 }
 
-/// A lane with all keys of its scenario.
+/// A lane with its full configuration, including the scenario keys added after 0.1.0.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LaneConfig {
-    /// What is replaced.
+    /// The lane's name and overrides.
     pub setting: Setting,
-    /// The configuration with that.
+    /// The configuration with the overrides applied.
     pub config: RunConfig,
 }
 
-/// Why there is no such race.
+/// An error that prevents a race from running.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refused {
-    /// The lane it is about; empty for all.
+    /// The name of the affected lane, or empty if the error concerns the whole race.
     pub lane: String,
-    /// What is wrong, with its path.
+    /// The problem and its path in the scenario.
     pub problem: Problem,
 }
 
 impl Refused {
-    pub(super) fn all(message: impl Into<String>) -> Self {
+    /*>>for_race*/ pub(super) fn all(message: impl Into<String>) -> Self {
         Self { lane: String::new(), problem: Problem { path: String::new(), message: message.into() } }
     }
 
-    pub(super) fn of(lane: &LaneConfig, problem: Problem) -> Self {
+    /*>>for_lane*/ pub(super) fn of(lane: &LaneConfig, problem: Problem) -> Self {
         Self { lane: lane.setting.name.clone(), problem }
     }
 }
@@ -91,12 +93,10 @@ impl fmt::Display for Refused {
 
 impl std::error::Error for Refused {}
 
-/// A lane for each setting of `base`. What the scenario claims of its own run is left out, and so is every input that would
-/// replace a policy that the lane is about: each lane runs under the policies that it says.
+/// Returns a lane for each of `settings`, applied to `base`. The scenario's expectations are dropped. So is every scripted input that would replace a policy under comparison, so that each lane keeps its stated policies.
 ///
 /// # Errors
-/// When there are too few or too many lanes, when a setting does not fit the scenario, and when it would give a lane
-/// other tasks or another end than the scenario has.
+/// Returns an error if there are too few or too many lanes, if a setting does not fit the scenario, or if it would change the tasks or the end time.
 pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused> {
     let lane = |LaneConfig { setting, config }| {
         if config.additions.is_empty() {
@@ -108,36 +108,36 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused
     lane_configs(&base.clone().into(), settings)?.into_iter().map(lane).collect()
 }
 
-/// The same for all that a scenario file can say.
+/// Returns the lanes like [`lanes`], including the scenario keys added after 0.1.0.
 ///
 /// # Errors
-/// As for [`lanes`].
+/// Returns an error if the settings are invalid, as for [`lanes`].
 pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneConfig>, Refused> {
     if !LANES.contains(&settings.len()) {
-        let few = LANES.start();
-        let many = LANES.end();
-        return Err(Refused::all(format!("a race has {few} to {many} lanes, not {}", settings.len())));
+        let min = LANES.start();
+        let max = LANES.end();
+        return Err(Refused::all(format!("a race has {min} to {max} lanes, not {}", settings.len())));
     }
     let base = base.with_scenario(Scenario { expect: BTreeMap::new(), ..base.scenario.clone() });
     let lane = |setting: &Setting| {
-        let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let overrides: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let problem = |problem| Refused { lane: setting.name.clone(), problem };
-        let config = if sets.is_empty() {
+        let config = if overrides.is_empty() {
             base.check().map(|()| base.clone()).map_err(problem)?
         } else {
             base.clone()
-                .changed(&sets)
+                .changed(&overrides)
                 .map_err(|error| problem(Problem { path: error.path, message: error.message }))?
         };
-        let own = &config.scenario;
-        let common = &base.scenario;
-        let same = [
-            ("workload", own.workload == common.workload && config.additions.workload == base.additions.workload),
-            ("batch.jobs", jobs(own) == jobs(common)),
-            ("seed", own.seed == common.seed),
-            ("until", own.until == common.until),
+        let scenario = &config.scenario;
+        let base_scenario = &base.scenario;
+        let checks = [
+            ("workload", scenario.workload == base_scenario.workload && config.additions.workload == base.additions.workload),
+            ("batch.jobs", jobs(scenario) == jobs(base_scenario)),
+            ("seed", scenario.seed == base_scenario.seed),
+            ("until", scenario.until == base_scenario.until),
         ];
-        match same.iter().find(|(_, same)| !same) {
+        match checks.iter().find(|(_, is_equal)| !is_equal) {
             None => Ok(LaneConfig { setting: setting.clone(), config }),
             Some((path, _)) => {
                 let message = "the lanes of a race have the same tasks for the same time: set this for all of them";
@@ -154,7 +154,7 @@ fn jobs(scenario: &Scenario) -> Option<&[BatchJob]> {
     scenario.batch.as_ref().map(|batch| &batch.jobs[..])
 }
 
-/// The policies that inputs replace.
+/// The policies that an input can replace during a run.
 const REPLACEABLE: [Replaceable; 11] = [
     Replaceable {
         path: "policies.queue",
@@ -220,18 +220,19 @@ struct Replaceable {
 }
 
 impl Setting {
-    /// Whether it sets what stands at this path, or a part of it.
-    fn sets(&self, path: &str) -> bool {
-        let is_in = |rest: &str| rest.is_empty() || rest.starts_with(['.', '[']);
-        self.sets.iter().any(|(set, _)| set.strip_prefix(path).is_some_and(is_in))
+    /// Returns whether the setting overrides the value at `path`, or a part of it.
+    /*>>overrides_path*/ fn sets(&self, path: &str) -> bool {
+        let is_subpath = |rest: &str| rest.is_empty() || rest.starts_with(['.', '[']);
+        self.sets.iter().any(|(overridden, _)| overridden.strip_prefix(path).is_some_and(is_subpath))
     }
 
-    /// Whether it sets all policies at once: then it is about those by which the lanes differ.
+    /// Returns whether the setting overrides the whole `policies` section. The policies under comparison are then those that differ between lanes.
     fn sets_all_policies(&self) -> bool {
-        self.sets.iter().any(|(set, _)| set == "policies")
+        self.sets.iter().any(|(overridden, _)| overridden == "policies")
     }
 }
 
+/// Removes the scripted inputs that would replace a policy under comparison.
 fn keep_policies(lanes: &mut [LaneConfig]) {
     for Replaceable { path, is_equal, is_replaced } in REPLACEABLE {
         let first = &lanes[0].config.scenario.policies;
@@ -245,16 +246,16 @@ fn keep_policies(lanes: &mut [LaneConfig]) {
 }
 
 pub(super) fn check_seeds(seeds: u32) -> Result<(), Refused> {
-    let few = SEEDS.start();
-    let many = SEEDS.end();
+    let min = SEEDS.start();
+    let max = SEEDS.end();
     if SEEDS.contains(&seeds) {
         Ok(())
     } else {
-        Err(Refused::all(format!("a race has {few} to {many} seeds, not {seeds}")))
+        Err(Refused::all(format!("a race has {min} to {max} seeds, not {seeds}")))
     }
 }
 
-/// A path and the values that lanes give it.
+/// A scenario path and the values that it takes in different lanes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Axis {
     path: String,
@@ -264,53 +265,53 @@ pub struct Axis {
 /// Reads `queue=fcfs,sjf`, or `nodes.0.count=2..5`. Commas within brackets and quotes belong to a value.
 ///
 /// # Errors
-/// What was expected, in words.
+/// Returns an error if the path or a value is missing. The message describes the expected form.
 pub fn axis(text: &str) -> Result<Axis, String> {
-    let wrong = || "expected a path and its values, such as queue=fcfs,sjf".to_owned();
-    let (path, values) = text.split_once('=').ok_or_else(wrong)?;
+    let syntax_error = || "expected a path and its values, such as queue=fcfs,sjf".to_owned();
+    let (path, values) = text.split_once('=').ok_or_else(syntax_error)?;
     let values: Vec<_> =
         split_commas(values).into_iter().flat_map(|value| expand_range(&value).unwrap_or(vec![value])).collect();
     if path.trim().is_empty() || values.iter().any(String::is_empty) {
-        Err(wrong())
+        Err(syntax_error())
     } else {
         Ok(Axis { path: path.trim().to_owned(), values })
     }
 }
 
-/// The whole numbers of a range such as `5..9`, both ends included. Of a longer one, more than any race or sweep takes.
+/// Returns the integers in an inclusive range such as `5..9`. A very long range is truncated, but still exceeds what any race or sweep accepts.
 #[doc(hidden)]
 pub fn expand_range(text: &str) -> Option<Vec<String>> {
     let (low, high) = text.split_once("..")?;
     let [low, high] = [low, high].map(|end| end.trim().parse::<u32>().ok());
-    (low? <= high?).then_some((low?..=high?).take(10_000).map(|value| value.to_string()).collect())
+    (low? <= high?).then_some((low?..=high?).take(RANGE_VALUES_MAX).map(|value| value.to_string()).collect())
 }
 
-/// Every combination of the axes' values, the last axis changing fastest.
+/// Returns every combination of the axes' values, with the last axis changing fastest.
 ///
 /// # Errors
-/// When that gives too many.
+/// Returns an error if there are more combinations than a race can have lanes.
 pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
-    let mut all = vec![Vec::new()];
+    let mut combinations = vec![Vec::new()];
     for axis in axes {
-        let longer = |sets: &Vec<(String, String)>| {
-            let with = |value: &String| sets.iter().cloned().chain([(axis.path.clone(), value.clone())]).collect();
-            axis.values.iter().map(with).collect::<Vec<_>>()
+        let extend = |overrides: &Vec<(String, String)>| {
+            let with_value = |value: &String| overrides.iter().cloned().chain([(axis.path.clone(), value.clone())]).collect();
+            axis.values.iter().map(with_value).collect::<Vec<_>>()
         };
-        all = all.iter().flat_map(longer).collect();
-        if all.len() > *LANES.end() {
+        combinations = combinations.iter().flat_map(extend).collect();
+        if combinations.len() > *LANES.end() {
             return Err(format!(
                 "that gives more than {} lanes: leave some out, or compare them in a sweep",
                 LANES.end()
             ));
         }
     }
-    Ok(all.into_iter().map(named).collect())
+    Ok(combinations.into_iter().map(named).collect())
 }
 
-/// Reads one lane: `queue=sjf,balance=geo`; `as-is` changes nothing.
+/// Parses the setting of one lane, such as `queue=sjf,balance=geo`. The setting `as-is` changes nothing.
 ///
 /// # Errors
-/// What was expected, in words.
+/// Returns an error if a path or value is missing. The message describes the expected form.
 pub fn setting(text: &str) -> Result<Setting, String> {
     if text.trim() == AS_IS {
         return Ok(named(Vec::new()));
@@ -324,54 +325,53 @@ pub fn setting(text: &str) -> Result<Setting, String> {
     Ok(named(split_commas(text).into_iter().map(pair).collect::<Result<_, _>>()?))
 }
 
-/// The settings of lanes that have these policies, as a link carries them: each is called by what sets it apart.
+/// Returns a setting for each lane's policies, as stored in a link. Each is named after the policies that differ between lanes.
 pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
-    let told: Vec<Value> = lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
-    let differs = |key: &&&str| told.iter().any(|policies| policies.get(**key) != told[0].get(**key));
-    let apart: Vec<&str> = POLICIES.iter().filter(differs).copied().collect();
-    let names = |plain: bool| {
+    let serialized: Vec<Value> = lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
+    let differs = |key: &&&str| serialized.iter().any(|policies| policies.get(**key) != serialized[0].get(**key));
+    let differing_keys: Vec<&str> = POLICIES.iter().filter(differs).copied().collect();
+    let names = |omit_params: bool| {
         let value = |value: &Value| match value {
             Value::String(key) => key.clone(),
-            // A policy with its parameters: its key says enough where that tells the lanes apart.
-            Value::Object(one) if plain && one.len() == 1 => one.keys().cloned().collect(),
+            // A policy with parameters. Its key is enough if that distinguishes the lanes.
+            Value::Object(fields) if omit_params && fields.len() == 1 => fields.keys().cloned().collect(),
             value => value.to_string(),
         };
-        let one = |policies: &Value, key: &str| policies.get(key).map_or_else(|| "default".to_owned(), value);
-        let name = |policies| named(apart.iter().map(|key| ((*key).to_owned(), one(policies, key))).collect()).name;
-        told.iter().map(name).collect::<Vec<String>>()
+        let describe_policy = |policies: &Value, key: &str| policies.get(key).map_or_else(|| "default".to_owned(), value);
+        let name = |policies| named(differing_keys.iter().map(|key| ((*key).to_owned(), describe_policy(policies, key))).collect()).name;
+        serialized.iter().map(name).collect::<Vec<String>>()
     };
-    let alone = |names: &[String], name: &String| names.iter().filter(|other| *other == name).count() == 1;
-    let plain = names(true);
-    let names = if plain.iter().all(|name| alone(&plain, name)) { plain } else { names(false) };
-    let setting = |(place, policies): (usize, &Value)| {
-        let name = &names[place];
-        let letter = char::from(b'A' + place.min(25) as u8);
+    let is_unique = |names: &[String], name: &String| names.iter().filter(|other| *other == name).count() == 1;
+    let short_names = names(true);
+    let names = if short_names.iter().all(|name| is_unique(&short_names, name)) { short_names } else { names(false) };
+    let setting = |(index, policies): (usize, &Value)| {
+        let name = &names[index];
+        let prefix = char::from(b'A' + index.min(25) as u8);
         Setting {
-            name: if alone(&names, name) { name.clone() } else { format!("{letter} {name}") },
+            name: if is_unique(&names, name) { name.clone() } else { format!("{prefix} {name}") },
             sets: vec![("policies".to_owned(), policies.to_string())],
         }
     };
-    told.iter().enumerate().map(setting).collect()
+    serialized.iter().enumerate().map(setting).collect()
 }
 
-/// The same for lanes that also set other things than policies, as paths and values by lane.
-pub fn of_link(lanes: &[Policies], others: &[Vec<(String, String)>]) -> Vec<Setting> {
+/// Returns the settings of a link's lanes, from their policies and each lane's `(path, value)` pairs in `extra_overrides`.
+pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) -> Vec<Setting> {
     let mut settings = of_policies(lanes);
-    let are_alike = lanes.iter().all(|lane| *lane == lanes[0]);
-    for (setting, others) in settings.iter_mut().zip(others) {
-        let own = named(others.clone());
-        if are_alike {
-            setting.name = own.name;
-        } else if others.is_empty() {
-        } else {
-            setting.name = format!("{} {}", setting.name, own.name);
+    let have_equal_policies = lanes.iter().all(|lane| *lane == lanes[0]);
+    for (setting, extra_overrides) in settings.iter_mut().zip(extra_overrides) {
+        let extra = named(extra_overrides.clone());
+        if have_equal_policies {
+            setting.name = extra.name;
+        } else if !extra_overrides.is_empty() {
+            setting.name = format!("{} {}", setting.name, extra.name);
         }
-        setting.sets.extend(own.sets);
+        setting.sets.extend(extra.sets);
     }
     settings
 }
 
-/// The settings of the lanes that a scenario names under `compare`, each called by its protocol and its broken rule.
+/// Returns a setting for each protocol in the scenario's `compare` section, named after the protocol and any deliberate mistake.
 pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
     let setting = |control: &ControlPolicy| Setting {
         name: control
@@ -385,8 +385,8 @@ pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
 /// The name of a lane that changes nothing.
 const AS_IS: &str = "as-is";
 
-/// A setting with full paths, and a name made of what it sets.
-fn named(sets: Vec<(String, String)>) -> Setting {
+/// Creates a setting from `overrides`, expanding their paths and deriving a name from them.
+/*>>named_setting*/ fn named(overrides: Vec<(String, String)>) -> Setting {
     let name = |(path, value): &(String, String)| {
         let value: String = value.chars().filter(|c| !"{}\"'".contains(*c)).collect();
         if PLAIN.contains(&path.strip_prefix("policies.").unwrap_or(path)) {
@@ -395,14 +395,14 @@ fn named(sets: Vec<(String, String)>) -> Setting {
             format!("{}={value}", path.rsplit('.').next().unwrap_or(path))
         }
     };
-    let names: Vec<_> = sets.iter().map(name).collect();
+    let names: Vec<_> = overrides.iter().map(name).collect();
     Setting {
         name: if names.is_empty() { AS_IS.to_owned() } else { names.join(" ") },
-        sets: sets.into_iter().map(|(path, value)| (full_path(&path), value)).collect(),
+        sets: overrides.into_iter().map(|(path, value)| (full_path(&path), value)).collect(),
     }
 }
 
-/// The path as a scenario has it: `policies.queue` for `queue`. One that begins with no policy stays as it is.
+/// Expands a short policy path, such as `queue` to `policies.queue`. Other paths are returned unchanged.
 pub fn full_path(path: &str) -> String {
     if POLICIES.contains(&path.split(['.', '[']).next().unwrap_or(path)) {
         format!("policies.{path}")
@@ -411,7 +411,7 @@ pub fn full_path(path: &str) -> String {
     }
 }
 
-/// What stands between the commas that are not within brackets or quotes.
+/// Splits `text` at the commas that are outside brackets and quotes.
 fn split_commas(text: &str) -> Vec<String> {
     let mut parts = vec![String::new()];
     let mut depth = 0_u32;
@@ -462,10 +462,10 @@ mod tests {
 
     #[test]
     fn policies_have_short_paths() {
-        let sets = |text: &str| setting(text).unwrap().sets.into_iter().map(|(path, _)| path).collect::<Vec<_>>();
-        assert_eq!(sets("queue=sjf,balance=geo"), ["policies.queue", "policies.balance"]);
-        assert_eq!(sets("queue.round_robin.quantum=2s"), ["policies.queue.round_robin.quantum"]);
-        assert_eq!(sets("nodes.0.cpu=2,policies.queue=sjf"), ["nodes.0.cpu", "policies.queue"]);
+        let paths = |text: &str| setting(text).unwrap().sets.into_iter().map(|(path, _)| path).collect::<Vec<_>>();
+        assert_eq!(paths("queue=sjf,balance=geo"), ["policies.queue", "policies.balance"]);
+        assert_eq!(paths("queue.round_robin.quantum=2s"), ["policies.queue.round_robin.quantum"]);
+        assert_eq!(paths("nodes.0.cpu=2,policies.queue=sjf"), ["nodes.0.cpu", "policies.queue"]);
         assert_eq!(setting("as-is").unwrap(), Setting { name: "as-is".to_owned(), sets: vec![] });
     }
 
@@ -478,7 +478,7 @@ mod tests {
     }
 
     #[test]
-    fn lanes_of_a_link_are_called_by_what_sets_them_apart() {
+    fn lanes_of_a_link_are_named_after_their_differing_policies() {
         let policies =
             |text: &str| Scenario::parse(&format!("version: 1\nnodes: [{{}}]\npolicies: {text}\n")).unwrap().policies;
         let names = |texts: &[&str]| {
@@ -497,7 +497,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_setting_is_refused() {
+    fn malformed_axes_and_settings_are_rejected() {
         for text in ["queue", "=fcfs", "queue=", "queue=fcfs,,sjf", ""] {
             assert_eq!(axis(text).unwrap_err(), "expected a path and its values, such as queue=fcfs,sjf", "{text}");
         }

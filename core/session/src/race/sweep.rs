@@ -1,8 +1,6 @@
-//! A sweep: the same race at rising load, and where the winner changes.
+//! Load sweeps. A sweep runs the same lanes (competing settings) at rising load, and finds where the best lane changes.
 //!
-//! The arrivals of all lanes are scaled by the same factor, so that the first lane's nodes have the load ρ
-//! ([`super::load`]), and the same draws serve every load. A run that ends at a time leaves more tasks undone the higher
-//! the load is; one that ends with its tasks waits for all of them.
+//! The arrivals of all lanes are scaled by the same factor, so that the first lane's nodes have the load ρ ([`super::load`]). Every load uses the same random draws. A run with a fixed end time leaves more tasks undone at higher loads; a run without one waits for all of its tasks.
 
 use super::estimate::Estimate;
 use super::gaps::Gaps;
@@ -18,18 +16,18 @@ use switchyard_world::world::World;
 
 /// The default number of loads in a sweep.
 pub const POINTS: usize = 18;
-/// The most loads of a sweep.
+/// The maximum number of loads in a sweep.
 const POINTS_MAX: usize = 200;
-/// The loads that make sense: beyond 1 queues grow as long as the run goes on.
+/// The accepted range of loads. Above 1, queues grow for as long as the run lasts.
 const LOADS: RangeInclusive<f64> = 0.001..=10.0;
 
-/// What lanes are compared by in a sweep. Both are of the turnaround, in seconds.
+/// The statistic of turnaround time, in seconds, by which a sweep compares lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Measure {
-    /// Its mean.
+    /// The mean turnaround time.
     Mean,
-    /// The smallest value that 99 of 100 tasks do not exceed.
+    /// The 99th percentile of turnaround time.
     P99,
 }
 
@@ -37,7 +35,7 @@ pub enum Measure {
 pub const MEASURES: [Measure; 2] = [Measure::Mean, Measure::P99];
 
 impl Measure {
-    /// How files spell it.
+    /// Returns the measure's name in files.
     pub fn key(self) -> &'static str {
         match self {
             Self::Mean => "mean",
@@ -51,101 +49,101 @@ impl Measure {
 pub struct Curves {
     /// The lanes' names.
     pub lanes: Vec<String>,
-    /// How many seeds each value is a mean over.
+    /// The number of seeds that each value is averaged over.
     pub seeds: u32,
-    /// By load, ascending.
+    /// The results at each load, in ascending order of load.
     pub points: Vec<Point>,
 }
 
-/// All lanes at one load.
+/// The results of all lanes at one load.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Point {
     /// The load ρ.
     pub rho: f64,
-    /// By lane.
+    /// The results of each lane.
     pub lanes: Vec<Cell>,
 }
 
-/// One lane at one load.
+/// The results of one lane at one load.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Cell {
-    /// Tasks done, the mean over the seeds.
+    /// The number of completed tasks, averaged over the seeds.
     pub completed: f64,
-    /// By measure and by seed, seconds; no seed in which no task was done.
+    /// The values in seconds, indexed by `Measure` and then by seed. A seed in which no task was completed has `None`.
     runs: [Vec<Option<f64>>; 2],
-    /// By seed.
+    /// The offered and unfinished work with each seed.
     #[serde(default)]
     work: Vec<Work>,
 }
 
-/// Where the winner changes.
+/// A load at which the best lane changes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Crossing {
     /// The load ρ, interpolated between two loads of the sweep.
     pub rho: f64,
-    /// These two.
+    /// The two adjacent loads of the sweep that enclose `rho`.
     pub between: [f64; 2],
-    /// The lane that is best before.
+    /// The index of the lane that is best below `rho`.
     pub from: usize,
-    /// The lane that is best after.
+    /// The index of the lane that is best above `rho`.
     pub to: usize,
-    /// True when at both loads the difference of the two lanes, seed by seed, is no accident.
+    /// Whether the two lanes' difference, paired by seed, is significant at both loads.
     pub clear: bool,
 }
 
-/// A sweep that goes on when it is told to.
+/// A load sweep that the caller advances incrementally.
 pub struct Sweep {
     lanes: Vec<LaneConfig>,
-    /// The first lane's load as its scenario is written.
+    /// The first lane's load before scaling.
     base_load: f64,
     rhos: Vec<f64>,
     curves: Curves,
-    /// The number of the run that goes on: by load, then by seed, then by lane.
+    /// The index of the current run. Runs are ordered by load, then seed, then lane.
     run: usize,
     world: Option<World>,
 }
 
-/// What came of a run: tasks done, every measure, and its work.
+/// The result of one run: the number of completed tasks, the value of each `Measure`, and the work counts.
 type Outcome = (u64, [Option<f64>; 2], Work);
 
-/// Reads `0.1..0.95`, `0.1..0.95/10` for so many loads with both ends, or `0.5,0.8,0.9`.
+/// Parses loads from a range (`0.1..0.95`), a range with a count that includes both ends (`0.1..0.95/10`), or a list (`0.5,0.8,0.9`).
 ///
 /// # Errors
-/// What was expected, in words.
+/// Returns an error if `text` is malformed or the loads are invalid. The message describes what was expected.
 pub fn loads(text: &str) -> Result<Vec<f64>, String> {
-    let wrong = || {
+    let syntax_error = || {
         format!(
             "{:?}: expected loads such as 0.1..0.95, 0.1..0.95/10 or 0.5,0.8,0.9",
             switchyard_base::hint::short(text)
         )
     };
-    let number = |text: &str| text.trim().parse::<f64>().map_err(|_| wrong());
+    let number = |text: &str| text.trim().parse::<f64>().map_err(|_| syntax_error());
     let Some((low, high)) = text.split_once("..") else {
         let rhos = text.split(',').map(number).collect::<Result<Vec<_>, _>>()?;
         return check(rhos).map_err(|refused| refused.problem.message);
     };
     let (high, count) = match high.split_once('/') {
-        Some((high, count)) => (high, count.trim().parse::<usize>().map_err(|_| wrong())?),
+        Some((high, count)) => (high, count.trim().parse::<usize>().map_err(|_| syntax_error())?),
         None => (high, POINTS),
     };
     loads_between(number(low)?, number(high)?, count)
 }
 
-/// So many loads, both ends included.
+/// Returns `count` evenly spaced loads from `low` to `high`, inclusive.
 ///
 /// # Errors
-/// What was expected, in words.
+/// Returns an error if the loads or their count are out of range or not ascending. The message describes what was expected.
 pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, String> {
     if low >= high || !(2..=POINTS_MAX).contains(&count) {
         return Err(format!("expected a smaller load before a larger one, and 2 to {POINTS_MAX} of them"));
     }
-    let at = |place: usize| low + (high - low) * place as f64 / (count - 1) as f64;
-    // Ten thousandths are enough for a load, and look like what a person would write.
+    let load_at = |index: usize| low + (high - low) * index as f64 / (count - 1) as f64;
+    // Four decimals are precise enough for a load, and stay readable.
     let rounded = |rho: f64| (rho * 1e4 + 0.5) as u64 as f64 / 1e4;
-    check((0..count).map(at).map(rounded).collect()).map_err(|refused| refused.problem.message)
+    check((0..count).map(load_at).map(rounded).collect()).map_err(|refused| refused.problem.message)
 }
 
-fn check(rhos: Vec<f64>) -> Result<Vec<f64>, Refused> {
+/*>>check_loads*/ fn check(rhos: Vec<f64>) -> Result<Vec<f64>, Refused> {
     let low = LOADS.start();
     let high = LOADS.end();
     if rhos.is_empty() || rhos.len() > POINTS_MAX {
@@ -160,18 +158,18 @@ fn check(rhos: Vec<f64>) -> Result<Vec<f64>, Refused> {
 }
 
 impl Sweep {
-    /// A sweep at its start: a run for each load, seed and lane.
+    /// Creates a sweep with a run for each load, seed and lane.
     ///
     /// # Errors
-    /// As for [`super::Race::new`], and when a scenario has no load that could be changed.
+    /// Returns an error if [`super::Race::new`] would, or if the scenario's load cannot be scaled.
     pub fn new(base: &Scenario, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Self, Refused> {
         Self::from_config(&base.clone().into(), settings, rhos, seeds)
     }
 
-    /// The same for all that a scenario file can say.
+    /// Creates a sweep from a `RunConfig`, including the scenario keys added after 0.1.0.
     ///
     /// # Errors
-    /// As for [`Sweep::new`].
+    /// Returns an error if the lanes, loads or seeds are invalid, as for [`Sweep::new`].
     pub fn from_config(base: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Self, Refused> {
         setting::check_seeds(seeds)?;
         let lanes = setting::lane_configs(base, settings)?;
@@ -183,61 +181,60 @@ impl Sweep {
         Ok(Self { lanes, base_load, rhos, curves, run: 0, world })
     }
 
-    /// Goes on for about so many steps; true when the sweep is over.
+    /// Advances by about `steps` steps, and returns whether the sweep is finished.
     ///
     /// # Errors
-    /// When a lane cannot be run at some load.
+    /// Returns an error if a lane cannot be run at some load.
     pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
         let Some(current) = &mut self.world else { return Ok(true) };
         if current.run_some(Time::NEVER, steps.max(1), &mut ()) {
             let outcome = outcome(current, &self.lanes[self.run % self.lanes.len()])?;
             self.record_outcome(outcome);
             let Self { lanes, base_load, rhos, curves, run, .. } = self;
-            let more = *run < rhos.len() * curves.seeds as usize * lanes.len();
-            self.world = more.then(|| world(lanes, *base_load, rhos, curves.seeds, *run)).transpose()?;
+            let has_more_runs = *run < rhos.len() * curves.seeds as usize * lanes.len();
+            self.world = has_more_runs.then(|| world(lanes, *base_load, rhos, curves.seeds, *run)).transpose()?;
         }
         Ok(self.world.is_none())
     }
 
-    /// The whole sweep from its start, with its runs on all cores; `tell` hears how much is over, 0 to 1. The curves are those
-    /// that [`Sweep::advance`] leads to.
+    /// Runs the whole sweep from the start on all cores, and passes the progress from 0 to 1 to `on_progress`. The curves are the same as with [`Sweep::advance`].
     ///
     /// # Errors
-    /// As for [`Sweep::advance`].
+    /// Returns an error if a lane cannot be run at some load.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn finish(mut self, tell: &(dyn Fn(f64) + Sync)) -> Result<Curves, Refused> {
+    pub fn finish(mut self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, Refused> {
         let lanes = &self.lanes;
-        let own = self.base_load;
+        let base_load = self.base_load;
         let rhos = &self.rhos;
         let seeds = self.curves.seeds;
-        let one = |run: usize, tell: &dyn Fn(f64)| {
-            let mut world = world(lanes, own, rhos, seeds, run)?;
+        let execute_run = |run: usize, on_progress: &dyn Fn(f64)| {
+            let mut world = world(lanes, base_load, rhos, seeds, run)?;
             while !world.run_some(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
-                tell(progress_of(&world, &lanes[run % lanes.len()].config.scenario));
+                on_progress(progress_of(&world, &lanes[run % lanes.len()].config.scenario));
             }
             outcome(&world, &lanes[run % lanes.len()])
         };
-        let outcomes = super::parallel::run_all(rhos.len() * seeds as usize * lanes.len(), one, tell)?;
+        let outcomes = super::parallel::run_all(rhos.len() * seeds as usize * lanes.len(), execute_run, on_progress)?;
         self.run = 0;
         self.curves.points.clear();
         outcomes.into_iter().for_each(|outcome| self.record_outcome(outcome));
         Ok(self.curves())
     }
 
-    /// How much of the sweep is over, 0 to 1.
+    /// Returns the finished fraction of the sweep, from 0 to 1.
     pub fn progress(&self) -> f64 {
         let lane = &self.lanes[self.run % self.lanes.len()];
         let current = self.world.as_ref().map_or(0.0, |world| progress_of(world, &lane.config.scenario));
         (self.run as f64 + current) / (self.rhos.len() * self.curves.seeds as usize * self.lanes.len()) as f64
     }
 
-    /// What is known so far: the loads that are done.
+    /// Returns the curves for the loads that are finished.
     pub fn curves(&self) -> Curves {
         let done = self.run / (self.curves.seeds as usize * self.lanes.len());
         Curves { points: self.curves.points[..done].to_vec(), ..self.curves.clone() }
     }
 
-    /// Notes what came of a run, and goes on to the next.
+    /// Records the result of the current run and moves to the next.
     fn record_outcome(&mut self, (completed, values, work): Outcome) {
         let lane = self.run % self.lanes.len();
         let load = self.run / (self.curves.seeds as usize * self.lanes.len());
@@ -254,8 +251,8 @@ impl Sweep {
     }
 }
 
-/// The world of a run of a sweep, at its start. `own` is the load of the first lane as its scenario is written.
-fn world(lanes: &[LaneConfig], own: f64, rhos: &[f64], seeds: u32, run: usize) -> Result<World, Refused> {
+/// Creates the world for the run with index `run`. `base_load` is the first lane's load before scaling.
+/*>>create_world*/ fn world(lanes: &[LaneConfig], base_load: f64, rhos: &[f64], seeds: u32, run: usize) -> Result<World, Refused> {
     let lane = &lanes[run % lanes.len()];
     let run = run / lanes.len();
     let seed = run % seeds as usize;
@@ -263,7 +260,7 @@ fn world(lanes: &[LaneConfig], own: f64, rhos: &[f64], seeds: u32, run: usize) -
     let at_rho = |problem: Problem| {
         Refused::of(lane, Problem { message: format!("at load {rho}: {}", problem.message), ..problem })
     };
-    let mut scenario = scale_arrivals(&lane.config.scenario, rho / own).map_err(at_rho)?;
+    let mut scenario = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;
     scenario.seed = scenario.seed.wrapping_add(seed as u64);
     World::from_config(&lane.config.with_scenario(scenario)).map_err(at_rho)
 }
@@ -272,20 +269,20 @@ fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, Refused> {
     world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
     let metrics = world.metrics();
     let tally = world.tally();
-    let done = |value: f64| (metrics.all.tasks > 0).then_some(value);
+    let if_completed = |value: f64| (metrics.all.tasks > 0).then_some(value);
     let turnaround = metrics.all.turnaround;
     let work = Work::at_end(&metrics, &tally, lane.config.scenario.until);
-    Ok((tally.completed, [done(turnaround.mean), done(turnaround.p99)], work))
+    Ok((tally.completed, [if_completed(turnaround.mean), if_completed(turnaround.p99)], work))
 }
 
 impl Point {
-    /// For each lane, its work if it falls short at this load: see [`shortfalls`].
+    /// Returns each lane's work if the lane leaves too much undone at this load: see [`shortfalls`].
     pub fn shortfalls(&self) -> Vec<Option<Work>> {
         shortfalls(&self.lanes.iter().map(|cell| Work::mean(&cell.work)).collect::<Vec<_>>())
     }
 
-    /// The lanes that may win; `None` for those that fall short or have [`Gaps`].
-    fn rivals(&self) -> Vec<Option<&Cell>> {
+    /// Returns the lanes that may win, with `None` for those that have a shortfall or [`Gaps`].
+    /*>>eligible_lanes*/ fn rivals(&self) -> Vec<Option<&Cell>> {
         let means: Vec<_> = self.lanes.iter().map(|cell| cell.runs[Measure::Mean as usize].clone()).collect();
         let lanes = self.lanes.iter().zip(self.shortfalls()).zip(Gaps::by_setting("turnaround_mean", &means));
         lanes.map(|((cell, shortfall), gaps)| (shortfall.is_none() && gaps.is_empty()).then_some(cell)).collect()
@@ -293,64 +290,61 @@ impl Point {
 }
 
 impl Cell {
-    /// A measure over the seeds; `None` when no task was done.
+    /// Returns the mean of `measure` over the seeds, or `None` if no task was completed.
     pub fn estimate(&self, measure: Measure) -> Option<Estimate> {
         Estimate::of(&self.runs[measure as usize].iter().flatten().copied().collect::<Vec<_>>())
     }
 
-    /// This lane less another, seed by seed.
-    pub fn less(&self, other: &Self, measure: Measure) -> Option<Estimate> {
+    /// Returns the mean of this lane's `measure` minus that of `other`, paired by seed.
+    /*>>paired_difference*/ pub fn less(&self, other: &Self, measure: Measure) -> Option<Estimate> {
         let pairs = self.runs[measure as usize].iter().zip(&other.runs[measure as usize]);
-        Estimate::of(&pairs.filter_map(|(mine, theirs)| Some((*mine)? - (*theirs)?)).collect::<Vec<_>>())
+        Estimate::of(&pairs.filter_map(|(left, right)| Some((*left)? - (*right)?)).collect::<Vec<_>>())
     }
 }
 
 impl Curves {
-    /// The lane that is best at each load. Among equally good ones it is the one that stays best longest, so that the winner
-    /// changes as seldom as it can. A lane that falls short is not best. `None` where no other has done a task.
+    /// Returns the best lane at each load. A tie goes to the lane that stays best longest, so that the winner changes as seldom as possible. A lane with a shortfall cannot win. The entry is `None` if no eligible lane completed a task.
     pub fn winners(&self, measure: Measure) -> Vec<Option<usize>> {
-        let least = |point: &Point| {
+        let best_lanes = |point: &Point| {
             let values: Vec<_> = point.rivals().into_iter().map(|cell| Some(cell?.estimate(measure)?.mean)).collect();
-            let least = values.iter().flatten().copied().fold(f64::INFINITY, f64::min);
-            (0..values.len()).filter(|lane| values[*lane] == Some(least)).collect::<Vec<_>>()
+            let min = values.iter().flatten().copied().fold(f64::INFINITY, f64::min);
+            (0..values.len()).filter(|lane| values[*lane] == Some(min)).collect::<Vec<_>>()
         };
-        let mut rest: Vec<_> = self.points.iter().map(least).collect();
+        let mut rest: Vec<_> = self.points.iter().map(best_lanes).collect();
         let mut winners = Vec::new();
         while !rest.is_empty() {
-            // How far each of the best of the first load stays one of the best.
-            let stays = |lane: &usize| rest.iter().take_while(|best| best.contains(lane)).count();
-            let first = rest[0].iter().map(|lane| (stays(lane), std::cmp::Reverse(*lane))).max();
-            let (loads, lane) = first.map_or((1, None), |(loads, lane)| (loads, Some(lane.0)));
+            // Count for how many consecutive loads each of the currently best lanes stays among the best.
+            let streak = |lane: &usize| rest.iter().take_while(|best| best.contains(lane)).count();
+            let longest = rest[0].iter().map(|lane| (streak(lane), std::cmp::Reverse(*lane))).max();
+            let (loads, lane) = longest.map_or((1, None), |(loads, lane)| (loads, Some(lane.0)));
             winners.extend(std::iter::repeat_n(lane, loads));
             rest.drain(..loads);
         }
         winners
     }
 
-    /// The winner at each load where it is significantly better than each other lane. One seed cannot show significance, and
-    /// its winners all count.
+    /// Returns the winner at each load where it is significantly better than every other lane. A single seed cannot show significance, so then all winners count.
     pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
-        let is_clear = |point: &Point, winner: usize| {
+        let is_significant = |point: &Point, winner: usize| {
             let others = point.rivals().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
-            let mut less = others.filter_map(|(_, lane)| lane?.less(&point.lanes[winner], measure));
-            self.seeds == 1 || less.all(|less| less.is_clear())
+            let mut differences = others.filter_map(|(_, lane)| lane?.less(&point.lanes[winner], measure));
+            self.seeds == 1 || differences.all(|difference| difference.is_clear())
         };
         let winners = self.points.iter().zip(self.winners(measure));
-        winners.map(|(point, winner)| winner.filter(|winner| is_clear(point, *winner))).collect()
+        winners.map(|(point, winner)| winner.filter(|winner| is_significant(point, *winner))).collect()
     }
 
-    /// The loads at which a lane falls short, each with its work there.
+    /// Returns the loads at which `lane` leaves too much work undone, each with the lane's work counts.
     pub fn shortfalls(&self, lane: usize) -> Vec<(f64, Work)> {
         self.points.iter().filter_map(|point| Some((point.rho, (*point.shortfalls().get(lane)?)?))).collect()
     }
 
-    /// Whether the winner at every load is clear.
+    /// Returns whether the winner at every load leads significantly.
     pub fn are_clear(&self, measure: Measure) -> bool {
         self.clear_winners(measure) == self.winners(measure)
     }
 
-    /// Where the winner changes, each on the straight lines between two loads. Where it changes because one of the two lanes
-    /// falls short, the lines say nothing, and the change is at the higher load.
+    /// Returns the loads at which the winner changes, by linear interpolation between adjacent loads. If it changes because one of the two lanes has a shortfall, interpolation is meaningless and the higher load is used.
     pub fn crossings(&self, measure: Measure) -> Vec<Crossing> {
         let winners = self.winners(measure);
         let pairs = self.points.windows(2).zip(winners.windows(2));
@@ -361,20 +355,20 @@ impl Curves {
             if from != to && (after.shortfalls()[from].is_some() || before.shortfalls()[to].is_some()) {
                 return Some(Crossing { rho: after.rho, between: [before.rho, after.rho], from, to, clear: true });
             }
-            // How far the later winner lies above the earlier one: falling from 0 or more to below 0.
-            let ahead = |point: &Point| point.lanes[to].less(&point.lanes[from], measure);
-            let high = ahead(before)?;
-            let low = ahead(after)?;
-            if from == to || high.mean < 0.0 || low.mean >= 0.0 {
+            // The new winner's value minus the old winner's, which falls from at least 0 to below 0.
+            let gap_at = |point: &Point| point.lanes[to].less(&point.lanes[from], measure);
+            let gap_before = gap_at(before)?;
+            let gap_after = gap_at(after)?;
+            if from == to || gap_before.mean < 0.0 || gap_after.mean >= 0.0 {
                 return None;
             }
-            let share = high.mean / (high.mean - low.mean);
+            let fraction = gap_before.mean / (gap_before.mean - gap_after.mean);
             Some(Crossing {
-                rho: before.rho + (after.rho - before.rho) * share,
+                rho: before.rho + (after.rho - before.rho) * fraction,
                 between: [before.rho, after.rho],
                 from,
                 to,
-                clear: high.is_clear() && low.is_clear(),
+                clear: gap_before.is_clear() && gap_after.is_clear(),
             })
         };
         pairs.filter_map(crossing).collect()
@@ -385,13 +379,13 @@ impl Curves {
 mod tests {
     use super::*;
 
-    /// Curves of one seed: the means of each lane at the loads 0.1, 0.2, ...
+    /// Builds curves for one seed from each lane's means at the loads 0.1, 0.2, ...
     fn curves(lanes: &[&[f64]]) -> Curves {
-        let point = |place: usize| Point {
-            rho: (place + 1) as f64 / 10.0,
+        let point = |index: usize| Point {
+            rho: (index + 1) as f64 / 10.0,
             lanes: lanes
                 .iter()
-                .map(|lane| Cell { completed: 1.0, runs: [vec![Some(lane[place])], vec![None]], work: Vec::new() })
+                .map(|lane| Cell { completed: 1.0, runs: [vec![Some(lane[index])], vec![None]], work: Vec::new() })
                 .collect(),
         };
         Curves { lanes: vec![String::new(); lanes.len()], seeds: 1, points: (0..lanes[0].len()).map(point).collect() }
@@ -419,11 +413,11 @@ mod tests {
     }
 
     #[test]
-    fn no_lane_wins_within_chance() {
+    fn insignificant_lead_gives_no_clear_winner() {
         let cell =
             |runs: [f64; 3]| Cell { completed: 1.0, runs: [runs.map(Some).to_vec(), Vec::new()], work: Vec::new() };
         let point = |rho, other| Point { rho, lanes: vec![cell([1.0, 5.0, 9.0]), cell(other)] };
-        // The second lane is later by 0.1 under each seed, and then by 0.1 in the mean only.
+        // The second lane is 0.1 slower with every seed at the first load, but only on average at the second.
         let points = vec![point(0.1, [1.1, 5.1, 9.1]), point(0.2, [2.1, 4.1, 9.1])];
         let curves = Curves { lanes: vec![String::new(); 2], seeds: 3, points };
         assert_eq!(curves.winners(Measure::Mean), [Some(0), Some(0)]);
@@ -447,7 +441,7 @@ mod tests {
         assert_eq!(many.len(), POINTS);
         assert_eq!(many[1], 0.15);
         assert_eq!(many[17], 0.95);
-        for (text, word) in [
+        for (text, expected) in [
             ("", "expected loads"),
             ("a..b", "expected loads"),
             ("0.5..0.1", "smaller load before"),
@@ -457,7 +451,7 @@ mod tests {
             ("0.1,NaN", "between"),
             ("0.5,0.5", "go up"),
         ] {
-            assert!(loads(text).is_err_and(|said| said.contains(word)), "{text}: {:?}", loads(text));
+            assert!(loads(text).is_err_and(|message| message.contains(expected)), "{text}: {:?}", loads(text));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The results of a race: a row of metrics for each lane, the best marked, and each lane compared with the first.
+//! The results of a race: a row of metrics for each lane (competing setting), with the best values marked and each lane compared with the first.
 
 use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
@@ -8,60 +8,60 @@ use super::metric::FIGURES;
 use super::setting::{LaneConfig, Setting};
 use super::work::{Work, shortfalls};
 
-/// The table of a race.
+/// The results of a race.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Table {
-    /// How many seeds its figures are means over.
+    /// The number of seeds that the metrics are averaged over.
     pub seeds: u32,
-    /// The lanes, in their order.
+    /// The results of each lane, in order.
     pub lanes: Vec<Row>,
 }
 
-/// A lane in the table.
+/// The results of one lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// What it sets.
+    /// The lane's name and overrides.
     pub setting: Setting,
-    /// In the order of [`FIGURES`]; `None` where no run has the figure.
+    /// The metrics in the order of [`FIGURES`], with `None` for those that no run has.
     pub figures: Vec<Option<Estimate>>,
-    /// For each figure, whether no lane has a clearly better one; none is best when all are alike. See [`super::Figure::best`].
+    /// Whether the lane is best in each metric, meaning that no lane is significantly better. None is best if all are equal. See [`super::Figure::best`].
     pub best: Vec<bool>,
-    /// The fingerprint of the run with the first seed, as `switchyard run` tells it.
+    /// The fingerprint (hash of all events) of the run with the first seed, as `switchyard run` prints it.
     pub fingerprint: u64,
-    /// This lane against the first; `None` for the first, and when no task was done in both.
+    /// The paired comparison with the first lane. `None` for the first lane itself, or if no task was completed in both.
     pub paired: Option<Paired>,
-    /// Where the run with the first seed parts from the first lane's; `None` when it never does.
+    /// The point at which the run with the first seed diverges from the first lane's, if it does.
     pub parted: Option<FirstDifference>,
 }
 
-/// The turnaround of each task in a lane, less that of the same task in the first lane.
+/// A paired comparison: the turnaround time of each task in a lane minus that of the same task in the first lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Paired {
-    /// Seconds, the mean over the tasks that both lanes have done; its interval is over the seeds.
+    /// The mean difference in seconds, over the tasks that both lanes completed. The confidence interval is over the seeds.
     pub difference: Estimate,
-    /// Tasks that were done sooner than in the first lane.
+    /// The number of tasks completed sooner than in the first lane.
     pub faster: u64,
-    /// At the same moment.
+    /// The number of tasks completed at the same time as in the first lane.
     pub alike: u64,
-    /// Later.
+    /// The number of tasks completed later than in the first lane.
     pub slower: u64,
 }
 
-/// The first difference between a lane and the first one, in names.
+/// The first difference between a lane and the first lane, described with node and task names.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FirstDifference {
-    /// When, and what.
+    /// The time of the difference and the differing actions.
     pub difference: Difference,
-    /// What this lane does, such as `starts P2 on cpu`; empty when it does nothing.
+    /// The action of this lane, such as `starts P2 on cpu`, or empty if there is none.
     pub here: String,
-    /// What the first lane does; empty when it does nothing.
+    /// The action of the first lane, or empty if there is none.
     pub first: String,
 }
 
 impl Row {
-    /// The mean of the figure with this key, if the lane has it.
+    /// Returns the mean of the metric named `key`, if the lane has it.
     pub(crate) fn mean(&self, key: &str) -> Option<f64> {
-        Some(self.figures.get(FIGURES.iter().position(|figure| figure.key == key)?)?.as_ref()?.mean)
+        Some(self.figures.get(FIGURES.iter().position(|metric| metric.key == key)?)?.as_ref()?.mean)
     }
 }
 
@@ -69,7 +69,7 @@ impl Table {
     pub(super) fn new(lanes: &[LaneConfig], outcomes: &[HeatOutcome]) -> Self {
         let row = |(index, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
-            figures: (0..FIGURES.len()).map(|figure| Estimate::of(&values(outcomes, index, figure))).collect(),
+            figures: (0..FIGURES.len()).map(|metric| Estimate::of(&values(outcomes, index, metric))).collect(),
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
             paired: (index > 0).then(|| paired(outcomes, index)).flatten(),
@@ -77,20 +77,20 @@ impl Table {
         };
         let mut table = Self { seeds: outcomes.len() as u32, lanes: lanes.iter().enumerate().map(row).collect() };
         let shortfalls = table.shortfalls();
-        for (index, figure) in FIGURES.iter().enumerate() {
+        for (index, metric) in FIGURES.iter().enumerate() {
             let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[index]).collect();
             let by_seed = |lane: usize| outcomes.iter().map(|outcome| outcome.figures[lane][index]).collect();
-            let gaps = Gaps::by_setting(figure.key, &(0..lanes.len()).map(by_seed).collect::<Vec<_>>());
+            let gaps = Gaps::by_setting(metric.key, &(0..lanes.len()).map(by_seed).collect::<Vec<_>>());
             let may_win =
-                gaps.iter().zip(&shortfalls).map(|(gaps, shortfall)| gaps.is_empty() && !figure.bars(*shortfall));
-            for (row, mark) in table.lanes.iter_mut().zip(figure.best_among(&estimates, may_win)) {
-                row.best.push(mark);
+                gaps.iter().zip(&shortfalls).map(|(gaps, shortfall)| gaps.is_empty() && !metric.bars(*shortfall));
+            for (row, is_best) in table.lanes.iter_mut().zip(metric.best_among(&estimates, may_win)) {
+                row.best.push(is_best);
             }
         }
         table
     }
 
-    /// For each lane, its work if it falls short: see [`shortfalls`].
+    /// Returns each lane's work if the lane leaves too much undone: see [`shortfalls`].
     pub fn shortfalls(&self) -> Vec<Option<Work>> {
         let keys = ["work_offered", "work_undone", "work_in_flight", "work_stuck", "utilisation"];
         let work = |row: &Row| Work::new(keys.map(|key| row.mean(key).unwrap_or(0.0)));
@@ -98,7 +98,7 @@ impl Table {
     }
 }
 
-/// Returns a lane's values of a figure, from the seeds in which it has one.
+/// Returns a lane's values of the metric at `index`, from the seeds in which it has one.
 pub(super) fn values(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Vec<f64> {
     outcomes.iter().filter_map(|outcome| outcome.figures[lane][index]).collect()
 }
@@ -115,10 +115,10 @@ fn paired(outcomes: &[HeatOutcome], lane: usize) -> Option<Paired> {
     })
 }
 
-fn describe(parted: &NamedDifference) -> FirstDifference {
-    let NamedDifference { difference, names: [here, first] } = parted;
-    let words = |one: Option<super::Move>, names: &Option<(String, String)>| match (one, names) {
-        (Some(one), Some((node, task))) => match one.doing {
+fn describe(named: &NamedDifference) -> FirstDifference {
+    let NamedDifference { difference, names: [lane_names, first_lane_names] } = named;
+    let describe_action = |action: Option<super::Move>, names: &Option<(String, String)>| match (action, names) {
+        (Some(action), Some((node, task))) => match action.doing {
             WorkerAction::Starts => format!("starts {task} on {node}"),
             WorkerAction::Stops => format!("stops {task} on {node}"),
         },
@@ -126,7 +126,7 @@ fn describe(parted: &NamedDifference) -> FirstDifference {
     };
     FirstDifference {
         difference: *difference,
-        here: words(difference.there, here),
-        first: words(difference.here, first),
+        here: describe_action(difference.there, lane_names),
+        first: describe_action(difference.here, first_lane_names),
     }
 }

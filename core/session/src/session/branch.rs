@@ -12,17 +12,17 @@ use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink, Trace};
 use switchyard_world::view::{Span, View};
 use switchyard_world::world::World;
 
-/// The most checkpoints of a branch ...
+/// The maximum number of checkpoints in a branch.
 const CHECKPOINTS_MAX: usize = 56;
-/// ... and the fewest that are its most, however large the world is.
+/// The number of checkpoints that a branch may keep however large the world is.
 const CHECKPOINTS_MAX_FLOOR: usize = 12;
-/// About how many bytes all of them may take.
+/// The approximate memory budget for all checkpoints of a branch.
 const CHECKPOINT_BYTES: usize = 96_000_000;
 
-/// How many steps lie between the first checkpoints; it doubles when there are too many.
+/// The initial number of steps between checkpoints. The spacing doubles when there are too many.
 const FIRST_SPACING: u64 = 500;
 
-/// A world with the hash of what led to it.
+/// The state of the simulation, with the hash of all events so far.
 #[derive(Clone)]
 pub(super) struct Snapshot {
     pub world: World,
@@ -30,7 +30,7 @@ pub(super) struct Snapshot {
 }
 
 impl Snapshot {
-    /// The start of a scenario.
+    /// Creates the initial state for `config`.
     pub fn start(config: &RunConfig) -> Result<Self, Problem> {
         Ok(Self { world: crate::start::world(config)?, fingerprint: Fingerprint::default() })
     }
@@ -42,36 +42,37 @@ impl Snapshot {
 
 pub(super) struct Branch {
     pub id: BranchId,
-    /// Another number whenever the events that are known do not only grow.
-    pub edition: u64,
+    /// A number that changes whenever the trace changes other than by appending.
+    /*>>revision*/ pub edition: u64,
     pub name: Option<Rc<str>>,
     pub parent: Option<(BranchId, Time)>,
-    /// What was done by hand, in order. Invariant: ascending times.
+    /// The user's inputs. Invariant: their times ascend.
     pub inputs: Vec<Step>,
     record: Record,
-    /// Oldest first; the first is the start of the run.
+    /// The checkpoints, oldest first. The first is the start of the run.
     checkpoints: Vec<Rc<Checkpoint>>,
     spacing: u64,
-    known_until: Time,
+    /// The furthest time that has been simulated.
+    /*>>simulated_until*/ known_until: Time,
 }
 
 struct Checkpoint {
     snapshot: Snapshot,
-    /// How many of the branch's inputs it has taken in.
+    /// The number of the branch's inputs that the snapshot has consumed.
     input_count: usize,
 }
 
-/// What is kept of the events of a branch.
+/// The data recorded from a branch's events: the trace, the Gantt chart's bars and intermediate hashes.
 #[derive(Clone)]
 struct Record {
     trace: Trace,
     spans: Spans,
     marks: Marks,
-    /// The number of the first event that was never seen.
+    /// The sequence number of the first event that has not been simulated yet.
     first_unseen_seq: Seq,
 }
 
-/// Hashes every event and keeps those that are new.
+/// An event sink that hashes every event and records those that are new.
 struct Recorder<'a> {
     record: &'a mut Record,
     fingerprint: &'a mut Fingerprint,
@@ -90,13 +91,13 @@ impl Sink for Recorder<'_> {
 }
 
 impl Branch {
-    pub fn new(id: BranchId, edition: u64, start: Snapshot, events: usize) -> Self {
+    pub fn new(id: BranchId, revision: u64, start: Snapshot, events_max: usize) -> Self {
         let first_unseen_seq = start.world.next_seq();
         let record =
-            Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), first_unseen_seq };
+            Record { trace: Trace::new(events_max), spans: Spans::default(), marks: Marks::default(), first_unseen_seq };
         Self {
             id,
-            edition,
+            edition: revision,
             name: None,
             parent: None,
             inputs: Vec::new(),
@@ -107,73 +108,72 @@ impl Branch {
         }
     }
 
-    /// For how many of `inputs` this branch is the same.
+    /// Returns the length of the common prefix of this branch's inputs and `inputs`.
     pub fn common_prefix_len(&self, inputs: &[Step]) -> usize {
-        self.inputs.iter().zip(inputs).take_while(|(own, other)| own == other).count()
+        self.inputs.iter().zip(inputs).take_while(|(left, right)| left == right).count()
     }
 
-    /// A branch with these inputs, which knows what this one knows of the time until `until`, as far as its inputs are the
-    /// same; with the last moment that it knows.
-    pub fn with_inputs(&self, id: BranchId, edition: u64, inputs: Vec<Step>, until: Time) -> (Self, Snapshot) {
+    /// Creates a branch with `inputs` that reuses this branch's history up to `until`, or up to the first differing input if that is earlier. Also returns the state at the end of the reused history.
+    pub fn with_inputs(&self, id: BranchId, revision: u64, inputs: Vec<Step>, until: Time) -> (Self, Snapshot) {
         let shared = self.common_prefix_len(&inputs);
-        let others = self.inputs.get(shared).into_iter().chain(inputs.get(shared));
-        let until = others.map(|step| Time(step.at.0 - 1)).fold(until.min(self.known_until), Time::min);
-        let is_past = |point: &&Rc<Checkpoint>| point.input_count <= shared && point.snapshot.world.now() <= until;
+        let first_differing = self.inputs.get(shared).into_iter().chain(inputs.get(shared));
+        let until = first_differing.map(|step| Time(step.at.0 - 1)).fold(until.min(self.known_until), Time::min);
+        let is_past = |checkpoint: &&Rc<Checkpoint>| checkpoint.input_count <= shared && checkpoint.snapshot.world.now() <= until;
         let checkpoints = self.checkpoints.iter().filter(is_past).cloned().collect();
         let parent = Some((self.id, until));
         let mut branch =
-            Self { id, edition, parent, inputs, checkpoints, record: self.record.clone(), ..self.empty_copy() };
-        let mut moment = branch.restore_checkpoint(|_| true);
-        branch.advance(&mut moment, until, u64::MAX);
-        let next = moment.world.next_seq();
+            Self { id, edition: revision, parent, inputs, checkpoints, record: self.record.clone(), ..self.empty_copy() };
+        let mut snapshot = branch.restore_checkpoint(|_| true);
+        branch.advance(&mut snapshot, until, u64::MAX);
+        let next = snapshot.world.next_seq();
         branch.record.trace.truncate(next);
         branch.record.marks.truncate(next);
         branch.record.spans = Spans::before_event(&branch.record.trace, &self.record.spans, next);
         branch.record.first_unseen_seq = next;
         branch.known_until = until;
-        (branch, moment)
+        (branch, snapshot)
     }
 
-    /// A branch with the same past up to `now`, and nothing done or known after it; with its moment.
-    pub fn fork(&self, id: BranchId, edition: u64, now: Time) -> (Self, Snapshot) {
+    /// Creates a branch that shares this one's history up to `now` and has no inputs or events after it. Also returns its state at `now`.
+    pub fn fork(&self, id: BranchId, revision: u64, now: Time) -> (Self, Snapshot) {
         let inputs = self.inputs.iter().filter(|step| step.at <= now).cloned().collect();
-        self.with_inputs(id, edition, inputs, now)
+        self.with_inputs(id, revision, inputs, now)
     }
 
-    /// Does something just after `moment`, the last that is known; the number of the first event that comes of it.
-    pub fn apply_input(&mut self, moment: &mut Snapshot, step: Step) -> Seq {
+    /// Applies the input `step` just after `snapshot`, which must be the furthest simulated state. Returns the sequence number of the first resulting event.
+    pub fn apply_input(&mut self, snapshot: &mut Snapshot, step: Step) -> Seq {
         let at = step.at;
         self.inputs.push(step);
-        if moment.world.is_lull() {
-            // Heartbeats that would have been skipped went on after all.
-            *moment = self.restore_checkpoint(|moment| moment.world.now() < at);
+        if snapshot.world.is_lull() {
+            // An idle world skips its heartbeats. Now that an input follows, replay them from a checkpoint.
+            *snapshot = self.restore_checkpoint(|snapshot| snapshot.world.now() < at);
         }
-        self.advance(moment, Time(at.0 - 1), u64::MAX);
-        let seq = moment.world.next_seq();
-        self.advance(moment, at, u64::MAX);
+        self.advance(snapshot, Time(at.0 - 1), u64::MAX);
+        let seq = snapshot.world.next_seq();
+        self.advance(snapshot, at, u64::MAX);
         seq
     }
 
-    /// Simulates up to a moment that was known once, unless that takes more than so many steps.
+    /// Simulates the branch again up to `to`, taking at most `steps` steps.
     pub fn simulate_until(&mut self, to: Time, steps: u64) {
         if self.known_until < to {
-            let mut moment = self.restore_checkpoint(|_| true);
-            self.advance(&mut moment, to, steps);
+            let mut snapshot = self.restore_checkpoint(|_| true);
+            self.advance(&mut snapshot, to, steps);
         }
     }
 
-    /// A branch that begins at a moment of this one and knows nothing before it.
-    pub fn beginning_at(&self, moment: &Snapshot, events: usize) -> Self {
-        let first_unseen_seq = moment.world.next_seq();
+    /// Returns a copy of this branch that starts at `snapshot` and has no earlier history.
+    pub fn beginning_at(&self, snapshot: &Snapshot, events_max: usize) -> Self {
+        let first_unseen_seq = snapshot.world.next_seq();
         let record =
-            Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), first_unseen_seq };
-        let input_count = moment.world.scheduled();
-        let checkpoints = vec![Rc::new(Checkpoint { snapshot: moment.clone(), input_count })];
-        // No checkpoints but this one: this run is never rewound.
+            Record { trace: Trace::new(events_max), spans: Spans::default(), marks: Marks::default(), first_unseen_seq };
+        let input_count = snapshot.world.scheduled();
+        let checkpoints = vec![Rc::new(Checkpoint { snapshot: snapshot.clone(), input_count })];
+        // The huge spacing prevents further checkpoints, since this copy is never rewound.
         Self { record, checkpoints, spacing: u64::MAX / 2, inputs: self.inputs.clone(), ..self.empty_copy() }
     }
 
-    /// A branch that is called the same and has nothing.
+    /// Returns a branch with the same identity, but no inputs, events or checkpoints.
     fn empty_copy(&self) -> Self {
         let spans = Spans::default();
         let marks = Marks::default();
@@ -203,62 +203,62 @@ impl Branch {
         self.record.spans.all()
     }
 
-    /// The number of the first event that was never seen.
+    /// Returns the sequence number of the first event that has not been simulated yet.
     pub fn first_unseen_seq(&self) -> Seq {
         self.record.first_unseen_seq
     }
 
-    pub fn known_until(&self) -> Time {
+    /*>>simulated_until*/ pub fn known_until(&self) -> Time {
         self.known_until
     }
 
-    /// The latest checkpoint that `is_early` enough; the start always is.
-    pub fn restore_checkpoint(&self, is_early: impl Fn(&Snapshot) -> bool) -> Snapshot {
-        let found = self.checkpoints.iter().rev().find(|checkpoint| is_early(&checkpoint.snapshot));
+    /// Returns a copy of the latest checkpoint that satisfies `is_early_enough`, falling back to the start of the run.
+    pub fn restore_checkpoint(&self, is_early_enough: impl Fn(&Snapshot) -> bool) -> Snapshot {
+        let found = self.checkpoints.iter().rev().find(|checkpoint| is_early_enough(&checkpoint.snapshot));
         found.unwrap_or(&self.checkpoints[0]).snapshot.clone()
     }
 
-    /// A moment that is known already, not after `to` and much nearer to it than `here`.
-    pub fn nearer_snapshot(&self, here: &Snapshot, to: Time) -> Option<Snapshot> {
+    /// Returns the latest checkpoint at or before `to`, if it is far enough ahead of `current` to be worth restoring.
+    pub fn nearer_snapshot(&self, current: &Snapshot, to: Time) -> Option<Snapshot> {
         let last = self.checkpoints.iter().rev().find(|checkpoint| checkpoint.snapshot.world.now() <= to)?;
-        let ahead = last.snapshot.world.steps().checked_sub(here.world.steps())?;
+        let ahead = last.snapshot.world.steps().checked_sub(current.world.steps())?;
         (ahead >= self.spacing / 2).then(|| last.snapshot.clone())
     }
 
-    /// Takes one step from `moment`; false when nothing is left to happen.
-    pub fn step(&mut self, moment: &mut Snapshot) -> bool {
-        self.signal_pending_input(moment);
-        let next = self.next_input(moment);
-        let next = next.filter(|step| moment.world.next_time().is_none_or(|due| due >= step.at)).cloned();
+    /// Advances `snapshot` by one step. Returns `false` if nothing is left to happen.
+    pub fn step(&mut self, snapshot: &mut Snapshot) -> bool {
+        self.signal_pending_input(snapshot);
+        let next = self.next_input(snapshot);
+        let next = next.filter(|step| snapshot.world.next_time().is_none_or(|due| due >= step.at)).cloned();
         if let Some(next) = next {
-            // Nothing is due before it: only the clock goes on.
-            let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut moment.fingerprint };
-            moment.world.run(Time(next.at.0 - 1), &mut recorder);
-            moment.world.schedule(next);
-            self.signal_pending_input(moment);
+            // Nothing is due before the input, so this only advances the clock.
+            let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
+            snapshot.world.run(Time(next.at.0 - 1), &mut recorder);
+            snapshot.world.schedule(next);
+            self.signal_pending_input(snapshot);
         }
-        let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut moment.fingerprint };
-        let stepped = moment.world.step(&mut recorder);
+        let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
+        let stepped = snapshot.world.step(&mut recorder);
         if stepped {
-            self.record_progress(moment);
+            self.record_progress(snapshot);
         }
         stepped
     }
 
-    /// Takes every step due until and at `to`, at most `steps` of them; true when it arrived.
-    pub fn advance(&mut self, moment: &mut Snapshot, to: Time, mut steps: u64) -> bool {
+    /// Takes the steps due up to and including `to`, but at most `steps` of them. Returns whether it reached `to`.
+    pub fn advance(&mut self, snapshot: &mut Snapshot, to: Time, mut steps: u64) -> bool {
         loop {
-            self.signal_pending_input(moment);
-            let input = self.next_input(moment).filter(|step| step.at <= to).cloned();
+            self.signal_pending_input(snapshot);
+            let input = self.next_input(snapshot).filter(|step| step.at <= to).cloned();
             let goal = input.as_ref().map_or(to, |step| Time(step.at.0 - 1));
             let chunk = steps.min(self.spacing);
-            let taken = moment.world.steps();
-            let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut moment.fingerprint };
-            let there = moment.world.run_some(goal, chunk, &mut recorder);
-            self.record_progress(moment);
-            steps = steps.saturating_sub(moment.world.steps() - taken);
-            match (there, input) {
-                (true, Some(input)) => moment.world.schedule(input),
+            let taken = snapshot.world.steps();
+            let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
+            let reached_goal = snapshot.world.run_some(goal, chunk, &mut recorder);
+            self.record_progress(snapshot);
+            steps = steps.saturating_sub(snapshot.world.steps() - taken);
+            match (reached_goal, input) {
+                (true, Some(input)) => snapshot.world.schedule(input),
                 (true, None) => return true,
                 (false, _) if steps == 0 => return false,
                 (false, _) => {}
@@ -266,78 +266,78 @@ impl Branch {
         }
     }
 
-    /// The moment of this branch at a place that it once was at.
-    pub fn snapshot_at(&mut self, place: Position) -> Snapshot {
-        let mut moment =
-            self.restore_checkpoint(|moment| moment.world.steps() <= place.steps && moment.world.now() <= place.now);
-        while moment.world.steps() < place.steps && self.step(&mut moment) {}
-        if moment.world.now() < place.now {
-            self.advance(&mut moment, place.now, u64::MAX);
+    /// Reconstructs the state of this branch at a previously visited `position`.
+    pub fn snapshot_at(&mut self, position: Position) -> Snapshot {
+        let mut snapshot =
+            self.restore_checkpoint(|snapshot| snapshot.world.steps() <= position.steps && snapshot.world.now() <= position.now);
+        while snapshot.world.steps() < position.steps && self.step(&mut snapshot) {}
+        if snapshot.world.now() < position.now {
+            self.advance(&mut snapshot, position.now, u64::MAX);
         }
-        moment
+        snapshot
     }
 
-    /// True when nothing is left to happen: a quiet world may still be waiting for an input.
-    pub fn is_over(&self, moment: &Snapshot) -> bool {
-        let input = self.next_input(moment).is_some_and(|step| step.at <= moment.world.until());
-        !input && moment.world.is_over() || moment.world.script_fault().is_some()
+    /// Returns whether nothing is left to happen. An idle world is not finished while an input is pending.
+    pub fn is_over(&self, snapshot: &Snapshot) -> bool {
+        let input = self.next_input(snapshot).is_some_and(|step| step.at <= snapshot.world.until());
+        !input && snapshot.world.is_over() || snapshot.world.script_fault().is_some()
     }
 
-    pub fn view(&self, moment: &Snapshot) -> View {
-        View { over: self.is_over(moment), ..moment.world.view() }
+    pub fn view(&self, snapshot: &Snapshot) -> View {
+        View { over: self.is_over(snapshot), ..snapshot.world.view() }
     }
 
-    /// When the next thing happens in `moment`; `None` when nothing is left.
-    pub fn next_due(&self, moment: &mut Snapshot) -> Option<Time> {
-        let input = self.next_input(moment).map(|step| step.at);
-        let due = moment.world.next_time();
+    /// Returns the time of the next event or input after `snapshot`, or `None` if there is none.
+    pub fn next_due(&self, snapshot: &mut Snapshot) -> Option<Time> {
+        let input = self.next_input(snapshot).map(|step| step.at);
+        let due = snapshot.world.next_time();
         due.into_iter().chain(input).min()
     }
 
-    /// How many steps the world had taken just before the last event before `here`; `None` when there is none.
-    pub fn steps_before(&mut self, here: Seq) -> Option<u64> {
-        let last = Seq(here.0.checked_sub(1)?);
-        let mut moment = self.restore_checkpoint(|moment| moment.world.next_seq() <= last);
+    /// Returns the world's step count just before the event that precedes `seq`, or `None` if there is no such event.
+    pub fn steps_before(&mut self, seq: Seq) -> Option<u64> {
+        let last = Seq(seq.0.checked_sub(1)?);
+        let mut snapshot = self.restore_checkpoint(|snapshot| snapshot.world.next_seq() <= last);
         loop {
-            let before = moment.world.steps();
-            if !self.step(&mut moment) {
+            let before = snapshot.world.steps();
+            if !self.step(&mut snapshot) {
                 return None;
             }
-            if moment.world.next_seq() > last {
+            if snapshot.world.next_seq() > last {
                 return Some(before);
             }
         }
     }
 
-    /// Says to the world of `moment` whether more is to come.
-    fn signal_pending_input(&self, moment: &mut Snapshot) {
-        let awaits = self.next_input(moment).is_some();
-        moment.world.await_input(awaits);
+    /// Informs the world in `snapshot` whether another input is pending.
+    fn signal_pending_input(&self, snapshot: &mut Snapshot) {
+        let is_pending = self.next_input(snapshot).is_some();
+        snapshot.world.await_input(is_pending);
     }
 
-    /// The first input that the world of `moment` has not taken in.
-    fn next_input(&self, moment: &Snapshot) -> Option<&Step> {
-        self.inputs.get(moment.world.scheduled())
+    /// Returns the first input that the world in `snapshot` has not consumed.
+    fn next_input(&self, snapshot: &Snapshot) -> Option<&Step> {
+        self.inputs.get(snapshot.world.scheduled())
     }
 
-    /// Takes note of a moment: how far the branch is known, and a checkpoint when it is time for one.
-    fn record_progress(&mut self, moment: &Snapshot) {
-        self.known_until = self.known_until.max(moment.world.now());
-        let steps = moment.world.steps();
+    /// Updates the furthest simulated time, and stores `snapshot` as a checkpoint if one is due.
+    fn record_progress(&mut self, snapshot: &Snapshot) {
+        self.known_until = self.known_until.max(snapshot.world.now());
+        let steps = snapshot.world.steps();
         let last = self.checkpoints.last().map_or(0, |checkpoint| checkpoint.snapshot.world.steps());
-        // A world at rest goes on or stays as it is, depending on what is done later.
-        if steps < last + self.spacing || moment.world.is_lull() {
+        // Never checkpoint an idle world: whether it continues depends on later inputs.
+        if steps < last + self.spacing || snapshot.world.is_lull() {
             return;
         }
-        let checkpoint = Checkpoint { snapshot: moment.clone(), input_count: moment.world.scheduled() };
+        let checkpoint = Checkpoint { snapshot: snapshot.clone(), input_count: snapshot.world.scheduled() };
         self.checkpoints.push(Rc::new(checkpoint));
-        let most = (CHECKPOINT_BYTES / moment.world.weight().max(1)).clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS_MAX);
-        if self.checkpoints.len() > most {
+        let max_checkpoints = (CHECKPOINT_BYTES / snapshot.world.weight().max(1)).clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS_MAX);
+        if self.checkpoints.len() > max_checkpoints {
             self.spacing *= 2;
-            let mut place = 0;
+            let mut count = 0;
             self.checkpoints.retain(|_| {
-                place += 1;
-                place % 2 == 1
+                count += 1;
+                count % 2 == 1
             });
         }
     }

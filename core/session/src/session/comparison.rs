@@ -1,4 +1,4 @@
-//! A second branch for comparison: its playhead follows the present branch's, and their first divergence is known.
+//! Comparison of the current branch with a second one, which is kept at the same simulated time. Also tracks where the two first diverge.
 
 use super::Session;
 use super::branch::Snapshot;
@@ -9,14 +9,14 @@ use switchyard_scenario::Step;
 use switchyard_trace::trace::{Event, Trace};
 use switchyard_world::view::View;
 
-/// Where two branches part. The first of each pair is of the present branch, the second of the one beside it.
+/// The point at which two branches diverge. Each pair holds the current branch's value, then the compared branch's.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BranchPoint {
-    /// What was done by hand in one and not in the other; in both, when that was at the same time.
+    /// The first user input that only one branch has. Both are `Some` if the branches have different inputs at the same time.
     pub inputs: [Option<Step>; 2],
-    /// When the first thing happens in one that does not happen in the other.
+    /// The time of the first event that occurs in only one branch.
     pub at: Time,
-    /// The events with the first number that stands for different ones; `None` where nothing of that number is known yet.
+    /// The events at the first sequence number where the branches differ. An entry is `None` if that branch has not been simulated so far.
     pub events: [Option<Event>; 2],
 }
 
@@ -27,68 +27,68 @@ pub(super) struct Comparison {
 }
 
 impl Session {
-    /// Compares the present branch with another one, or no longer.
+    /// Compares the current branch with `branch`, or ends the comparison if it is `None`.
     pub fn compare(&mut self, branch: Option<BranchId>) {
         self.comparison = None;
-        let place = branch.filter(|branch| *branch != self.branch()).and_then(|branch| self.index_of(branch));
-        let Some(place) = place else { return };
+        let index = branch.filter(|branch| *branch != self.branch()).and_then(|branch| self.index_of(branch));
+        let Some(index) = index else { return };
         let now = self.now();
-        let own = &self.branches[self.current];
-        let other = &self.branches[place];
-        let snapshot = other.restore_checkpoint(|snapshot| snapshot.world.now() <= now);
+        let current = &self.branches[self.current];
+        let compared = &self.branches[index];
+        let snapshot = compared.restore_checkpoint(|snapshot| snapshot.world.now() <= now);
         self.comparison =
-            Some(Comparison { branch: other.id, snapshot, search: BranchPointSearch::between(own, other) });
+            Some(Comparison { branch: compared.id, snapshot, search: BranchPointSearch::between(current, compared) });
         self.sync_playhead();
     }
 
-    /// The branch that the present one is compared with.
-    pub fn beside(&self) -> Option<BranchId> {
-        self.comparison.as_ref().map(|beside| beside.branch)
+    /// Returns the branch that the current one is compared with.
+    /*>>compared_branch*/ pub fn beside(&self) -> Option<BranchId> {
+        self.comparison.as_ref().map(|comparison| comparison.branch)
     }
 
-    /// The same moment in the branch beside.
-    pub fn beside_view(&self) -> Option<View> {
-        let beside = self.comparison.as_ref()?;
-        let place = self.index_of(beside.branch)?;
-        Some(self.branches[place].view(&beside.snapshot))
+    /// Returns a view of the compared branch at the current time.
+    /*>>compared_view*/ pub fn beside_view(&self) -> Option<View> {
+        let comparison = self.comparison.as_ref()?;
+        let index = self.index_of(comparison.branch)?;
+        Some(self.branches[index].view(&comparison.snapshot))
     }
 
-    /// Where the present branch and the one beside it part, once both are known so far.
-    pub fn parting(&self) -> Option<&BranchPoint> {
-        self.comparison.as_ref().and_then(|beside| beside.search.branch_point())
+    /// Returns the point at which the current and compared branches diverge, once both have been simulated that far.
+    /*>>branch_point*/ pub fn parting(&self) -> Option<&BranchPoint> {
+        self.comparison.as_ref().and_then(|comparison| comparison.search.branch_point())
     }
 
-    /// The first thing done by hand that both do not have in common: what makes them part, whether one sees it yet or not.
-    pub fn parting_inputs(&self) -> Option<&[Option<Step>; 2]> {
-        self.comparison.as_ref().map(|beside| beside.search.differing_inputs())
+    /// Returns the first user inputs in which the current and compared branches differ, whether or not their effect is visible yet.
+    /*>>differing_inputs*/ pub fn parting_inputs(&self) -> Option<&[Option<Step>; 2]> {
+        self.comparison.as_ref().map(|comparison| comparison.search.differing_inputs())
     }
 
-    /// Everything known of a branch.
+    /// Returns the trace of `branch`, as far as it has been simulated.
     pub fn trace_of(&self, branch: BranchId) -> Option<&Trace> {
-        self.index_of(branch).map(|place| self.branches[place].trace())
+        self.index_of(branch).map(|index| self.branches[index].trace())
     }
 
-    /// As [`Session::edition`], of any branch.
-    pub fn edition_of(&self, branch: BranchId) -> Option<u64> {
-        self.index_of(branch).map(|place| self.branches[place].edition)
+    /// Returns the revision number of `branch`, which stays the same while its trace is only appended to.
+    /*>>revision_of*/ pub fn edition_of(&self, branch: BranchId) -> Option<u64> {
+        self.index_of(branch).map(|index| self.branches[index].edition)
     }
 
-    /// Brings the other playhead to where the present one is.
+    /// Moves the compared branch to the current time, and continues the search for the divergence.
     pub(super) fn sync_playhead(&mut self) {
         let now = self.now();
-        let Some(beside) = &mut self.comparison else { return };
-        let Some(place) = self.branches.iter().position(|branch| branch.id == beside.branch) else { return };
-        let other = &mut self.branches[place];
-        if beside.snapshot.world.now() > now {
-            beside.snapshot = other.restore_checkpoint(|moment| moment.world.now() <= now);
+        let Some(comparison) = &mut self.comparison else { return };
+        let Some(index) = self.branches.iter().position(|branch| branch.id == comparison.branch) else { return };
+        let compared = &mut self.branches[index];
+        if comparison.snapshot.world.now() > now {
+            comparison.snapshot = compared.restore_checkpoint(|snapshot| snapshot.world.now() <= now);
         }
-        other.advance(&mut beside.snapshot, now, u64::MAX);
-        let own = &self.branches[self.current];
-        let other = &self.branches[place];
-        beside.search.advance(own, other);
+        compared.advance(&mut comparison.snapshot, now, u64::MAX);
+        let current = &self.branches[self.current];
+        let compared = &self.branches[index];
+        comparison.search.advance(current, compared);
     }
 
-    /// After branches have come and gone: compares again with the same one, if it is still there.
+    /// Restarts the comparison after branches were added or removed, if the compared branch still exists.
     pub(super) fn refresh_comparison(&mut self) {
         if let Some(branch) = self.beside() {
             self.compare(Some(branch));

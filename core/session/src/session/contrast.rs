@@ -7,40 +7,40 @@ use switchyard_base::order::Gather as _;
 use switchyard_base::order::Sort as _;
 use switchyard_world::view::{ControlView, View, WorkerView};
 
-/// What differs between two moments.
+/// The differences between two views.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Contrast {
-    /// Workers of another health, with other tasks, or that only one of both has.
+    /// Workers that differ in health or tasks, or exist in only one view.
     pub workers: Vec<NodeId>,
-    /// Control nodes of another health, role or term, with another log, or that only one of both has.
+    /// Control nodes that differ in health, role, term or log, or exist in only one view.
     pub control: Vec<ReplicaId>,
-    /// Tasks that are somewhere else, or that run here and wait there; those that views show.
+    /// Tasks that differ in location or in whether they are running. Only tasks listed in the views are compared.
     pub tasks: Vec<TaskId>,
-    /// Figures that are not the same.
+    /// Metrics whose values differ.
     pub figures: Vec<Differs>,
 }
 
-/// A figure with its two values.
+/// A metric with its values in two views.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Differs {
-    /// Its name, as scenarios write it.
+    /// The metric's name, as written in scenarios.
     pub figure: &'static str,
-    /// Its value here.
+    /// The value in the first view.
     pub here: f64,
-    /// Its value there.
+    /// The value in the second view.
     pub there: f64,
 }
 
 impl Contrast {
-    /// True when nothing differs.
+    /// Returns whether nothing differs.
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 }
 
-type Read = fn(&View) -> f64;
+/*>>MetricGetter*/ type Read = fn(&View) -> f64;
 
-/// The figures that are compared, in the order in which they are told.
+/// The compared metrics, in the order in which they are reported.
 const METRICS: [(&str, Read); 15] = [
     ("control.term", |view| view.control_tally.term as f64),
     ("control.offices", |view| view.control_tally.offices as f64),
@@ -59,51 +59,51 @@ const METRICS: [(&str, Read); 15] = [
     ("missed", |view| view.metrics.missed as f64),
 ];
 
-/// What differs between `here` and `there`.
-pub fn contrast(here: &View, there: &View) -> Contrast {
-    let workers = here.workers.len().max(there.workers.len());
-    let other_worker = |place: &usize| match (here.workers.get(*place), there.workers.get(*place)) {
-        (Some(here), Some(there)) => !same_worker(here, there),
+/// Returns the differences between `left` and `right`.
+pub fn contrast(left: &View, right: &View) -> Contrast {
+    let workers = left.workers.len().max(right.workers.len());
+    let worker_differs = |index: &usize| match (left.workers.get(*index), right.workers.get(*index)) {
+        (Some(left), Some(right)) => !same_worker(left, right),
         _ => true,
     };
-    let control = here.control.len().max(there.control.len());
-    let other_control = |place: &usize| match (here.control.get(*place), there.control.get(*place)) {
-        (Some(here), Some(there)) => !same_control(here, there),
+    let control = left.control.len().max(right.control.len());
+    let control_differs = |index: &usize| match (left.control.get(*index), right.control.get(*index)) {
+        (Some(left), Some(right)) => !same_control(left, right),
         _ => true,
     };
-    let mine = task_locations(here);
-    let theirs = task_locations(there);
-    let mut tasks: Vec<_> = mine.iter().filter(|(task, place)| theirs.get(task) != Some(place)).collect();
-    tasks.extend(theirs.iter().filter(|(task, _)| !mine.contains_key(task)));
+    let left_locations = task_locations(left);
+    let right_locations = task_locations(right);
+    let mut tasks: Vec<_> = left_locations.iter().filter(|(task, location)| right_locations.get(task) != Some(location)).collect();
+    tasks.extend(right_locations.iter().filter(|(task, _)| !left_locations.contains_key(task)));
     let mut tasks: Vec<_> = tasks.into_iter().map(|(task, _)| *task).collect();
     tasks.order_by(Ord::cmp);
-    let figures = METRICS.iter().map(|(figure, value)| Differs { figure, here: value(here), there: value(there) });
+    let metrics = METRICS.iter().map(|(metric, value)| Differs { figure: metric, here: value(left), there: value(right) });
     Contrast {
-        workers: (0..workers).filter(other_worker).map(|place| NodeId(place as u16)).collect(),
-        control: (0..control).filter(other_control).map(|place| ReplicaId(place as u8)).collect(),
+        workers: (0..workers).filter(worker_differs).map(|index| NodeId(index as u16)).collect(),
+        control: (0..control).filter(control_differs).map(|index| ReplicaId(index as u8)).collect(),
         tasks,
-        figures: figures.filter(|figure| figure.here != figure.there).collect(),
+        figures: metrics.filter(|metric| metric.here != metric.there).collect(),
     }
 }
 
-fn same_worker(here: &WorkerView, there: &WorkerView) -> bool {
+fn same_worker(left: &WorkerView, right: &WorkerView) -> bool {
     let tasks = |worker: &WorkerView| {
-        let of = |tasks: &[switchyard_world::view::TaskView]| tasks.iter().map(|task| task.id).collect::<Vec<_>>();
-        (of(&worker.running), of(&worker.queue.tasks))
+        let ids = |tasks: &[switchyard_world::view::TaskView]| tasks.iter().map(|task| task.id).collect::<Vec<_>>();
+        (ids(&worker.running), ids(&worker.queue.tasks))
     };
-    (here.health, here.suspected, here.cordoned) == (there.health, there.suspected, there.cordoned)
-        && tasks(here) == tasks(there)
+    (left.health, left.suspected, left.cordoned) == (right.health, right.suspected, right.cordoned)
+        && tasks(left) == tasks(right)
 }
 
-fn same_control(here: &ControlView, there: &ControlView) -> bool {
+fn same_control(left: &ControlView, right: &ControlView) -> bool {
     let state = |node: &ControlView| {
         let replica = &node.replica;
         (node.health, replica.role, replica.current_term, replica.last_index, replica.commit_index)
     };
-    state(here) == state(there) && here.log == there.log
+    state(left) == state(right) && left.log == right.log
 }
 
-/// Where each task is that a view shows: at which worker, and whether it runs.
+/// Returns the worker of each task in `view` (`None` in the central queue), and whether the task is running.
 fn task_locations(view: &View) -> BTreeMap<TaskId, (Option<NodeId>, bool)> {
     let central = view.central.tasks.iter().map(|task| (task.id, (None, false)));
     let local = view.workers.iter().flat_map(|worker| {

@@ -1,8 +1,6 @@
 //! Undo and redo of the user's actions in a session.
 //!
-//! Remembered are outlines: of each branch its inputs with their times, and where the person was. Going back to an
-//! outline takes the branches that are still as they were, and makes the others anew from those that share their past.
-//! So a hundred things can be undone, and the memory of it is small whatever the length of the run.
+//! Each undo entry is a `SessionSpec`: the timed inputs of each branch, and the user's position. Restoring one reuses the unchanged branches and rebuilds the others from branches that share their history. A hundred undo levels therefore need little memory, however long the run is.
 
 use super::branch::{Branch, Snapshot};
 use super::tree::BranchId;
@@ -12,29 +10,29 @@ use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Input, RunConfig, Step};
 
-/// The most things that can be undone; the oldest is forgotten first.
+/// The maximum number of actions that can be undone. The oldest is dropped first.
 pub const UNDO_MAX: usize = 100;
 
-/// The most branches that are kept for an undo that may come.
+/// The maximum number of removed branches that are cached for a later undo.
 const UNDO_BRANCHES_MAX: usize = 6;
 
-/// The most steps that are taken to know the future of a branch again that came back.
+/// The maximum number of steps spent on simulating a restored branch up to its former extent.
 const REPLAY_STEPS_MAX: u64 = 200_000;
 
 /// An action that can be undone.
 #[derive(Clone, Debug, PartialEq)]
 pub enum UserAction {
-    /// Gave this input.
+    /// The user applied the contained input.
     Acted(Box<Input>),
-    /// Opened a branch.
+    /// The user created a branch.
     Opened,
-    /// Went to another branch.
+    /// The user switched to another branch.
     Switched,
-    /// Gave a branch a name.
+    /// The user renamed a branch.
     Renamed,
-    /// Deleted a branch.
+    /// The user deleted a branch.
     Deleted,
-    /// Put another scenario in the place of the one that ran.
+    /// The user replaced the scenario.
     Edited,
 }
 
@@ -42,23 +40,23 @@ pub enum UserAction {
 pub(super) struct UndoHistory {
     undo: VecDeque<(UserAction, SessionSpec)>,
     redo: Vec<(UserAction, SessionSpec)>,
-    /// Branches that are no more, of the run with this number, oldest first: what is known of them may be wanted again.
+    /// Removed branches with their run IDs, oldest first. Undo or redo may reuse their simulated history.
     retired_branches: VecDeque<(u32, Branch)>,
 }
 
 impl UndoHistory {
-    /// Keeps branches for a while.
+    /// Caches removed `branches` of `run`, evicting the oldest beyond the limits.
     pub fn keep_for_undo(&mut self, run: u32, branches: Vec<Branch>) {
         self.retired_branches.extend(branches.into_iter().map(|branch| (run, branch)));
         let events =
-            |shelf: &VecDeque<(u32, Branch)>| shelf.iter().map(|(_, branch)| branch.trace().len()).sum::<usize>();
+            |retired: &VecDeque<(u32, Branch)>| retired.iter().map(|(_, branch)| branch.trace().len()).sum::<usize>();
         while self.retired_branches.len() > UNDO_BRANCHES_MAX || events(&self.retired_branches) > EVENTS_MAX {
             self.retired_branches.pop_front();
         }
     }
 }
 
-/// What decides a session: everything else follows from it.
+/// The data from which a whole session can be reconstructed.
 #[derive(Clone)]
 pub(super) struct SessionSpec {
     pub run: u32,
@@ -68,17 +66,17 @@ pub(super) struct SessionSpec {
     pub position: Position,
 }
 
-/// What decides a branch.
+/// The data from which a branch can be reconstructed.
 #[derive(Clone)]
 pub(super) struct BranchSpec {
     pub id: BranchId,
     pub name: Option<Rc<str>>,
     pub parent: Option<(BranchId, Time)>,
     pub inputs: Vec<Step>,
-    pub known_until: Time,
+    /*>>simulated_until*/ pub known_until: Time,
 }
 
-/// A moment of a branch.
+/// A position in a branch, as a step count and a simulated time.
 #[derive(Clone, Copy)]
 pub(super) struct Position {
     pub steps: u64,
@@ -86,28 +84,28 @@ pub(super) struct Position {
 }
 
 impl Session {
-    /// Goes back to before the last thing that was done, and to the moment in which it was; what that was, or `None`.
+    /// Undoes the last action and goes back to the time at which it was taken. Returns the action, or `None` if there is none.
     pub fn undo(&mut self) -> Option<UserAction> {
-        let (action, outline) = self.history.undo.pop_back()?;
+        let (action, spec) = self.history.undo.pop_back()?;
         self.history.redo.push((action.clone(), self.to_spec()));
-        self.restore_spec(outline);
+        self.restore_spec(spec);
         Some(action)
     }
 
-    /// Goes to where the last undo was called; what is done again, or `None`.
+    /// Restores the state from before the last undo. Returns the redone action, or `None` if there is none.
     pub fn redo(&mut self) -> Option<UserAction> {
-        let (action, outline) = self.history.redo.pop()?;
+        let (action, spec) = self.history.redo.pop()?;
         self.history.undo.push_back((action.clone(), self.to_spec()));
-        self.restore_spec(outline);
+        self.restore_spec(spec);
         Some(action)
     }
 
-    /// What [`Session::undo`] would undo.
+    /// Returns the action that [`Session::undo`] would undo.
     pub fn undoable(&self) -> Option<&UserAction> {
         self.history.undo.back().map(|(action, _)| action)
     }
 
-    /// What [`Session::redo`] would do again.
+    /// Returns the action that [`Session::redo`] would redo.
     pub fn redoable(&self) -> Option<&UserAction> {
         self.history.redo.last().map(|(action, _)| action)
     }
@@ -118,10 +116,10 @@ impl Session {
         self.history.undo.pop_back();
     }
 
-    /// Takes note of how things are just before something is done.
+    /// Saves the current state for undo. Call this just before performing `action`.
     pub(super) fn push_undo(&mut self, action: UserAction) {
-        let outline = self.to_spec();
-        self.history.undo.push_back((action, outline));
+        let spec = self.to_spec();
+        self.history.undo.push_back((action, spec));
         if self.history.undo.len() > UNDO_MAX {
             self.history.undo.pop_front();
         }
@@ -129,7 +127,7 @@ impl Session {
     }
 
     fn to_spec(&self) -> SessionSpec {
-        let line = |branch: &Branch| BranchSpec {
+        let to_branch_spec = |branch: &Branch| BranchSpec {
             id: branch.id,
             name: branch.name.clone(),
             parent: branch.parent,
@@ -139,55 +137,55 @@ impl Session {
         SessionSpec {
             run: self.run,
             config: Rc::clone(&self.config),
-            branches: self.branches.iter().map(line).collect(),
+            branches: self.branches.iter().map(to_branch_spec).collect(),
             current: self.branch(),
             position: self.snapshot.position(),
         }
     }
 
-    pub(super) fn restore_spec(&mut self, outline: SessionSpec) {
+    pub(super) fn restore_spec(&mut self, spec: SessionSpec) {
         let old = std::mem::take(&mut self.branches);
-        let mut known: Vec<_> = self.history.retired_branches.drain(..).collect();
-        known.extend(old.into_iter().map(|branch| (self.run, branch)));
-        self.run = outline.run;
-        self.config = outline.config;
-        // First those that are as they were, so that none of them is given away.
-        let mut take = |line: &BranchSpec| {
-            let same = |(run, branch): &(u32, Branch)| {
-                *run == outline.run && branch.id == line.id && branch.inputs == line.inputs
+        let mut available: Vec<_> = self.history.retired_branches.drain(..).collect();
+        available.extend(old.into_iter().map(|branch| (self.run, branch)));
+        self.run = spec.run;
+        self.config = spec.config;
+        // Claim all unchanged branches first, before any of the others is rebuilt.
+        let mut take = |branch_spec: &BranchSpec| {
+            let is_unchanged = |(run, branch): &(u32, Branch)| {
+                *run == spec.run && branch.id == branch_spec.id && branch.inputs == branch_spec.inputs
             };
-            known.iter().rposition(same).map(|place| known.remove(place).1)
+            available.iter().rposition(is_unchanged).map(|index| available.remove(index).1)
         };
-        let found: Vec<_> = outline.branches.iter().map(&mut take).collect();
-        for (line, found) in outline.branches.iter().zip(found) {
+        let found: Vec<_> = spec.branches.iter().map(&mut take).collect();
+        for (branch_spec, found) in spec.branches.iter().zip(found) {
             let mut branch = match found {
                 Some(branch) => branch,
-                None => self.rebuild_branch(line, &known),
+                None => self.rebuild_branch(branch_spec, &available),
             };
-            branch.name.clone_from(&line.name);
-            branch.parent = line.parent;
-            branch.simulate_until(line.known_until, REPLAY_STEPS_MAX);
+            branch.name.clone_from(&branch_spec.name);
+            branch.parent = branch_spec.parent;
+            branch.simulate_until(branch_spec.known_until, REPLAY_STEPS_MAX);
             self.branches.push(branch);
         }
-        for (run, branch) in known {
+        for (run, branch) in available {
             self.history.keep_for_undo(run, vec![branch]);
         }
-        self.current = self.index_of(outline.current).unwrap_or(0);
-        self.snapshot = self.branches[self.current].snapshot_at(outline.position);
+        self.current = self.index_of(spec.current).unwrap_or(0);
+        self.snapshot = self.branches[self.current].snapshot_at(spec.position);
         self.refresh_comparison();
     }
 
-    /// A branch with this outline, from what is known of its past.
-    fn rebuild_branch(&mut self, line: &BranchSpec, known: &[(u32, Branch)]) -> Branch {
-        let kin = known.iter().filter(|(run, _)| *run == self.run).map(|(_, branch)| branch);
-        let nearest = kin.chain(&self.branches).max_by_key(|branch| branch.common_prefix_len(&line.inputs));
-        let edition = self.next.edition();
+    /// Rebuilds the branch that `branch_spec` describes, from the existing branch that shares the most inputs with it.
+    fn rebuild_branch(&mut self, branch_spec: &BranchSpec, available: &[(u32, Branch)]) -> Branch {
+        let same_run = available.iter().filter(|(run, _)| *run == self.run).map(|(_, branch)| branch);
+        let nearest = same_run.chain(&self.branches).max_by_key(|branch| branch.common_prefix_len(&branch_spec.inputs));
+        let revision = self.next.edition();
         match nearest {
-            Some(nearest) => nearest.with_inputs(line.id, edition, line.inputs.clone(), Time::NEVER).0,
+            Some(nearest) => nearest.with_inputs(branch_spec.id, revision, branch_spec.inputs.clone(), Time::NEVER).0,
             None => {
                 let start = Snapshot::start(&self.config).expect("it ran before");
-                let mut branch = Branch::new(line.id, edition, start, self.events_max);
-                branch.inputs.clone_from(&line.inputs);
+                let mut branch = Branch::new(branch_spec.id, revision, start, self.events_max);
+                branch.inputs.clone_from(&branch_spec.inputs);
                 branch
             }
         }

@@ -1,18 +1,17 @@
-//! Animation state: the moving parts of the present moment, read for every frame, where a view would cost
-//! more than the drawing.
+//! Direct access to the current `World` for animation. The moving parts are read on every frame, where building a `View` would cost more than the drawing.
 
 use super::Session;
 use switchyard_world::world::World;
 
 impl Session {
-    /// The present moment: [`World::messages`], [`World::done`] and the like.
+    /// Returns the world at the current time, for queries such as [`World::messages`] and [`World::done`].
     pub fn world(&self) -> &World {
         &self.snapshot.world
     }
 
-    /// The same moment in the branch beside.
-    pub fn beside_world(&self) -> Option<&World> {
-        self.comparison.as_ref().map(|beside| &beside.snapshot.world)
+    /// Returns the compared branch's world at the current time.
+    /*>>compared_world*/ pub fn beside_world(&self) -> Option<&World> {
+        self.comparison.as_ref().map(|comparison| &comparison.snapshot.world)
     }
 }
 
@@ -23,19 +22,19 @@ mod tests {
     use switchyard_base::clock::Time;
 
     #[test]
-    fn what_moves_is_what_the_view_shows() {
+    fn animation_queries_agree_with_the_view() {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
         let mut messages = 0;
         let mut running = 0;
         let mut timers = 0;
         let mut crashed = 0;
-        for moment in 1..80 {
-            session.seek(Time(moment * 500_000 + 37_000));
+        for frame in 1..80 {
+            session.seek(Time(frame * 500_000 + 37_000));
             let view = session.view();
-            let moving: Vec<_> = session.world().messages().collect();
-            assert_eq!(moving.len(), view.messages.len());
-            assert!(view.messages.iter().all(|message| moving.contains(message)), "at {}", view.now);
-            messages += moving.len();
+            let in_flight: Vec<_> = session.world().messages().collect();
+            assert_eq!(in_flight.len(), view.messages.len());
+            assert!(view.messages.iter().all(|message| in_flight.contains(message)), "at {}", view.now);
+            messages += in_flight.len();
             for worker in &view.workers {
                 for task in &worker.running {
                     let done = 1.0 - task.remaining.0 as f64 / task.work.0 as f64;

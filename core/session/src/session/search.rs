@@ -1,7 +1,6 @@
 //! The search for the first event in which two branches differ.
 //!
-//! Up to the first input that they do not have in common they are the same run. From there on both are simulated once
-//! more, side by side, until an event of one is not that of the other. Neither goes further than both branches are known.
+//! Two branches are identical up to their first differing input. From there, both are simulated again in lockstep until their events differ. The search goes no further than both branches have already been simulated.
 
 use super::branch::{Branch, Snapshot};
 use super::comparison::BranchPoint;
@@ -10,16 +9,16 @@ use switchyard_base::ids::Seq;
 use switchyard_scenario::Step;
 use switchyard_trace::trace::Event;
 
-/// The most events that come of one step, and then some.
+/// The capacity of each side's trace, which exceeds the number of events that one step emits.
 const EVENTS_MAX: usize = 65_536;
 
 pub(super) struct BranchPointSearch {
-    /// What the branches were when it began: their editions and how many inputs they had.
+    /// Each branch's revision number and input count when the search began.
     revisions: [(u64, usize); 2],
     differing_inputs: [Option<Step>; 2],
-    /// `None` when the branches have the same inputs: then they are the same.
+    /// The two simulations. `None` once the search is finished, or if the branches have the same inputs and so are identical.
     sides: Option<Box<[Side; 2]>>,
-    /// The number of the next event to be compared.
+    /// The sequence number of the next event to compare.
     next_seq: Seq,
     branch_point: Option<BranchPoint>,
 }
@@ -30,7 +29,7 @@ struct Side {
 }
 
 impl Side {
-    /// Goes on until event `seq` is known, but not beyond `until`.
+    /// Simulates until event `seq` occurs and returns it, or returns `None` if it does not occur by `until`.
     fn event(&mut self, seq: Seq, until: Time) -> Option<Event> {
         while self.snapshot.world.next_seq() <= seq {
             if self.branch.next_due(&mut self.snapshot).is_none_or(|due| due > until) {
@@ -43,35 +42,35 @@ impl Side {
 }
 
 impl BranchPointSearch {
-    pub fn between(own: &Branch, other: &Branch) -> Self {
-        let revisions = [own, other].map(|branch| (branch.edition, branch.inputs.len()));
-        let shared = own.common_prefix_len(&other.inputs);
-        let first = [own, other].map(|branch| branch.inputs.get(shared).cloned());
+    pub fn between(current: &Branch, compared: &Branch) -> Self {
+        let revisions = [current, compared].map(|branch| (branch.edition, branch.inputs.len()));
+        let shared = current.common_prefix_len(&compared.inputs);
+        let first = [current, compared].map(|branch| branch.inputs.get(shared).cloned());
         let at = first.iter().flatten().map(|step| step.at).min();
         let differing_inputs = first.map(|step| step.filter(|step| Some(step.at) == at));
         let Some(at) = at else {
             return Self { revisions, differing_inputs, sides: None, next_seq: Seq(0), branch_point: None };
         };
-        let is_past = |moment: &Snapshot| moment.world.now() < at && moment.world.scheduled() <= shared;
-        let [here, there] = [own, other].map(|branch| branch.restore_checkpoint(is_past));
-        let start = if here.world.steps() < there.world.steps() { there } else { here };
+        let is_past = |snapshot: &Snapshot| snapshot.world.now() < at && snapshot.world.scheduled() <= shared;
+        let [current_start, compared_start] = [current, compared].map(|branch| branch.restore_checkpoint(is_past));
+        let start = if current_start.world.steps() < compared_start.world.steps() { compared_start } else { current_start };
         let next_seq = start.world.next_seq();
         let side = |branch: &Branch| Side { branch: branch.beginning_at(&start, EVENTS_MAX), snapshot: start.clone() };
         Self {
             revisions,
             differing_inputs,
-            sides: Some(Box::new([side(own), side(other)])),
+            sides: Some(Box::new([side(current), side(compared)])),
             next_seq,
             branch_point: None,
         }
     }
 
-    /// Looks as far as both branches are known now; begins anew when they are others than before.
-    pub fn advance(&mut self, own: &Branch, other: &Branch) {
-        if self.revisions != [own, other].map(|branch| (branch.edition, branch.inputs.len())) {
-            *self = Self::between(own, other);
+    /// Searches as far as both branches have been simulated. Restarts if either branch has changed.
+    pub fn advance(&mut self, current: &Branch, compared: &Branch) {
+        if self.revisions != [current, compared].map(|branch| (branch.edition, branch.inputs.len())) {
+            *self = Self::between(current, compared);
         }
-        let until = own.known_until().min(other.known_until());
+        let until = current.known_until().min(compared.known_until());
         let Some(sides) = &mut self.sides else { return };
         loop {
             let mut events = [0, 1].map(|side| sides[side].event(self.next_seq, until));
@@ -79,10 +78,10 @@ impl BranchPointSearch {
                 return;
             }
             if events[0] != events[1] {
-                // One of both may only have it later.
-                for (place, branch) in [own, other].into_iter().enumerate() {
-                    if events[place].is_none() {
-                        events[place] = sides[place].event(self.next_seq, branch.known_until());
+                // One branch may reach this sequence number only at a later time.
+                for (index, branch) in [current, compared].into_iter().enumerate() {
+                    if events[index].is_none() {
+                        events[index] = sides[index].event(self.next_seq, branch.known_until());
                     }
                 }
                 let at = events.iter().flatten().map(|event| event.at).min().unwrap_or_default();

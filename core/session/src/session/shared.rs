@@ -1,5 +1,4 @@
-//! The shareable part of a session: its branches, and hashes along the present one by which a receiver sees whether,
-//! and from where on, the run there is another.
+//! The shareable part of a session: its branches, and intermediate hashes ("marks") of the current branch. The hashes let a recipient detect whether and where their replay diverges.
 
 use super::history::{BranchSpec, Position, SessionSpec};
 use super::tree::BranchId;
@@ -11,62 +10,62 @@ use switchyard_base::ids::Seq;
 use switchyard_scenario::{Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::Fingerprint;
 
-/// The most hashes that are kept of a branch.
+/// The maximum number of intermediate hashes kept per branch.
 pub const MARKS_MAX: usize = 8;
-/// How many events lie between the first of them; it doubles when there are too many.
+/// The initial number of events between hashes. The spacing doubles when there are too many.
 const FIRST_SPACING: u64 = 128;
 
-/// The most steps that are taken to reach a shared moment: a link is untrusted input.
+/// The maximum number of steps taken to reach a shared time. The limit is needed because a link is untrusted input.
 const OPENING_STEPS_MAX: u64 = 5_000_000;
 
 /// The branches of a session, as plain data.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tree {
-    /// Every branch; the first hangs on none. Invariant: not empty.
+    /// All branches, of which the first is the root. Invariant: not empty.
     pub branches: Vec<SharedBranch>,
-    /// The place of the present one.
+    /// The index of the current branch.
     pub present: usize,
-    /// The place of the one that it is compared with.
+    /// The index of the branch that the current one is compared with.
     pub beside: Option<usize>,
 }
 
 /// One branch of a [`Tree`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SharedBranch {
-    /// What a person called it.
+    /// The name that the user gave the branch.
     pub name: Option<String>,
-    /// The place of the branch it left, an earlier one, and when; `None` for the first.
+    /// The index of the parent, which is an earlier branch, and the time of the fork. `None` for the root.
     pub parent: Option<(usize, Time)>,
-    /// How far it was simulated.
+    /// The time up to which the branch was simulated.
     pub known_until: Time,
-    /// What was done in it by hand, in order.
+    /// The user's inputs, in order.
     pub inputs: Vec<Step>,
 }
 
 impl Tree {
-    /// A lone branch with these inputs.
-    pub fn lone(inputs: Vec<Step>) -> Self {
+    /// Creates a tree with a single branch that has `inputs`.
+    /*>>single_branch*/ pub fn lone(inputs: Vec<Step>) -> Self {
         Self { branches: vec![SharedBranch { inputs, ..SharedBranch::default() }], present: 0, beside: None }
     }
 }
 
-/// The hash of all events up to one of them.
+/// An intermediate hash, which covers all events up to a given one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The number of the last event that is in it.
+    /// The sequence number of the last hashed event.
     pub seq: Seq,
-    /// The lower half of the fingerprint.
+    /// The low 32 bits of the fingerprint.
     pub hash: u32,
 }
 
-/// Where a run left the one that was shared.
+/// The point at which a replay diverged from the shared run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Departure {
-    /// How many events are equal for certain: those before the first hash that differs.
+    /// The number of events that are certainly equal: those covered by matching hashes before the first mismatch.
     pub equal: u64,
-    /// The last event by which it differs; `None` when all hashes are equal and only the end is not.
+    /// The event by which the runs have diverged at the latest, or `None` if only the final hash differs.
     pub by: Option<Seq>,
-    /// The moment of the last of these; `None` when there is none, or it is too long ago to be known.
+    /// The time of the last event that is certainly equal, or `None` if there is none or it is no longer retained.
     pub until: Option<Time>,
 }
 
@@ -80,7 +79,7 @@ impl fmt::Display for Departure {
     }
 }
 
-/// The hashes of a branch: evenly spaced, few, and the same whenever as many events are known.
+/// The intermediate hashes of a branch. They are few and evenly spaced, and their positions depend only on the number of events.
 #[derive(Clone, Debug)]
 pub(super) struct Marks {
     marks: Vec<Mark>,
@@ -94,7 +93,7 @@ impl Default for Marks {
 }
 
 impl Marks {
-    /// Takes note of the hash after event `seq`.
+    /// Records the hash after event `seq`, if one is due.
     pub fn record_hash(&mut self, seq: Seq, fingerprint: Fingerprint) {
         if !(seq.0 + 1).is_multiple_of(self.spacing) {
             return;
@@ -107,50 +106,50 @@ impl Marks {
         }
     }
 
-    /// Forgets everything from event `next` on.
+    /// Removes the hashes from event `next` onwards.
     pub fn truncate(&mut self, next: Seq) {
         self.marks.retain(|mark| mark.seq < next);
     }
 
-    /// All, in order.
+    /// Returns all hashes, in order.
     pub fn all(&self) -> &[Mark] {
         &self.marks
     }
 }
 
 impl Session {
-    /// Its branches as plain data. A lone branch is as far as its present moment, and no further.
+    /// Returns the branches as plain data. If there is only one, its simulated extent is omitted, so it is replayed only to the current time.
     pub fn tree(&self) -> Tree {
-        let alone = self.branches.len() == 1;
-        let place = |id: BranchId| self.index_of(id).unwrap_or(0);
+        let is_single_branch = self.branches.len() == 1;
+        let index_of = |id: BranchId| self.index_of(id).unwrap_or(0);
         let branches = self.branches.iter().map(|branch| SharedBranch {
             name: branch.name.as_deref().map(str::to_owned),
-            parent: branch.parent.map(|(parent, at)| (place(parent), at)),
-            known_until: if alone { Time::ZERO } else { branch.known_until() },
+            parent: branch.parent.map(|(parent, at)| (index_of(parent), at)),
+            known_until: if is_single_branch { Time::ZERO } else { branch.known_until() },
             inputs: branch.inputs.clone(),
         });
-        Tree { branches: branches.collect(), present: self.current, beside: self.beside().map(place) }
+        Tree { branches: branches.collect(), present: self.current, beside: self.beside().map(index_of) }
     }
 
-    /// A session with inputs given by hand, at its start.
+    /// Creates a session at the start of `scenario`, with the user's `inputs` scheduled.
     ///
     /// # Errors
-    /// The first thing that is wrong with the scenario.
+    /// Returns an error if the scenario is invalid. The error is the first problem found.
     pub fn with_inputs(scenario: Scenario, inputs: Vec<Step>) -> Result<Self, Problem> {
         Self::with_tree(scenario, Tree::lone(inputs), Time::ZERO)
     }
 
-    /// A session with these branches, at a moment of the present one: a shared run.
+    /// Recreates a shared run: a session with the branches of `tree`, at time `at` of the current branch.
     ///
     /// # Errors
-    /// The first thing that is wrong with the scenario; or the moment is too far to simulate.
+    /// Returns an error if the scenario is invalid, or if reaching `at` takes too many steps.
     pub fn with_tree(scenario: Scenario, tree: Tree, at: Time) -> Result<Self, Problem> {
         Self::from_config_and_tree(scenario.into(), tree, at)
     }
 
     pub(crate) fn from_config_and_tree(config: RunConfig, tree: Tree, at: Time) -> Result<Self, Problem> {
         let mut session = Self::from_config(config)?;
-        // What is done follows a known moment, and there is none before the first.
+        // An input follows an already simulated microsecond, so none can be at time zero.
         if let Some(position) =
             tree.branches.iter().position(|branch| branch.inputs.iter().any(|step| step.at == Time::ZERO))
         {
@@ -181,28 +180,28 @@ impl Session {
         Ok(session)
     }
 
-    /// Hashes along the present branch, none of them after this moment.
+    /// Returns the current branch's intermediate hashes up to the current time.
     pub fn marks(&self) -> Vec<Mark> {
         let next = self.snapshot.world.next_seq();
         self.branches[self.current].marks().iter().copied().filter(|mark| mark.seq < next).collect()
     }
 
-    /// Where this run, simulated as far as the shared one, left that: compares its hashes with those of the other.
-    pub fn departure(&self, shared: &[Mark]) -> Departure {
-        let own = self.branches[self.current].marks();
-        let mut departure = Departure { equal: 0, by: None, until: None };
+    /// Finds where this run diverged from a shared one, by comparing its hashes with `shared`. This run must have been simulated as far as the shared one.
+    /*>>find_divergence*/ pub fn departure(&self, shared: &[Mark]) -> Departure {
+        let local_marks = self.branches[self.current].marks();
+        let mut divergence = Departure { equal: 0, by: None, until: None };
         for mark in shared {
-            match own.iter().find(|own| own.seq == mark.seq) {
-                Some(own) if own.hash == mark.hash => departure.equal = mark.seq.0 + 1,
+            match local_marks.iter().find(|local| local.seq == mark.seq) {
+                Some(local) if local.hash == mark.hash => divergence.equal = mark.seq.0 + 1,
                 Some(_) => {
-                    departure.by = Some(mark.seq);
+                    divergence.by = Some(mark.seq);
                     break;
                 }
                 None => {}
             }
         }
-        let last = departure.equal.checked_sub(1).and_then(|last| self.trace().since(Seq(last)).next());
-        departure.until = last.filter(|event| event.seq.0 + 1 == departure.equal).map(|event| event.at);
-        departure
+        let last = divergence.equal.checked_sub(1).and_then(|last| self.trace().since(Seq(last)).next());
+        divergence.until = last.filter(|event| event.seq.0 + 1 == divergence.equal).map(|event| event.at);
+        divergence
     }
 }

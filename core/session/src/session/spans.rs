@@ -1,4 +1,4 @@
-//! The bars of the Gantt chart, drawn from events as they come.
+//! The bars of the Gantt chart, built incrementally from events.
 
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
@@ -7,30 +7,30 @@ use switchyard_trace::trace::RequeueReason;
 use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 use switchyard_world::view::{Outcome, Span, TaskPhase};
 
-/// The most bars that are kept; the oldest go first, a quarter at a time.
+/// The maximum number of retained bars. The oldest are evicted a quarter at a time.
 const SPANS_MAX: usize = 50_000;
 
-/// The newest tasks whose class is remembered.
+/// The number of most recent tasks whose class is retained.
 const CLASSES_MAX: usize = 65_536;
 
 /// The bars of one branch.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Spans {
     bars: Vec<Span>,
-    /// By node, its tasks whose bars have no end yet, and where these bars are.
+    /// The running tasks of each node, with the indices of their bars in `bars`.
     open: Vec<Vec<(TaskId, usize)>>,
-    /// Where the bars of I/O are that may not be over.
+    /// The indices of I/O bars that may not have ended yet.
     io: Vec<usize>,
-    /// Classes by task; the first is of task `forgotten`.
+    /// The class of each task, starting with the task whose ID is `first_task`.
     classes: VecDeque<ClassId>,
     first_task: u32,
 }
 
 impl Spans {
-    /// The bars as they were before event `next`, from what is kept.
+    /// Reconstructs the bars as they were before event `next`, from `trace` and the bars in `all`.
     pub fn before_event(trace: &Trace, all: &Self, next: Seq) -> Self {
         let mut spans = Self { classes: all.classes.clone(), first_task: all.first_task, ..Self::default() };
-        // Bars older than the trace are taken over; the trace tells the rest anew.
+        // Copy the bars that are older than the trace, and rebuild the rest from its events.
         let first = trace.first();
         for bar in all.bars.iter().filter(|bar| bar.started < first && bar.started < next) {
             let ended_later = trace.iter().next().is_some_and(|event| bar.end.is_none_or(|end| end >= event.at));
@@ -38,8 +38,8 @@ impl Spans {
                 spans.io.push(spans.bars.len());
                 spans.bars.push(*bar);
             } else if ended_later {
-                let place = spans.bars.len();
-                spans.open_on(bar.node).push((bar.task, place));
+                let index = spans.bars.len();
+                spans.open_on(bar.node).push((bar.task, index));
                 spans.bars.push(Span { end: None, outcome: Outcome::Running, ..*bar });
             } else {
                 spans.bars.push(*bar);
@@ -65,21 +65,21 @@ impl Spans {
                 self.end(node, task, event.at, Outcome::Blocked);
                 self.block(task, node, attempt, until, event);
             }
-            // The dispatcher has it: what becomes of the node does not matter any more.
+            // The task is back at the dispatcher, so a failure of the node no longer affects its I/O.
             EventKind::TaskRequeued { task, reason: RequeueReason::Blocked, .. } => {
-                self.io.retain(|place| self.bars[*place].task != task);
+                self.io.retain(|index| self.bars[*index].task != task);
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                for place in std::mem::take(&mut self.io) {
-                    let bar = &self.bars[place];
+                for index in std::mem::take(&mut self.io) {
+                    let bar = &self.bars[index];
                     if bar.node == node && bar.end > Some(event.at) {
-                        self.close(place, event.at, Outcome::Lost)
+                        self.close(index, event.at, Outcome::Lost)
                     } else {
-                        self.io.push(place)
+                        self.io.push(index)
                     }
                 }
-                for (_, place) in std::mem::take(self.open_on(node)) {
-                    self.close(place, event.at, Outcome::Lost);
+                for (_, index) in std::mem::take(self.open_on(node)) {
+                    self.close(index, event.at, Outcome::Lost);
                 }
             }
             _ => {}
@@ -88,7 +88,7 @@ impl Spans {
 
     fn arrive(&mut self, task: TaskId, class: ClassId) {
         if task.0 != self.first_task + self.classes.len() as u32 {
-            return; // told anew
+            return; // The arrival is being replayed.
         }
         self.classes.push_back(class);
         if self.classes.len() > CLASSES_MAX {
@@ -97,15 +97,15 @@ impl Spans {
         }
     }
 
-    /// A task begins an I/O: a bar in the first of the node's lanes for I/O that is free.
+    /// Adds a bar for a task's I/O, in the node's first free I/O lane (row of the chart).
     fn block(&mut self, task: TaskId, node: NodeId, attempt: u32, until: Time, event: &Event) {
         if self.bars.len() == SPANS_MAX {
             self.evict_oldest();
         }
-        self.io.retain(|place| self.bars[*place].end > Some(event.at));
-        let taken =
-            |lane: u16| self.io.iter().any(|place| self.bars[*place].node == node && self.bars[*place].lane == lane);
-        let lane = (0..u16::MAX).find(|lane| !taken(*lane)).unwrap_or(u16::MAX);
+        self.io.retain(|index| self.bars[*index].end > Some(event.at));
+        let is_occupied =
+            |lane: u16| self.io.iter().any(|index| self.bars[*index].node == node && self.bars[*index].lane == lane);
+        let lane = (0..u16::MAX).find(|lane| !is_occupied(*lane)).unwrap_or(u16::MAX);
         let bar = self.bar(task, node, attempt, event);
         self.io.push(self.bars.len());
         let end = Some(until);
@@ -113,9 +113,9 @@ impl Spans {
         self.bars.push(Span { stretch: TaskPhase::Io, end, outcome, lane, ..bar });
     }
 
-    /// A bar that begins.
+    /// Returns an open-ended bar that starts at `event`.
     fn bar(&self, task: TaskId, node: NodeId, attempt: u32, event: &Event) -> Span {
-        let class = task.0.checked_sub(self.first_task).and_then(|place| self.classes.get(place as usize).copied());
+        let class = task.0.checked_sub(self.first_task).and_then(|index| self.classes.get(index as usize).copied());
         Span {
             node,
             task,
@@ -135,26 +135,26 @@ impl Spans {
             self.evict_oldest();
         }
         debug_assert_eq!(event.site, Site::Worker(node));
-        let here = std::mem::take(self.open_on(node));
-        let taken = |lane: u16| here.iter().any(|(_, place)| self.bars[*place].lane == lane);
-        let lane = (0..u16::MAX).find(|lane| !taken(*lane)).unwrap_or(u16::MAX);
-        *self.open_on(node) = here;
-        let place = self.bars.len();
-        self.open_on(node).push((task, place));
+        let open_bars = std::mem::take(self.open_on(node));
+        let is_occupied = |lane: u16| open_bars.iter().any(|(_, index)| self.bars[*index].lane == lane);
+        let lane = (0..u16::MAX).find(|lane| !is_occupied(*lane)).unwrap_or(u16::MAX);
+        *self.open_on(node) = open_bars;
+        let index = self.bars.len();
+        self.open_on(node).push((task, index));
         let bar = self.bar(task, node, attempt, event);
         self.bars.push(Span { lane, ..bar });
     }
 
     fn end(&mut self, node: NodeId, task: TaskId, at: Time, outcome: Outcome) {
-        let here = self.open_on(node);
-        if let Some(open) = here.iter().rposition(|(known, _)| *known == task) {
-            let (_, place) = here.remove(open);
-            self.close(place, at, outcome);
+        let open_bars = self.open_on(node);
+        if let Some(open) = open_bars.iter().rposition(|(open_task, _)| *open_task == task) {
+            let (_, index) = open_bars.remove(open);
+            self.close(index, at, outcome);
         }
     }
 
-    fn close(&mut self, place: usize, at: Time, outcome: Outcome) {
-        let bar = &mut self.bars[place];
+    fn close(&mut self, index: usize, at: Time, outcome: Outcome) {
+        let bar = &mut self.bars[index];
         bar.end = Some(at);
         bar.outcome = outcome;
     }
@@ -166,21 +166,21 @@ impl Spans {
         &mut self.open[node.index()]
     }
 
-    /// Lets go of the oldest quarter, except bars that have no end yet.
+    /// Evicts the oldest quarter of the bars, except those that have not ended.
     fn evict_oldest(&mut self) {
         let cut = SPANS_MAX / 4;
-        let mut place = 0;
+        let mut count = 0;
         self.bars.retain(|bar| {
-            place += 1;
-            place > cut || bar.end.is_none()
+            count += 1;
+            count > cut || bar.end.is_none()
         });
         self.open.clear();
         self.io.clear();
-        for place in 0..self.bars.len() {
-            let Span { node, task, end, stretch, .. } = self.bars[place];
-            match (stretch, end) {
-                (TaskPhase::Run, None) => self.open_on(node).push((task, place)),
-                (TaskPhase::Io, _) => self.io.push(place),
+        for index in 0..self.bars.len() {
+            let Span { node, task, end, stretch: phase, .. } = self.bars[index];
+            match (phase, end) {
+                (TaskPhase::Run, None) => self.open_on(node).push((task, index)),
+                (TaskPhase::Io, _) => self.io.push(index),
                 _ => {}
             }
         }

@@ -1,4 +1,4 @@
-//! The branches of a session: acting in the past opens one, the old future stays.
+//! The branches of a session. An input in the past creates a new branch, and the old one keeps its future.
 
 use super::branch::{Branch, Snapshot};
 use super::history::UserAction;
@@ -9,45 +9,44 @@ use switchyard_base::hint;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 
-/// The most branches of a session; the oldest that is neither the first nor the present one goes first.
+/// The maximum number of branches in a session. The oldest that is not the root, current or compared branch is evicted first.
 pub const BRANCHES_MAX: usize = 16;
 
-/// The longest name of a branch, in characters.
+/// The maximum length of a branch's name, in characters.
 pub const NAME_MAX: usize = 60;
 
-/// The most characters of why something is not done: it may quote a name of any length.
+/// The maximum length of a rejection message, in characters. A message may quote a name of any length.
 const REASON_MAX: usize = 600;
 
-/// One line of history: the scenario with some inputs.
+/// The ID of a branch, which is one history of the scenario under a sequence of inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
 
-/// A branch as the timeline draws it.
+/// The description of a branch for display in the timeline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BranchView {
-    /// Which.
+    /// The branch's ID.
     pub id: BranchId,
-    /// What a person called it.
+    /// The name that the user gave the branch.
     pub name: Option<Rc<str>>,
-    /// The branch it left, and when; `None` for the first.
+    /// The parent branch and the time of the fork, or `None` for the root.
     pub parent: Option<(BranchId, Time)>,
-    /// How far it has been simulated.
+    /// The time up to which the branch has been simulated.
     pub known_until: Time,
-    /// What was done in it by hand, in order.
+    /// The user's inputs, in order.
     pub inputs: Vec<Step>,
 }
 
 impl Session {
-    /// Does something at the next microsecond, after everything of this one. In the past of the branch this opens a
-    /// new branch and goes there. Returns the number of the first event that came of it.
+    /// Applies `input` at the next microsecond, after all events of the current one. If the branch already has later events or inputs, this creates a new branch and switches to it. Returns the sequence number of the first resulting event.
     ///
     /// # Errors
-    /// Why it cannot be done now; nothing changed then.
+    /// Returns an error if the input is not possible now. The session is then unchanged.
     pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
         let now = self.now();
         let mut ahead = self.snapshot.clone();
         self.branches[self.current].advance(&mut ahead, now, u64::MAX);
-        ahead.world.allows(&input).map_err(|why| Rejected(hint::cut(&why, REASON_MAX)))?;
+        ahead.world.allows(&input).map_err(|reason| Rejected(hint::cut(&reason, REASON_MAX)))?;
         let at = now + Duration(1);
         if at > ahead.world.until() {
             return Err(Rejected("the run is over".to_owned()));
@@ -62,7 +61,7 @@ impl Session {
         Ok(seq)
     }
 
-    /// Opens a branch at this moment and goes there: the same past, and nothing done by hand after it.
+    /// Creates a branch at the current time and switches to it. It shares the history so far and has no later inputs.
     pub fn fork(&mut self) -> BranchId {
         self.push_undo(UserAction::Opened);
         let now = self.now();
@@ -72,12 +71,12 @@ impl Session {
         self.branch()
     }
 
-    /// The present branch.
+    /// Returns the ID of the current branch.
     pub fn branch(&self) -> BranchId {
         self.branches[self.current].id
     }
 
-    /// All branches, oldest first.
+    /// Returns all branches, oldest first.
     pub fn branches(&self) -> Vec<BranchView> {
         let view = |branch: &Branch| BranchView {
             id: branch.id,
@@ -89,76 +88,76 @@ impl Session {
         self.branches.iter().map(view).collect()
     }
 
-    /// Goes to another branch, to the same time if that is known there, else as far as it is known.
+    /// Switches to `branch`, at the current time or at the furthest time simulated there, whichever is earlier.
     pub fn switch(&mut self, branch: BranchId) {
-        let Some(place) = self.index_of(branch) else { return };
-        if place == self.current {
+        let Some(index) = self.index_of(branch) else { return };
+        if index == self.current {
             return;
         }
         self.push_undo(UserAction::Switched);
-        let left = self.branch();
-        self.switch_to_index(place);
-        // Who compares goes over to the other side.
+        let previous = self.branch();
+        self.switch_to_index(index);
+        // Switching to the compared branch swaps the two sides of the comparison.
         if self.beside() == Some(branch) {
-            self.compare(Some(left));
+            self.compare(Some(previous));
         }
     }
 
-    /// Calls a branch something; with an empty name it has none.
+    /// Renames `branch`. An empty `name` removes its name.
     ///
     /// # Errors
-    /// There is no such branch, or the name is longer than [`NAME_MAX`].
+    /// Returns an error if the branch does not exist, or if the name is longer than [`NAME_MAX`].
     pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
-        let place = self.index_of(branch).ok_or_else(|| unknown(branch))?;
+        let index = self.index_of(branch).ok_or_else(|| unknown(branch))?;
         let name = name.trim();
         if name.chars().count() > NAME_MAX {
             return Err(Rejected(format!("a branch's name has at most {NAME_MAX} characters")));
         }
         let name = (!name.is_empty()).then(|| Rc::from(name));
-        if self.branches[place].name != name {
+        if self.branches[index].name != name {
             self.push_undo(UserAction::Renamed);
-            self.branches[place].name = name;
+            self.branches[index].name = name;
         }
         Ok(())
     }
 
-    /// Lets go of a branch. Those that left it hang on the one that it left; the present branch gives way to that, too.
+    /// Deletes `branch` and attaches its children to its parent. If it is the current branch, the session switches to the parent.
     ///
     /// # Errors
-    /// There is no such branch, or it is the first, on which all others hang.
+    /// Returns an error if the branch does not exist or is the root.
     pub fn delete(&mut self, branch: BranchId) -> Result<(), Rejected> {
-        let place = self.index_of(branch).ok_or_else(|| unknown(branch))?;
-        let Some((parent, _)) = self.branches[place].parent else {
+        let index = self.index_of(branch).ok_or_else(|| unknown(branch))?;
+        let Some((parent, _)) = self.branches[index].parent else {
             return Err(Rejected("all other branches hang on the first one".to_owned()));
         };
         self.push_undo(UserAction::Deleted);
-        if place == self.current {
+        if index == self.current {
             self.switch_to_index(self.index_of(parent).unwrap_or(0));
         }
         if self.beside() == Some(branch) || self.beside() == Some(self.branch()) {
             self.compare(None);
         }
-        self.remove(place);
+        self.remove(index);
         Ok(())
     }
 
-    /// Begins another scenario, at its start. The old run can be had back: [`Session::undo`].
+    /// Replaces the scenario and goes to its start. [`Session::undo`] restores the old run.
     ///
     /// # Errors
-    /// The first thing that is wrong with the scenario; nothing changed then.
+    /// Returns an error if the scenario is invalid. The session is then unchanged.
     pub fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
         self.replace_config(scenario.into())
     }
 
-    /// The same for all that a scenario file can say.
+    /// Replaces the scenario like [`Session::replace`], including the scenario keys added after 0.1.0.
     ///
     /// # Errors
-    /// As for [`Session::replace`].
+    /// Returns an error if the configuration is invalid. The session is then unchanged.
     pub fn replace_config(&mut self, config: RunConfig) -> Result<(), Problem> {
-        let moment = Snapshot::start(&config)?;
+        let snapshot = Snapshot::start(&config)?;
         self.push_undo(UserAction::Edited);
         self.compare(None);
-        let first = Branch::new(BranchId(0), self.next.edition(), moment.clone(), self.events_max);
+        let first = Branch::new(BranchId(0), self.next.edition(), snapshot.clone(), self.events_max);
         let old = std::mem::replace(&mut self.branches, vec![first]);
         self.history.keep_for_undo(self.run, old);
         self.run = self.next.run;
@@ -166,65 +165,65 @@ impl Session {
         self.next.branch = self.next.branch.max(1);
         self.config = Rc::new(config);
         self.current = 0;
-        self.snapshot = moment;
+        self.snapshot = snapshot;
         Ok(())
     }
 
     pub(super) fn index_of(&self, branch: BranchId) -> Option<usize> {
-        self.branches.iter().position(|known| known.id == branch)
+        self.branches.iter().position(|candidate| candidate.id == branch)
     }
 
-    /// Goes to the branch at `place`.
-    fn switch_to_index(&mut self, place: usize) {
-        let to = self.now().min(self.branches[place].known_until());
-        self.current = place;
-        self.snapshot = self.branches[place].restore_checkpoint(|moment| moment.world.now() <= to);
+    /// Switches to the branch at `index`.
+    fn switch_to_index(&mut self, index: usize) {
+        let to = self.now().min(self.branches[index].known_until());
+        self.current = index;
+        self.snapshot = self.branches[index].restore_checkpoint(|snapshot| snapshot.world.now() <= to);
         self.seek(to);
     }
 
-    /// True when the present branch has inputs after this moment.
+    /// Returns whether the current branch has inputs after the current time.
     fn has_later_inputs(&self) -> bool {
         let now = self.now();
         self.inputs().iter().any(|step| step.at > now)
     }
 
-    /// Opens a branch here: the same past, another future.
+    /// Forks the current branch at the current time and switches to the new branch.
     fn open_branch(&mut self) {
         if self.branches.len() == BRANCHES_MAX {
             self.evict_branch();
         }
         let id = BranchId(self.next.branch);
         self.next.branch += 1;
-        let edition = self.next.edition();
-        let (branch, moment) = self.branches[self.current].fork(id, edition, self.now());
-        self.snapshot = moment;
+        let revision = self.next.edition();
+        let (branch, snapshot) = self.branches[self.current].fork(id, revision, self.now());
+        self.snapshot = snapshot;
         self.branches.push(branch);
         self.current = self.branches.len() - 1;
     }
 
-    /// Lets go of the oldest branch that is neither the first, the present nor the compared one.
+    /// Removes the oldest branch that is not the root, current or compared branch.
     fn evict_branch(&mut self) {
-        let kept = [Some(self.branch()), self.beside()];
-        let place = self.branches.iter().skip(1).position(|branch| !kept.contains(&Some(branch.id)));
-        if let Some(place) = place {
-            self.remove(place + 1);
+        let protected = [Some(self.branch()), self.beside()];
+        let index = self.branches.iter().skip(1).position(|branch| !protected.contains(&Some(branch.id)));
+        if let Some(index) = index {
+            self.remove(index + 1);
         }
     }
 
-    /// Takes a branch away that is not the present one.
-    fn remove(&mut self, place: usize) {
-        let present = self.branch();
-        let gone = self.branches.remove(place);
+    /// Removes the branch at `index`, which must not be the current one.
+    fn remove(&mut self, index: usize) {
+        let current_id = self.branch();
+        let removed = self.branches.remove(index);
         for branch in &mut self.branches {
-            if branch.parent.is_some_and(|(parent, _)| parent == gone.id) {
-                branch.parent = gone.parent;
+            if branch.parent.is_some_and(|(parent, _)| parent == removed.id) {
+                branch.parent = removed.parent;
             }
         }
-        self.history.keep_for_undo(self.run, vec![gone]);
-        self.current = self.index_of(present).unwrap_or(0);
+        self.history.keep_for_undo(self.run, vec![removed]);
+        self.current = self.index_of(current_id).unwrap_or(0);
     }
 }
 
-fn unknown(branch: BranchId) -> Rejected {
+/*>>unknown_branch_error*/ fn unknown(branch: BranchId) -> Rejected {
     Rejected(format!("there is no branch {}", branch.0))
 }

@@ -1,4 +1,4 @@
-//! Batch jobs in whole runs.
+//! End-to-end tests of batch jobs.
 
 mod gangs;
 mod queues;
@@ -13,20 +13,20 @@ use switchyard_trace::trace::{Incident, JobEvent, Trace};
 use switchyard_world::view::{BatchView, View};
 use switchyard_world::world::World;
 
-/// With late binding, unless the text has policies of its own.
+/// Parses a scenario, adding late binding unless `text` sets its own policies.
 fn parse(text: &str) -> Scenario {
     let policies = if text.contains("policies:") { "" } else { "policies: {binding: late}\n" };
     Scenario::parse(&format!("version: 1\n{policies}{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// A run at some moment.
+/// The state and trace of a run at the time when it was stopped.
 struct Run {
     view: View,
     trace: Trace,
 }
 
 impl Run {
-    fn of(scenario: &Scenario) -> Self {
+    /*>>to_end*/ fn of(scenario: &Scenario) -> Self {
         Self::until(scenario, Time::NEVER)
     }
 
@@ -38,7 +38,7 @@ impl Run {
         Self { view: world.view(), trace }
     }
 
-    fn figure(&self, name: &str) -> f64 {
+    /*>>metric*/ fn figure(&self, name: &str) -> f64 {
         switchyard_world::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
     }
 
@@ -46,17 +46,17 @@ impl Run {
         self.view.metrics.batch.as_deref().unwrap()
     }
 
-    /// With their seconds.
+    /// Returns the batch job events with their times in seconds.
     fn events(&self) -> impl Iterator<Item = (f64, JobEvent)> {
         self.trace.iter().filter_map(|event| match event.kind.incident()? {
-            Incident::Batch(what) => Some((event.at.as_secs_f64(), what)),
+            Incident::Batch(job_event) => Some((event.at.as_secs_f64(), job_event)),
             _ => None,
         })
     }
 }
 
 #[test]
-fn a_scenario_that_cannot_run_is_refused_with_the_place() {
+fn invalid_batch_scenario_is_rejected_with_the_path() {
     for (key, path, value) in [
         ("mapreduce", "until", "null"),
         ("mapreduce", "policies.binding", "early"),

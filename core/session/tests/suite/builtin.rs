@@ -1,4 +1,4 @@
-//! The scenarios that come with the program: each is sound, and its claims about itself are true.
+//! Tests that each built-in scenario is valid and meets its own expectations.
 
 use switchyard_scenario::{FIGURES, Scenario};
 use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, origin_of, scenario};
@@ -6,7 +6,7 @@ use switchyard_trace::trace::Fingerprint;
 use switchyard_world::expect::{claims, figure};
 use switchyard_world::world::World;
 
-fn end_of(scenario: &Scenario) -> World {
+/*>>run_to_end*/ fn end_of(scenario: &Scenario) -> World {
     let mut world = World::new(scenario).expect("built-in scenarios are sound");
     let until = world.until();
     world.run(until, &mut Fingerprint::default());
@@ -14,24 +14,24 @@ fn end_of(scenario: &Scenario) -> World {
 }
 
 #[test]
-fn each_is_what_it_says() {
+fn builtin_scenarios_are_valid_and_meet_their_expectations() {
     assert_eq!(SCENARIOS.len(), TITLES.len());
     for ((key, text), listed) in SCENARIOS.iter().zip(TITLES) {
-        let known = Scenario::parse(text).unwrap_or_else(|error| panic!("{key}: {error}"));
-        assert_eq!((*key, known.title.as_str()), *listed);
-        assert!(!known.title.is_empty(), "{key} tells what it shows");
-        assert!(known.summary.ends_with('.'), "{key} tells what it shows");
-        assert!(!known.expect.is_empty(), "{key} makes claims");
-        assert_eq!(key_of(&known), Some(*key));
-        assert_eq!(Scenario::parse(&known.to_yaml()).as_ref(), Ok(&known), "{key} reads back");
-        let world = end_of(&known);
-        let unmet: Vec<_> = claims(&known, &world.view(), &world).into_iter().filter(|claim| !claim.is_met()).collect();
+        let parsed = Scenario::parse(text).unwrap_or_else(|error| panic!("{key}: {error}"));
+        assert_eq!((*key, parsed.title.as_str()), *listed);
+        assert!(!parsed.title.is_empty(), "{key} tells what it shows");
+        assert!(parsed.summary.ends_with('.'), "{key} tells what it shows");
+        assert!(!parsed.expect.is_empty(), "{key} makes claims");
+        assert_eq!(key_of(&parsed), Some(*key));
+        assert_eq!(Scenario::parse(&parsed.to_yaml()).as_ref(), Ok(&parsed), "{key} reads back");
+        let world = end_of(&parsed);
+        let unmet: Vec<_> = claims(&parsed, &world.view(), &world).into_iter().filter(|claim| !claim.is_met()).collect();
         assert!(unmet.is_empty(), "{key}: {unmet:?}");
     }
 }
 
 #[test]
-fn a_copy_with_an_older_summary_is_recognised_and_its_link_keeps_that() {
+fn copy_with_an_older_summary_has_an_origin_but_no_key() {
     let copy = Scenario { summary: "The same.".to_owned(), ..scenario("convoy-sjf").unwrap() };
     assert_eq!(origin_of(&copy), Some("convoy-sjf"));
     assert_eq!(key_of(&copy), None);
@@ -39,7 +39,7 @@ fn a_copy_with_an_older_summary_is_recognised_and_its_link_keeps_that() {
 }
 
 #[test]
-fn every_figure_that_may_be_claimed_is_a_number() {
+fn every_metric_allowed_in_expectations_has_a_value() {
     let view = end_of(&scenario("playground").expect("it is in the table")).view();
     let mut names: Vec<String> = FIGURES.iter().map(|name| (*name).to_owned()).collect();
     for prefix in ["all", "classes.web"] {
@@ -48,7 +48,7 @@ fn every_figure_that_may_be_claimed_is_a_number() {
                 .map(|name| format!("{prefix}.{name}")),
         );
         for stat in ["response", "wait", "turnaround", "slowdown"] {
-            names.extend(["mean", "p50", "p90", "p95", "p99", "max"].map(|which| format!("{prefix}.{stat}.{which}")));
+            names.extend(["mean", "p50", "p90", "p95", "p99", "max"].map(|statistic| format!("{prefix}.{stat}.{statistic}")));
         }
     }
     names.extend(["workers.w1.utilisation".to_owned(), "workers.w1.finished".to_owned()]);

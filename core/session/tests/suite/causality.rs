@@ -1,4 +1,4 @@
-//! Tests of causes: every chain leads to where it came from, and every cone agrees with the causes that are told.
+//! Tests that every causal chain ends at the right origin, and that every cone (an event's causal past and future) agrees with the recorded causes.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::Seq;
@@ -15,9 +15,9 @@ fn run(key: &str, until: u64) -> Session {
     session
 }
 
-fn find(session: &Session, after: u64, wanted: impl Fn(&Event) -> bool) -> Seq {
+fn find(session: &Session, after: u64, predicate: impl Fn(&Event) -> bool) -> Seq {
     let mut events = session.trace().iter().filter(|event| event.at >= Time(after * 1_000_000));
-    events.find(|event| wanted(event)).unwrap().seq
+    events.find(|event| predicate(event)).unwrap().seq
 }
 
 fn kinds<'a>(session: &'a Session, chain: &Chain) -> Vec<&'a EventKind> {
@@ -37,7 +37,7 @@ fn a_placed_task_leads_back_to_its_arrival() {
 }
 
 #[test]
-fn a_task_given_by_hand_leads_back_to_the_hand() {
+fn task_submitted_by_the_user_leads_back_to_the_user_input() {
     let mut session = run("playground", 5);
     let class = session.scenario().workload[0].class.clone();
     let submit = Submit { class, count: 1, work: Duration::from_secs(1), ..Submit::default() };
@@ -64,9 +64,9 @@ fn an_election_leads_back_to_the_crash_of_the_leader() {
     assert_eq!(chain.links.last().unwrap().seq, crash);
     assert_eq!(chain.origin, Origin::Hand);
     let silence = chain.links.iter().find(|link| link.how == EdgeKind::Silence).unwrap();
-    let (how, heard) = silence.beside.unwrap();
-    assert_eq!(how, EdgeKind::LastHeard);
-    let last = &session.trace().get(heard).unwrap().kind;
+    let (edge, last_received) = silence.beside.unwrap();
+    assert_eq!(edge, EdgeKind::LastHeard);
+    let last = &session.trace().get(last_received).unwrap().kind;
     assert!(matches!(last, EventKind::MessageDelivered { what: MessageKind::LeaderBeat | MessageKind::Append, .. }));
 }
 
@@ -85,7 +85,7 @@ fn a_lost_vote_leads_back_to_the_script() {
     }
     let count = session.trace().iter().filter(|event| is_lost(event)).count();
     assert!(count > 0, "no vote is lost");
-    // A vote that was not given leads to the candidate, and to who made it one.
+    // A refused vote leads back to the candidate, and from there to the script that made it one.
     let refused = find(
         &session,
         0,
@@ -95,7 +95,7 @@ fn a_lost_vote_leads_back_to_the_script() {
 }
 
 #[test]
-fn a_node_that_is_given_up_leads_back_to_its_crash() {
+fn node_declared_dead_leads_back_to_its_crash() {
     for (key, until) in [("playground", 12), ("crash-and-recovery", 14)] {
         let session = run(key, until);
         let down = find(&session, 0, |event| matches!(event.kind, EventKind::NodeDown { .. }));
@@ -105,39 +105,39 @@ fn a_node_that_is_given_up_leads_back_to_its_crash() {
     }
 }
 
-/// Every event of these runs, among them loss, partitions, pauses, containers and random faults.
+/// Samples the events of runs that include message loss, partitions, pauses, containers and random faults.
 #[test]
 fn every_chain_goes_back_and_ends_at_an_origin() {
     for key in ["leader-crash", "partition", "crash-and-recovery", "rolling-update", "random-cluster", "single-queue"] {
         let session = run(key, 12);
-        let mut ends = std::collections::BTreeMap::new();
+        let mut origin_counts = std::collections::BTreeMap::new();
         for event in session.trace().iter().step_by(7) {
             let chain = chain(&session, event.seq).unwrap();
             assert!(chain.links.is_sorted_by(|later, earlier| later.seq > earlier.seq), "{key} {}", event.seq);
             assert_ne!(chain.origin, Origin::Forgotten, "{key} {}: {chain:?}", event.seq);
-            *ends.entry(format!("{:?}", chain.origin)).or_insert(0) += 1;
+            *origin_counts.entry(format!("{:?}", chain.origin)).or_insert(0) += 1;
             let last = session.trace().get(chain.links.last().unwrap().seq).unwrap();
             let from_workload = matches!(last.kind, EventKind::TaskArrived { .. });
             assert_eq!(from_workload, chain.origin == Origin::Workload, "{key} {}: {chain:?}", event.seq);
         }
-        assert!(!ends.is_empty(), "{key}");
+        assert!(!origin_counts.is_empty(), "{key}");
     }
 }
 
 #[test]
-fn causes_lie_in_the_cone_and_the_cone_turns_round() {
+fn cone_contains_causes_and_its_past_mirrors_the_future() {
     let session = run("leader-crash", 6);
     let trace = session.trace();
     let all = Seq(0)..Seq(trace.len() as u64);
     let mut seen = 0;
     for event in trace.iter().step_by(41) {
-        let mine = cone(trace, event.seq, all.clone()).unwrap();
+        let event_cone = cone(trace, event.seq, all.clone()).unwrap();
         if let Some(cause) = event.cause.and_then(|cause| trace.get(cause)) {
-            assert!(mine.has_past(cause), "{} of {}", cause.seq, event.seq);
+            assert!(event_cone.has_past(cause), "{} of {}", cause.seq, event.seq);
         }
-        for (site, last) in &mine.past {
-            let theirs = cone(trace, *last, all.clone()).unwrap();
-            assert!(theirs.has_future(event, trace), "{} at {site:?} leads to {}", last, event.seq);
+        for (site, last) in &event_cone.past {
+            let earlier_cone = cone(trace, *last, all.clone()).unwrap();
+            assert!(earlier_cone.has_future(event, trace), "{} at {site:?} leads to {}", last, event.seq);
             let after = trace.since(Seq(last.0 + 1)).find(|later| later.site == *site && later.seq < event.seq);
             let lost = |later: &Event| matches!(later.kind, EventKind::MessageDropped { .. });
             if let Some(after) = after.filter(|after| !lost(after)) {

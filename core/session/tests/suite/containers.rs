@@ -1,4 +1,4 @@
-//! Tests of containers: start order, restarts, updates, drains, and that none of it depends on who leads.
+//! Tests of containers: start order, restarts, updates and drains, and their independence of leader changes.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -20,7 +20,7 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/// When each service was first started, in seconds.
+/// Returns the time in seconds at which each service first started.
 fn starts(world: &World, trace: &Trace) -> BTreeMap<String, f64> {
     let mut starts = BTreeMap::new();
     for event in trace.iter() {
@@ -33,8 +33,8 @@ fn starts(world: &World, trace: &Trace) -> BTreeMap<String, f64> {
     starts
 }
 
-fn times(trace: &Trace, is: impl Fn(&EventKind) -> bool) -> Vec<f64> {
-    trace.iter().filter(|event| is(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
+    trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
 }
 
 const STACK: &str = "
@@ -49,10 +49,9 @@ services:
 ";
 
 #[test]
-fn services_start_when_what_they_depend_on_is_far_enough() {
+fn services_start_when_their_dependency_conditions_are_met() {
     let (world, trace) = run(STACK);
-    // db is fetched in 3 s; it serves 4 s later, which the check 4 s after its start sees; the seed takes 3 s from then on
-    // that db runs; api is fetched in 2 s, web in 1 s.
+    // The image of `db` is pulled in 3 s. It serves 4 s later, which the health check at that time detects. `seed` takes 3 s from the start of `db`. The images of `api` and `web` are pulled in 2 s and 1 s.
     let starts = starts(&world, &trace);
     let expected = [("api", 9.0), ("db", 3.0), ("seed", 3.0), ("web", 10.0)];
     assert_eq!(starts, expected.map(|(name, at)| (name.to_owned(), at)).into());
@@ -91,24 +90,24 @@ fn everything_is_stopped_in_reverse_and_started_again() {
     let names: Vec<_> = stopped.iter().map(|(_, name)| name.as_str()).collect();
     assert_eq!(names, ["web-1", "api-1", "seed-1", "db-1"]);
     assert!(stopped.iter().all(|(at, _)| *at == 20.0), "only the last takes time to end");
-    let gone = times(&trace, |kind| matches!(kind, EventKind::ContainerRemoved { .. }));
-    assert_eq!(gone, [20.0, 20.0, 20.0, 22.0]);
-    let again = times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }));
-    assert_eq!(again[4..], [40.0, 40.0, 44.0, 44.0], "the images are there already");
+    let removals = times(&trace, |kind| matches!(kind, EventKind::ContainerRemoved { .. }));
+    assert_eq!(removals, [20.0, 20.0, 20.0, 22.0]);
+    let start_times = times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }));
+    assert_eq!(start_times[4..], [40.0, 40.0, 44.0, 44.0], "the images are there already");
     assert_eq!(world.view().container_tally.ready, 3);
 }
 
 #[test]
-fn waits_double_and_start_anew_after_a_long_run() {
+fn restart_backoff_doubles_and_resets_after_a_long_run() {
     let (world, trace) = run("
 nodes: [{}]
 until: 5000s
 services: [{name: a, fails: {after: {fixed: 1s}, times: 9}}, {name: b, fails: {after: {fixed: 700s}, times: 2}}]
 ");
-    let delays = |wanted: &str| -> Vec<u64> {
+    let delays = |name: &str| -> Vec<u64> {
         let delay = |event: &Event| match event.kind {
             EventKind::ContainerBackedOff { container, delay, .. }
-                if world.container_name(container).unwrap() == wanted =>
+                if world.container_name(container).unwrap() == name =>
             {
                 Some(delay.0 / 1_000_000)
             }
@@ -124,7 +123,7 @@ services: [{name: a, fails: {after: {fixed: 1s}, times: 9}}, {name: b, fails: {a
 }
 
 #[test]
-fn a_container_is_restarted_as_its_policy_says() {
+fn container_restarts_follow_the_restart_policy() {
     let (world, trace) = run("
 nodes: [{cpu: 8}]
 until: 1000s
@@ -136,8 +135,8 @@ services:
 - {name: after, depends_on: {broken: completed}}
 ");
     let view = world.view();
-    let figures: Vec<_> = view.services.iter().map(|it| (it.ready, it.completed, it.failed, it.restarts)).collect();
-    assert_eq!(figures, [(0, 0, 1, 0), (0, 0, 1, 2), (0, 1, 0, 1), (0, 0, 1, 0), (0, 0, 0, 0)]);
+    let counts: Vec<_> = view.services.iter().map(|service| (service.ready, service.completed, service.failed, service.restarts)).collect();
+    assert_eq!(counts, [(0, 0, 1, 0), (0, 0, 1, 2), (0, 1, 0, 1), (0, 0, 1, 0), (0, 0, 0, 0)]);
     // The job fails at 2 s, waits for 10 s, and then needs 5 s.
     let done = times(&trace, |kind| matches!(kind, EventKind::ContainerExited { exit: Exit::Completed, .. }));
     assert_eq!(done, [17.0]);
@@ -145,7 +144,7 @@ services:
 }
 
 #[test]
-fn a_container_that_hangs_is_found_out_and_restarted() {
+fn hanging_container_is_detected_and_restarted() {
     let (world, trace) = run("
 nodes: [{}]
 until: 100s
@@ -156,7 +155,7 @@ services:
   health: {interval: 5s, timeout: 2s, retries: 3}
   fails: {after: {fixed: 21s}, how: hang, times: 1}
 ");
-    // Checks at 5 (passes), then every 5 s. It hangs at 21 s; checks at 25, 32 and 39 s are given up 2 s later each.
+    // The check at 5 s passes, and more follow every 5 s. The container hangs at 21 s, so the checks at 25, 32 and 39 s each time out after 2 s.
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { .. })), [27.0, 34.0, 41.0]);
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })), [41.0]);
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. })), [42.0]);
@@ -166,7 +165,7 @@ services:
 }
 
 #[test]
-fn a_start_that_takes_too_long_is_taken_for_a_failure_unless_it_has_time() {
+fn slow_start_is_unhealthy_without_a_start_period() {
     let text = |period: &str| {
         format!(
             "
@@ -176,27 +175,27 @@ services: [{{name: web, start: 20s, health: {{interval: 5s, retries: 3, start_pe
 "
         )
     };
-    let (hasty, trace) = run(&text("0s"));
+    let (without_grace, trace) = run(&text("0s"));
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. }))[0], 15.0);
-    assert!(hasty.view().services[0].time_to_ready.is_none());
-    let (patient, _) = run(&text("20s"));
-    assert_eq!(patient.view().services[0].time_to_ready, Some(20.0));
+    assert!(without_grace.view().services[0].time_to_ready.is_none());
+    let (with_grace, _) = run(&text("20s"));
+    assert_eq!(with_grace.view().services[0].time_to_ready, Some(20.0));
 }
 
-/// The most and the fewest containers of the first service there were after each step from `from` on: present, ready.
+/// Runs a scenario and returns the first service's maximum number of containers and minimum number of ready ones from `from` seconds on, and the final view.
 fn extremes(text: &str, from: f64) -> (u16, u16, View) {
     let mut world = World::new(&scenario(text)).unwrap();
-    let mut most = 0;
-    let mut fewest = u16::MAX;
+    let mut max_containers = 0;
+    let mut min_ready = u16::MAX;
     while world.step(&mut ()) {
-        // In between the steps of one instant nothing is seen.
+        // Sample only after the last step of each instant.
         if world.now().as_secs_f64() >= from && world.next_time() != Some(world.now()) {
             let service = &world.view().services[0];
-            most = most.max(service.containers);
-            fewest = fewest.min(service.ready);
+            max_containers = max_containers.max(service.containers);
+            min_ready = min_ready.min(service.ready);
         }
     }
-    (most, fewest, world.view())
+    (max_containers, min_ready, world.view())
 }
 
 const ROLLING: &str = "
@@ -209,9 +208,9 @@ script: [{at: 10s, update: {service: web, image: web:2}}]
 
 #[test]
 fn a_rolling_update_keeps_its_bounds() {
-    let (most, fewest, view) = extremes(ROLLING, 10.0);
-    assert_eq!(most, 13, "25 % of 10: three more at most, two fewer at least");
-    assert_eq!(fewest, 8, "25 % of 10: three more at most, two fewer at least");
+    let (max_containers, min_ready, view) = extremes(ROLLING, 10.0);
+    assert_eq!(max_containers, 13, "25 % of 10: three more at most, two fewer at least");
+    assert_eq!(min_ready, 8, "25 % of 10: three more at most, two fewer at least");
     let web = &view.services[0];
     assert_eq!(web.containers, 10);
     assert_eq!(web.ready, 10);
@@ -229,23 +228,23 @@ fn a_rolling_update_can_do_without_surge_or_without_a_gap() {
         ("surge: 100%, unavailable: 0", (20, 10)),
     ] {
         let text = ROLLING.replace("health:", &format!("update: {{{update}}}, health:"));
-        let (most, fewest, view) = extremes(&text, 10.0);
-        assert_eq!((most, fewest), expected, "{update}");
+        let (max_containers, min_ready, view) = extremes(&text, 10.0);
+        assert_eq!((max_containers, min_ready), expected, "{update}");
         assert_eq!(view.services[0].ready, 10, "{update}");
         assert_eq!(view.services[0].updated, 10, "{update}");
     }
 }
 
 #[test]
-fn an_update_to_something_broken_stops_and_can_be_taken_back() {
-    let broken = ROLLING.replace("image: web:2}}]", "image: web:2, fails: {after: {fixed: 1s}}}}]");
-    let (_, fewest, view) = extremes(&broken, 10.0);
-    assert_eq!(fewest, 8, "the old ones go on");
+fn failing_update_stalls_and_can_be_rolled_back() {
+    let failing = ROLLING.replace("image: web:2}}]", "image: web:2, fails: {after: {fixed: 1s}}}}]");
+    let (_, min_ready, view) = extremes(&failing, 10.0);
+    assert_eq!(min_ready, 8, "the old ones go on");
     assert_eq!(view.services[0].ready, 8, "the old ones go on");
     assert_eq!(view.services[0].updated, 5, "three more than ten, and two in the place of old ones");
-    let back = broken.replace("}}}}]", "}}}}, {at: 30s, update: {service: web, image: web:1}}]");
-    let (_, fewest, view) = extremes(&back, 10.0);
-    assert_eq!(fewest, 8);
+    let rolled_back = failing.replace("}}}}]", "}}}}, {at: 30s, update: {service: web, image: web:1}}]");
+    let (_, min_ready, view) = extremes(&rolled_back, 10.0);
+    assert_eq!(min_ready, 8);
     assert_eq!(view.services[0].ready, 10);
     assert_eq!(view.services[0].version, 2);
 }
@@ -258,21 +257,21 @@ until: 100s
 services: [{name: db, ordered: true, replicas: 3, start: 2s, stop: 1s, health: {interval: 2s}}]
 script: [{at: 10s, update: {service: db, image: db:2}}, {at: 40s, scale: {service: db, replicas: 1}}]
 ");
-    let told = |event: &Event| {
-        let (what, container) = match event.kind {
+    let describe = |event: &Event| {
+        let (sign, container) = match event.kind {
             EventKind::ContainerCreated { container, .. } => ('+', container),
             EventKind::ContainerStopping { container, .. } => ('-', container),
             _ => return None,
         };
-        Some(format!("{}{}@{}", what, world.container_name(container).unwrap(), event.at.0 / 1_000_000))
+        Some(format!("{}{}@{}", sign, world.container_name(container).unwrap(), event.at.0 / 1_000_000))
     };
-    let told: Vec<_> = trace.iter().filter_map(told).collect();
+    let changes: Vec<_> = trace.iter().filter_map(describe).collect();
     let expected = "+db-1@0 +db-2@2 +db-3@4 -db-3@10 +db-3@11 -db-2@13 +db-2@14 -db-1@16 +db-1@17 -db-3@40 -db-2@41";
-    assert_eq!(told.join(" "), expected);
+    assert_eq!(changes.join(" "), expected);
 }
 
 #[test]
-fn scaling_takes_those_first_that_are_missed_least() {
+fn scale_down_removes_pending_then_newest_containers() {
     let (world, trace) = run("
 nodes: [{cpu: 3}]
 until: 50s
@@ -288,11 +287,11 @@ script: [{at: 10s, scale: {service: web, replicas: 2}}, {at: 20s, scale: {servic
     let stopped: Vec<_> = trace.iter().filter_map(stopping).collect();
     assert_eq!(stopped, ["web-5", "web-4", "web-3"], "those that found no node, then the newest");
     let view = world.view();
-    assert_eq!(view.containers.iter().map(|it| it.name.as_str()).collect::<Vec<_>>(), ["web-1", "web-2", "web-3"]);
+    assert_eq!(view.containers.iter().map(|container| container.name.as_str()).collect::<Vec<_>>(), ["web-1", "web-2", "web-3"]);
 }
 
 #[test]
-fn a_container_that_fits_nowhere_waits_and_says_why() {
+fn unschedulable_container_stays_pending_with_reasons() {
     let (world, trace) = run("
 nodes:
 - {name: small, cpu: 1}
@@ -353,9 +352,9 @@ script: [{at: 10s, crash: w1}, {at: 30s, restart: w1}]
     assert!(view.containers.iter().all(|container| container.node != Some(NodeId(0))), "nothing moves back");
 }
 
-/// A node that was only silent has containers that run elsewhere by now: it is told to end them.
+/// A node that was only paused still has containers that now run elsewhere, and is ordered to stop them.
 #[test]
-fn a_node_that_was_only_silent_ends_what_runs_elsewhere() {
+fn resumed_node_stops_containers_that_moved_elsewhere() {
     let text = "
 nodes: [{count: 2, cpu: 4}]
 policies: {detect: {heartbeat: 1s, timeout: 5s}}
@@ -438,7 +437,7 @@ script: [{{at: 30s, scale: {{service: web, replicas: 4}}}}, {{at: 60s, scale: {{
 }
 
 #[test]
-fn a_job_runs_as_many_at_a_time_as_it_says() {
+fn job_respects_its_parallelism() {
     let (world, trace) = run("
 nodes: [{cpu: 8}]
 until: 100s
@@ -451,7 +450,7 @@ services: [{name: batch, kind: job, work: 2s, replicas: 5, parallelism: 2}]
 }
 
 #[test]
-fn a_slow_or_frozen_node_takes_as_much_longer() {
+fn slow_or_paused_node_delays_a_job_accordingly() {
     let (_, trace) = run("
 nodes: [{cpu: 8}]
 until: 100s
@@ -473,7 +472,7 @@ services: [{name: a, image: {name: big, size: 50}, replicas: 2, requests: {cpu: 
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })), [0.0, 5.0, 5.0]);
 }
 
-const PLANE: &str = "
+/*>>RAFT_SCENARIO*/ const PLANE: &str = "
 control: {raft: {nodes: 3}}
 nodes: [{count: 5, cpu: 4}]
 policies: {detect: {heartbeat: 500ms, timeout: 2s}}
@@ -491,9 +490,9 @@ fn an_update_goes_on_when_its_leader_crashes() {
             "script: [{{at: 10s, update: {{service: web, image: web:2}}}}, {{at: {at}, crash: leader}}, {{at: 25s, crash: w2}}]\n"
         );
         let text = format!("{PLANE}{script}");
-        let (most, fewest, view) = extremes(&text, 11.0);
-        assert!(most <= 13, "{at}: {most}");
-        assert!(fewest >= 8 - 3, "{at}: {fewest}, and those of the lost node");
+        let (max_containers, min_ready, view) = extremes(&text, 11.0);
+        assert!(max_containers <= 13, "{at}: {max_containers}");
+        assert!(min_ready >= 8 - 3, "{at}: {min_ready}, and those of the lost node");
         let web = &view.services[0];
         assert_eq!(web.containers, 10, "{at}");
         assert_eq!(web.ready, 10, "{at}");
@@ -505,9 +504,9 @@ fn an_update_goes_on_when_its_leader_crashes() {
     }
 }
 
-/// Faults of every kind for 20 s; then everything is mended, and soon everything is as it is to be.
+/// Injects faults of every kind for 20 s. Once they are repaired, the cluster soon reaches the desired state.
 #[test]
-fn whatever_fails_everything_runs_once_in_the_end() {
+fn containers_converge_to_the_desired_state_after_random_faults() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
     for seed in 0..24 {
         let faults =
@@ -529,23 +528,23 @@ script:
         let found = (web.containers, web.ready, web.updated, job.completed);
         assert_eq!(found, (7, 7, 7, 4), "seed {seed}, to see it paste:\n{}", scenario(&text).to_yaml());
         for worker in &view.workers {
-            let here = view.containers.iter().filter(|container| container.node == Some(worker.id));
-            let held: f64 = here.filter(|container| !container.status.is_over()).map(|it| it.demand[0]).sum();
+            let on_worker = view.containers.iter().filter(|container| container.node == Some(worker.id));
+            let held: f64 = on_worker.filter(|container| !container.status.is_over()).map(|container| container.demand[0]).sum();
             assert_eq!(worker.used[0], held, "seed {seed}: what runs is what is recorded");
             assert_eq!(worker.unacknowledged, 0);
         }
         for event in trace.iter() {
-            let what = match event.kind {
+            let label = match event.kind {
                 EventKind::ContainerDisplaced { .. } => "displaced",
                 EventKind::TookOffice { .. } => "offices",
                 EventKind::ContainerStopping { reason: StopReason::Evicted, .. } => "evicted",
                 _ => continue,
             };
-            *seen.entry(what).or_default() += 1;
+            *seen.entry(label).or_default() += 1;
         }
     }
-    for what in ["displaced", "evicted"] {
-        assert!(seen.contains_key(what), "the faults were too mild: no {what} in {seen:?}");
+    for label in ["displaced", "evicted"] {
+        assert!(seen.contains_key(label), "the faults were too mild: no {label} in {seen:?}");
     }
     assert!(seen["offices"] > 60, "{seen:?}");
 }
@@ -563,19 +562,19 @@ script: [{at: 10s, crash: w1}, {at: 20s, restart: w1}]
 }
 
 #[test]
-fn recording_changes_nothing_and_clones_go_on_alike() {
+fn recording_and_cloning_do_not_change_the_run() {
     let text =
         format!("{PLANE}script: [{{at: 10s, update: {{service: web, image: web:2}}}}, {{at: 12s, crash: n1}}]\n");
     let scenario = scenario(&text);
-    let mut quiet = World::new(&scenario).unwrap();
-    quiet.run(Time(13_000_000), &mut ());
-    let mut copy = quiet.clone();
+    let mut untraced = World::new(&scenario).unwrap();
+    untraced.run(Time(13_000_000), &mut ());
+    let mut copy = untraced.clone();
     copy.run(Time::NEVER, &mut ());
-    quiet.run(Time::NEVER, &mut ());
+    untraced.run(Time::NEVER, &mut ());
     let mut traced = World::new(&scenario).unwrap();
     traced.run(Time::NEVER, &mut Fingerprint::default());
-    assert_eq!(quiet.view().containers, traced.view().containers);
-    assert_eq!(quiet.steps(), traced.steps());
+    assert_eq!(untraced.view().containers, traced.view().containers);
+    assert_eq!(untraced.steps(), traced.steps());
     assert_eq!(copy.steps(), traced.steps());
 }
 
@@ -590,9 +589,9 @@ fn a_session_goes_back_over_an_update() {
     session.act(switchyard_scenario::Input::Scale { service: "web".to_owned(), replicas: 4 }).unwrap();
     session.seek(Time(60_000_000));
     assert_eq!(session.view().services[0].ready, 4);
-    let mut again = Session::new(session.to_scenario()).unwrap();
-    again.seek(Time(60_000_000));
-    assert_eq!(again.fingerprint(), session.fingerprint());
+    let mut replay = Session::new(session.to_scenario()).unwrap();
+    replay.seek(Time(60_000_000));
+    assert_eq!(replay.fingerprint(), session.fingerprint());
 }
 
 #[test]

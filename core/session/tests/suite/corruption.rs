@@ -1,4 +1,4 @@
-//! Disks that corrupt entries and results, and what each reaction makes of that.
+//! Tests of disks that corrupt log entries and task results, under each way of handling checksums.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
@@ -13,18 +13,18 @@ struct Run {
 }
 
 impl Run {
-    fn of(scenario: &Scenario) -> Self {
+    /*>>to_end*/ fn of(scenario: &Scenario) -> Self {
         let mut world = World::new(scenario).unwrap();
         let mut trace = Trace::new(1_000_000);
         world.run(Time::NEVER, &mut trace);
         Self { view: world.view(), trace }
     }
 
-    fn built_in(key: &str, sets: &[(&str, &str)]) -> Self {
-        Self::of(&builtin::scenario(key).unwrap().with(sets).unwrap())
+    fn built_in(key: &str, overrides: &[(&str, &str)]) -> Self {
+        Self::of(&builtin::scenario(key).unwrap().with(overrides).unwrap())
     }
 
-    /// Twenty tasks in four seconds under three control nodes that repair; `n1` leads first.
+    /// Runs twenty tasks in four seconds on three control nodes that repair corruption, with the script `steps`. `n1` is the first leader.
     fn scripted(params: &str, steps: &[&str]) -> Self {
         Self::of(&parse(&format!(
             "version: 1
@@ -44,12 +44,12 @@ script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
         self.view.metrics.disks.unwrap()
     }
 
-    fn broken(&self) -> Option<Invariant> {
+    /*>>violated_invariant*/ fn broken(&self) -> Option<Invariant> {
         self.view.broken.map(|violation| violation.invariant)
     }
 
-    fn first(&self, wanted: fn(DiskEvent) -> bool) -> Option<&Event> {
-        self.trace.iter().find(|event| matches!(event.kind, EventKind::Disk(it) if wanted(it)))
+    fn first(&self, predicate: fn(DiskEvent) -> bool) -> Option<&Event> {
+        self.trace.iter().find(|event| matches!(event.kind, EventKind::Disk(disk_event) if predicate(disk_event)))
     }
 
     fn has_recovered(&self, tasks: u64) -> bool {
@@ -63,7 +63,7 @@ fn parse(text: &str) -> Scenario {
 }
 
 #[test]
-fn without_checksums_a_node_believes_the_entry_and_logs_differ() {
+fn without_checksums_a_corrupted_entry_violates_log_matching() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "none")]);
     assert_eq!(run.broken(), Some(Invariant::LogMatching));
     assert_eq!(run.view.control[1].disk_misread, 1);
@@ -72,7 +72,7 @@ fn without_checksums_a_node_believes_the_entry_and_logs_differ() {
 }
 
 #[test]
-fn a_node_that_crashes_at_a_checksum_is_safe_and_missed_at_the_next_failure() {
+fn crashing_on_a_bad_checksum_is_safe_but_loses_availability() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "crash")]);
     assert_eq!(run.broken(), None);
     assert_eq!(run.disks().down, 1);
@@ -92,7 +92,7 @@ fn a_node_that_truncates_elects_a_leader_without_committed_entries() {
 #[test]
 fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
     let run = Run::built_in("corrupt-disk", &[]);
-    let repaired = run.first(|it| matches!(it, DiskEvent::EntryRepaired { from, .. } if from.0 == 0)).unwrap();
+    let repaired = run.first(|disk_event| matches!(disk_event, DiskEvent::EntryRepaired { from, .. } if from.0 == 0)).unwrap();
     assert!((8_010_000..8_400_000).contains(&repaired.at.0), "{repaired:?}");
     let restarted = run.trace.iter().find(|event| event.kind == EventKind::ReplicaRestarted).unwrap();
     assert_eq!(restarted.cause, Some(repaired.seq));
@@ -101,12 +101,12 @@ fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
     assert_eq!(run.view.tally.completed, 70);
 }
 
-/// All three crash, each with the entry so many before its last corrupted.
-fn all_damaged(backs: [u32; 3]) -> Run {
-    let steps = (1..).zip(backs).flat_map(|(node, back)| {
+/// Crashes and restarts all three nodes, corrupting the entry that is `offsets[i]` before the end of node i's log.
+fn all_damaged(offsets: [u32; 3]) -> Run {
+    let steps = (1..).zip(offsets).flat_map(|(node, offset)| {
         [
             format!("2.18s, crash: n{node}"),
-            format!("2.3s, corrupt_disk: {{node: n{node}, back: {back}}}"),
+            format!("2.3s, corrupt_disk: {{node: n{node}, back: {offset}}}"),
             format!("2.5s, restart: n{node}"),
         ]
     });
@@ -131,10 +131,10 @@ fn without_an_intact_copy_the_nodes_wait() {
 }
 
 #[test]
-fn an_entry_that_was_never_committed_is_cut_off_on_the_word_of_the_leader() {
+fn uncommitted_corrupted_entry_is_truncated_after_the_leader_confirms() {
     let steps = ["1s, partition: [[n1], [n2, n3]]", "1.01s, write: A", "1.1s, crash: n1", "1.2s, heal: all"];
     let run = Run::scripted("", &[&steps[..], &["2s, corrupt_disk: {node: n1}", "3s, restart: n1"]].concat());
-    assert!(run.first(|it| matches!(it, DiskEvent::EntryUncommitted { .. })).is_some());
+    assert!(run.first(|disk_event| matches!(disk_event, DiskEvent::EntryUncommitted { .. })).is_some());
     assert!(run.has_recovered(20), "{:?}", run.disks());
     assert!(run.disks().truncated == 1, "{:?}", run.disks());
 }
@@ -143,7 +143,7 @@ fn an_entry_that_was_never_committed_is_cut_off_on_the_word_of_the_leader() {
 fn an_entry_that_the_peers_have_compacted_comes_with_a_snapshot() {
     let steps = ["500ms, crash: n3", "600ms, corrupt_disk: {node: n3}", "5s, restart: n3"];
     let run = Run::scripted(", snapshot_entries: 20", &steps);
-    assert!(run.first(|it| matches!(it, DiskEvent::SnapshotFetched { .. })).is_some());
+    assert!(run.first(|disk_event| matches!(disk_event, DiskEvent::SnapshotFetched { .. })).is_some());
     assert!(run.has_recovered(20), "{:?}", run.disks());
     assert!(run.disks().repaired == 1, "{:?}", run.disks());
 }
@@ -152,15 +152,15 @@ fn an_entry_that_the_peers_have_compacted_comes_with_a_snapshot() {
 fn a_snapshot_of_its_own_replaces_a_corrupted_entry_before_it_is_read() {
     let steps = ["1s, corrupt_disk: {node: n3, back: 2}", "2s, snapshot: n3", "3s, crash: n3", "4s, restart: n3"];
     let run = Run::scripted("", &steps);
-    assert!(run.first(|it| matches!(it, DiskEvent::ChecksumFailed { .. })).is_none());
+    assert!(run.first(|disk_event| matches!(disk_event, DiskEvent::ChecksumFailed { .. })).is_none());
     assert!(run.has_recovered(20));
     assert!(run.disks().corrupted == 1);
 }
 
 #[test]
 fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them() {
-    let outcome = |sets: &[(&str, &str)]| {
-        let run = Run::built_in("corrupt-result", sets);
+    let outcome = |overrides: &[(&str, &str)]| {
+        let run = Run::built_in("corrupt-result", overrides);
         assert!(run.has_recovered(2));
         assert!(run.view.workers.iter().all(|worker| worker.results == 0));
         (run.disks().wrong_results, run.disks().discarded_results, run.view.tally.requeued)
@@ -170,8 +170,8 @@ fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them
     assert_eq!(outcome(&[("disks.results", "false")]), (0, 0, 2));
 }
 
-/// Crashes, partitions and snapshots for six seconds, beside `more` faults and a `script`.
-fn storm(seed: u64, checksums: &str, more: &str, script: &str) -> Scenario {
+/// Returns a scenario with six seconds of random crashes, partitions and snapshots, plus `extra_faults` and `script`.
+/*>>fault_scenario*/ fn storm(seed: u64, checksums: &str, extra_faults: &str, script: &str) -> Scenario {
     let nodes = 3 + seed % 2 * 2;
     let snapshots = [10, 1_000][seed as usize / 2 % 2];
     let binding = ["early", "late", "late"][seed as usize % 3];
@@ -184,7 +184,7 @@ nodes: [{{count: 3}}]
 policies: {{binding: {binding}}}
 network: {{latency: {{uniform: {{low: 2ms, high: 12ms}}}}}}
 workload: [{{arrivals: {{poisson: {{rate: 6}}}}, service: {{fixed: 100ms}}, limit: 25}}]
-faults: {{random: {{crash: 2, partition: 0.5, impair: 0.3, worker_crash: 0.5{more}}}, until: 6s, length: 400ms}}
+faults: {{random: {{crash: 2, partition: 0.5, impair: 0.3, worker_crash: 0.5{extra_faults}}}, until: 6s, length: 400ms}}
 script: [{script}]
 until: 11s
 "
@@ -192,13 +192,13 @@ until: 11s
 }
 
 #[test]
-fn with_a_minority_of_disks_corrupting_repair_keeps_every_promise_and_all_tasks_get_done() {
+fn repair_stays_safe_and_live_with_a_minority_of_corrupt_disks() {
     let mut repaired = 0;
     for seed in 0..40 {
         let step = |step: u64| {
             let node = 1 + step % (1 + seed % 2);
-            let back = (seed + step * 7) % 5;
-            format!("{{at: {}ms, corrupt_disk: {{node: n{node}, back: {back}}}}}", step * 250)
+            let offset = (seed + step * 7) % 5;
+            format!("{{at: {}ms, corrupt_disk: {{node: n{node}, back: {offset}}}}}", step * 250)
         };
         let run = Run::of(&storm(seed, "repair", "", &(1..24).map(step).collect::<Vec<_>>().join(", ")));
         assert!(run.has_recovered(25), "seed {seed}: {:?} {:?} {:?}", run.broken(), run.disks(), run.view.tally);
@@ -208,20 +208,20 @@ fn with_a_minority_of_disks_corrupting_repair_keeps_every_promise_and_all_tasks_
 }
 
 #[test]
-fn with_every_disk_corrupting_only_believing_and_truncating_break_promises() {
+fn only_ignoring_or_truncating_corruption_violates_safety() {
     for (checksums, is_safe) in [("none", false), ("crash", true), ("truncate", false), ("repair", true)] {
-        let breaks = |seed: &u64| {
+        let violates_safety = |seed: &u64| {
             let mut world = World::new(&storm(*seed, checksums, ", corrupt_disk: 3", "")).unwrap();
             world.run(Time::NEVER, &mut ());
             world.view().broken.is_some()
         };
-        let seeds: Vec<_> = (0..24).filter(breaks).collect();
+        let seeds: Vec<_> = (0..24).filter(violates_safety).collect();
         assert_eq!(seeds.is_empty(), is_safe, "{checksums}: {seeds:?}");
     }
 }
 
 #[test]
-fn a_leader_that_misread_the_end_of_a_task_serves_with_more_on_a_worker_than_fits() {
+fn leader_that_misreads_a_task_completion_serves_with_an_overcommitted_worker() {
     let run = Run::of(&parse(
         "version: 1
 control: {raft: {nodes: 1}}
@@ -242,17 +242,17 @@ fn a_checkpoint_in_the_middle_of_a_repair_goes_on_like_the_run() {
     let mut world = World::new(&builtin::scenario("corrupt-disk").unwrap()).unwrap();
     world.run(Time(7_000_000), &mut Fingerprint::default());
     assert!(world.view().control[1].repairing);
-    let [copy, own] = [world.clone(), world].map(|mut world| {
+    let [copy, original] = [world.clone(), world].map(|mut world| {
         let mut trace = Trace::new(1_000_000);
         world.run(Time::NEVER, &mut trace);
         (world.view(), trace.iter().cloned().collect::<Vec<_>>())
     });
-    assert!(copy == own);
-    assert!(own.0 == Run::built_in("corrupt-disk", &[]).view);
+    assert!(copy == original);
+    assert!(original.0 == Run::built_in("corrupt-disk", &[]).view);
 }
 
 #[test]
-fn what_cannot_be_corrupted_is_refused_with_its_place() {
+fn unsupported_corruption_is_rejected_with_the_path() {
     for (rest, path) in [
         ("control: zab\nscript: [{at: 1s, corrupt_disk: {node: n1}}]", "script.0"),
         ("control: zab\nfaults: {random: {corrupt_disk: 1}, until: 1s}", "faults.random.corrupt_disk"),

@@ -1,4 +1,4 @@
-//! Tests of tasks that wait for others: nothing starts before what it waits for is done, whichever node fails.
+//! Tests of task dependencies: no task starts before its dependencies are completed, whichever node fails.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -17,15 +17,15 @@ const DIAMOND: &str = "
       - {name: fetch, work: 1s, output: 6}
 ";
 
-fn run(head: &str, tasks: &str) -> (World, Trace) {
-    let scenario = Scenario::parse(&format!("version: 1\n{head}\nworkload:\n  - class: jobs{tasks}")).unwrap();
+fn run(header: &str, tasks: &str) -> (World, Trace) {
+    let scenario = Scenario::parse(&format!("version: 1\n{header}\nworkload:\n  - class: jobs{tasks}")).unwrap();
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
     (world, trace)
 }
 
-/// The first start and the recorded end of every task by its name, in seconds.
+/// Returns the first start time and the completion time of each task in seconds, keyed by its name.
 fn times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f64)> {
     let mut times = BTreeMap::new();
     for event in trace.iter() {
@@ -43,7 +43,7 @@ fn times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f64)> {
 }
 
 #[test]
-fn a_task_starts_when_the_last_of_those_it_waits_for_is_done() {
+fn task_starts_when_its_last_dependency_completes() {
     for binding in ["early", "late"] {
         let (world, trace) = run(&format!("nodes: [{{count: 2}}]\npolicies: {{binding: {binding}}}"), DIAMOND);
         let times = times(&world, &trace);
@@ -56,29 +56,29 @@ fn a_task_starts_when_the_last_of_those_it_waits_for_is_done() {
         let graph = world.graph();
         assert_eq!(graph.iter().map(|vertex| vertex.level).collect::<Vec<_>>(), [2, 1, 1, 0]);
         assert_eq!(graph.iter().map(|vertex| vertex.critical).collect::<Vec<_>>(), [true, true, false, true]);
-        assert!(world.graph_progress().iter().all(|it| it.status == Some(TaskStatus::Completed) && it.free));
+        assert!(world.graph_progress().iter().all(|progress| progress.status == Some(TaskStatus::Completed) && progress.free));
     }
 }
 
-/// As the page paints it: who waits for others, who could run, who runs, who is done, and where.
+/// Checks the states that the web page displays (blocked, runnable, running or completed) and the task's node.
 #[test]
-fn a_graph_says_how_far_each_task_is_at_any_moment() {
+fn graph_progress_reports_each_task_state_at_any_time() {
     let text = format!("version: 1\nnodes: [{{}}]\npolicies: {{binding: late}}\nworkload:\n  - class: steps{DIAMOND}");
     let mut session = Session::new(Scenario::parse(&text).unwrap()).unwrap();
-    let mut at = |seconds: f64| {
+    let mut states_at = |seconds: f64| {
         session.seek(Time((seconds * 1e6) as u64));
-        let word = |it: &VertexProgress| match it.status {
+        let state_name = |progress: &VertexProgress| match progress.status {
             Some(TaskStatus::Completed) => "done",
-            _ if it.running => "runs",
-            _ if it.free => "free",
+            _ if progress.running => "runs",
+            _ if progress.free => "free",
             _ => "waits",
         };
-        session.graph_progress().iter().map(word).collect::<Vec<_>>()
+        session.graph_progress().iter().map(state_name).collect::<Vec<_>>()
     };
-    assert_eq!(at(0.5), ["waits", "waits", "waits", "runs"]);
-    assert_eq!(at(2.0), ["waits", "runs", "free", "done"]);
-    assert_eq!(at(6.5), ["runs", "done", "done", "done"]);
-    assert_eq!(at(2.0), ["waits", "runs", "free", "done"], "backwards too");
+    assert_eq!(states_at(0.5), ["waits", "waits", "waits", "runs"]);
+    assert_eq!(states_at(2.0), ["waits", "runs", "free", "done"]);
+    assert_eq!(states_at(6.5), ["runs", "done", "done", "done"]);
+    assert_eq!(states_at(2.0), ["waits", "runs", "free", "done"], "backwards too");
     assert_eq!(session.graph_progress()[3].node, Some(NodeId(0)));
     assert_eq!(session.graph().len(), 4);
 }
@@ -87,14 +87,14 @@ fn a_graph_says_how_far_each_task_is_at_any_moment() {
 fn another_node_fetches_the_output_first() {
     let (world, trace) = run("nodes: [{count: 2}]\nnetwork: {bandwidth: 12}", DIAMOND);
     let times = times(&world, &trace);
-    // One of the two runs where fetch ran; the other waits half a second for 6 units at 12 a second.
+    // One of `left` and `right` runs on the same node as `fetch`. The other waits 0.5 s to transfer 6 units at 12 per second.
     let mut ends = [times["left"].1 - 3.0, times["right"].1 - 2.0];
     ends.sort_by(f64::total_cmp);
     assert_eq!(ends, [1.0, 1.5]);
 }
 
 #[test]
-fn nothing_that_waits_for_a_rejected_task_is_taken_in() {
+fn dependants_of_a_rejected_task_are_rejected() {
     let (world, trace) = run(
         "nodes: [{}]\npolicies: {binding: late, queue_limit: 1}",
         "
@@ -128,36 +128,36 @@ fn the_order_holds_however_leaders_and_workers_fail() {
     for seed in 0..40 {
         let tasks: String = (0..40)
             .map(|number| {
-                // Each waits for up to three earlier ones.
+                // Each task depends on up to three earlier ones.
                 let after: Vec<_> = (1..=3)
-                    .filter(|back| number >= back * 4 && (number + seed + back) % 2 == 0)
-                    .map(|back| format!("t{}", number - back * 4))
+                    .filter(|distance| number >= distance * 4 && (number + seed + distance) % 2 == 0)
+                    .map(|distance| format!("t{}", number - distance * 4))
                     .collect();
                 format!("      - {{name: t{number}, work: 200ms, after: [{}]}}\n", after.join(", "))
             })
             .collect();
-        let head = format!(
+        let header = format!(
             "seed: {seed}\nuntil: 60s\ncontrol: {{raft: {{nodes: 3}}}}\nnodes: [{{count: 3}}]\n\
              policies: {{binding: {}, detect: {{heartbeat: 200ms, timeout: 700ms}}}}\n\
              network: {{loss: 0.02}}\n\
              faults: {{random: {{crash: 0.4, partition: 0.2}}, until: 15s, length: 2s}}",
             ["early", "late"][seed % 2]
         );
-        let (world, trace) = run(&head, &format!("\n    tasks:\n{tasks}"));
+        let (world, trace) = run(&header, &format!("\n    tasks:\n{tasks}"));
         assert_eq!(world.tally().completed, 40, "seed {seed}");
         assert_eq!(world.broken(), None, "seed {seed}");
         let times = times(&world, &trace);
         for vertex in world.graph() {
-            for before in vertex.after {
-                let before = format!("t{before}");
-                assert!(times[&before].1 <= times[&vertex.name].0, "seed {seed}: {} and {before}", vertex.name);
+            for dependency in vertex.after {
+                let dependency = format!("t{dependency}");
+                assert!(times[&dependency].1 <= times[&vertex.name].0, "seed {seed}: {} and {dependency}", vertex.name);
             }
         }
     }
 }
 
 #[test]
-fn what_cannot_be_ordered_is_an_error_with_its_place() {
+fn cyclic_or_unknown_dependency_is_an_error_with_its_line() {
     let error = |tasks: &str| {
         let text = format!("version: 1\nnodes: [{{}}]\nworkload:\n  - class: jobs\n    tasks:\n{tasks}");
         Scenario::parse(&text).unwrap_err().to_string()

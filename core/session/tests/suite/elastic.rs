@@ -1,4 +1,4 @@
-//! Autoscalers, node pools, the bill and data in whole runs.
+//! End-to-end tests of autoscalers, node pools, billing and sharded data.
 
 mod data;
 mod horizontal;
@@ -15,18 +15,18 @@ fn parse(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-pub fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
-    builtin::scenario(key).unwrap().with(sets).unwrap()
+pub fn built_in(key: &str, overrides: &[(&str, &str)]) -> Scenario {
+    builtin::scenario(key).unwrap().with(overrides).unwrap()
 }
 
-/// A run at its end.
+/// The final state and the trace of a run.
 struct Run {
     view: View,
     trace: Trace,
 }
 
 impl Run {
-    fn of(scenario: &Scenario) -> Self {
+    /*>>to_end*/ fn of(scenario: &Scenario) -> Self {
         let mut world = World::new(scenario).unwrap();
         let mut trace = Trace::new(1_000_000);
         world.run(Time::NEVER, &mut trace);
@@ -34,22 +34,22 @@ impl Run {
         Self { view: world.view(), trace }
     }
 
-    fn figure(&self, name: &str) -> f64 {
+    /*>>metric*/ fn figure(&self, name: &str) -> f64 {
         switchyard_world::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
     }
 
-    /// With their whole seconds.
+    /// Returns the scaling and data movement events, with their times in whole seconds.
     fn adjustments(&self) -> impl Iterator<Item = (u64, Adjustment)> {
         self.trace.iter().filter_map(|event| match event.kind.incident()? {
-            Incident::Elastic(what) => Some((event.at.0 / 1_000_000, what)),
+            Incident::Elastic(adjustment) => Some((event.at.0 / 1_000_000, adjustment)),
             _ => None,
         })
     }
 }
 
 #[test]
-fn a_scenario_that_cannot_run_is_refused_with_the_place() {
-    for (key, path, value, place) in [
+fn invalid_elastic_scenario_is_rejected_with_the_path() {
+    for (key, path, value, error_path) in [
         ("node-pools", "until", "null", "until"),
         ("shard-join", "data.spread_by", "zone", "data.spread_by"),
         ("node-pools", "autoscale.services.0.service", "api", "autoscale.services.0.service"),
@@ -68,7 +68,7 @@ fn a_scenario_that_cannot_run_is_refused_with_the_place() {
         ("shard-join", "data.read_by", "[writes]", "data.read_by.0"),
     ] {
         let error = builtin::scenario(key).unwrap().with(&[(path, value)]).expect_err(path);
-        assert_eq!(error.path, place, "{error}");
+        assert_eq!(error.path, error_path, "{error}");
     }
 }
 

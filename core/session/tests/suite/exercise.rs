@@ -1,4 +1,4 @@
-//! Exercises can be solved, are not solved by doing nothing, and their codes are proof of exactly that.
+//! Tests that every exercise is solvable but not by doing nothing, and that only solutions have valid completion codes.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -18,7 +18,7 @@ fn solved(key: &str) -> (Exercise, Vec<Step>) {
 }
 
 #[test]
-fn every_exercise_has_a_solution_and_doing_nothing_is_none() {
+fn every_exercise_is_solvable_but_not_without_inputs() {
     for &(key, _) in EXERCISES {
         let (exercise, inputs) = solved(key);
         let grade = exercise.grade(&inputs).unwrap();
@@ -29,7 +29,7 @@ fn every_exercise_has_a_solution_and_doing_nothing_is_none() {
 }
 
 #[test]
-fn a_code_is_short_and_replays_to_what_was_done() {
+fn code_is_short_and_contains_the_inputs() {
     for &(key, _) in EXERCISES {
         let (exercise, inputs) = solved(key);
         let text = code(&exercise, &inputs).unwrap();
@@ -45,15 +45,15 @@ fn nothing_but_a_solution_has_a_code() {
     let (exercise, inputs) = solved("partition");
     assert!(matches!(code(&exercise, &inputs[..1]), Err(Refused::Unsolved(_))), "never mended");
     let submit = r#"[{"at": "1s", "submit": {"class": "tasks", "work": "1s"}}]"#;
-    let foul = |text: &str| code(&exercise, &from_text::<Vec<Step>>(text).unwrap()).unwrap_err();
-    assert_eq!(foul(submit), Refused::Foul(RuleViolation::MayNot("submit".to_owned())));
+    let refusal = |text: &str| code(&exercise, &from_text::<Vec<Step>>(text).unwrap()).unwrap_err();
+    assert_eq!(refusal(submit), Refused::Foul(RuleViolation::MayNot("submit".to_owned())));
     let many = format!("[{}]", [r#"{"at": "1s", "pause": "n1"}"#; 3].join(","));
-    assert_eq!(foul(&many), Refused::Foul(RuleViolation::TooMany(2)));
-    assert!(matches!(foul(r#"[{"at": "1s", "pause": "n9"}]"#), Refused::Foul(RuleViolation::Wrong(_))));
+    assert_eq!(refusal(&many), Refused::Foul(RuleViolation::TooMany(2)));
+    assert!(matches!(refusal(r#"[{"at": "1s", "pause": "n9"}]"#), Refused::Foul(RuleViolation::Wrong(_))));
 }
 
 #[test]
-fn a_refused_code_says_why() {
+fn refused_code_has_a_reason() {
     let (exercise, inputs) = solved("election");
     let good = code(&exercise, &inputs).unwrap();
     let cases = [
@@ -71,7 +71,7 @@ fn a_refused_code_says_why() {
 }
 
 #[test]
-fn an_exercise_is_known_by_its_scenario() {
+fn exercise_is_found_from_its_scenario() {
     for &(key, _) in EXERCISES {
         let found = of_scenario(&exercise(key).unwrap().scenario).map(|exercise| exercise.key);
         assert_eq!(found, Some(key));
@@ -79,23 +79,23 @@ fn an_exercise_is_known_by_its_scenario() {
     assert!(of_scenario(&switchyard_session::builtin::scenario("playground").unwrap()).is_none());
 }
 
-const OWN: &str = "task: Crash the leader.\nscenario: first-election\nset: [until=5s]\nmay: [crash]\ninputs_max: 1\nend: [{when: control.offices = 2, say: Two leaders}]\n";
+/*>>CUSTOM_EXERCISE*/ const OWN: &str = "task: Crash the leader.\nscenario: first-election\nset: [until=5s]\nmay: [crash]\ninputs_max: 1\nend: [{when: control.offices = 2, say: Two leaders}]\n";
 
 #[test]
-fn a_teachers_exercise_keeps_its_name_and_its_codes_in_a_link_and_with_other_words() {
-    let own = Assignment::parse(OWN).unwrap();
-    let crash = |node: u8| own.code(&inputs(&format!("[{{at: 2s, crash: n{node}}}]"))).ok();
+fn custom_exercise_codes_stay_valid_in_links_and_after_rewording() {
+    let custom = Assignment::parse(OWN).unwrap();
+    let crash = |node: u8| custom.code(&inputs(&format!("[{{at: 2s, crash: n{node}}}]"))).ok();
     let codes: Vec<_> = (1..=5).filter_map(crash).collect();
     assert_eq!(codes.len(), 1, "only the leader's crash leads to an election");
-    // Stored formats: the name and the link of this file hold for ever.
-    assert_eq!(own.name(), "own-9757ac36d664");
-    let others = [
+    // The name and link of this exercise are stored formats, and must stay valid in all later versions.
+    assert_eq!(custom.name(), "own-9757ac36d664");
+    let equivalents = [
         "e1.eNotzkEKwjAQheGrhLeuBQU3ha68gjspEtIJCaYTyUypUnp3E3A588PH26FWXhhwK1aC0UAmkZ2p9OggjtiWmGv2sYieKJHTmLk1UgwPrKwxjVfB1GGx3_ZyTWp35Peq8lzsB8O5A_Fc844tEFfRZdaSU5-9j47EjObS2GbgvuX_DMExHT_M_DbA".to_owned(),
-        format!("https://example.org/play/?exercise={}#v2.1.a", own.link()),
+        format!("https://example.org/play/?exercise={}#v2.1.a", custom.link()),
         OWN.replace("Two", "2"),
     ];
-    for other in others {
-        assert!(Assignment::parse(&other).unwrap().verify(&codes[0]).is_ok(), "{other}");
+    for equivalent in equivalents {
+        assert!(Assignment::parse(&equivalent).unwrap().verify(&codes[0]).is_ok(), "{equivalent}");
     }
     let harder = Assignment::parse(&OWN.replace("= 2", "= 3")).unwrap();
     assert!(matches!(harder.verify(&codes[0]), Err(Refused::Unknown(_))));
@@ -113,7 +113,7 @@ fn the_run_answers_a_prediction() {
 }
 
 #[test]
-fn a_wrong_exercise_says_why() {
+fn invalid_exercise_has_a_reason() {
     let cases = [
         (OWN.replace("[crash]", "[explode]"), "may names \"explode\""),
         (OWN.replace("say:", "sya:"), "line 6"),
@@ -132,12 +132,12 @@ fn a_wrong_exercise_says_why() {
 
 proptest! {
     #[test]
-    fn a_mutated_code_is_refused(place in 0_usize..400, with in "[ -~]") {
+    fn a_mutated_code_is_refused(index in 0_usize..400, replacement in "[ -~]") {
         let (exercise, inputs) = solved("packing");
         let good = code(&exercise, &inputs).unwrap();
-        let place = place % good.len();
+        let index = index % good.len();
         let mut bad = good.clone();
-        bad.replace_range(place..=place, &with);
+        bad.replace_range(index..=index, &replacement);
         prop_assume!(bad.trim() != good);
         prop_assert!(verify(&bad).is_err(), "{bad}");
     }

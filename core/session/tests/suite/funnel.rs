@@ -1,5 +1,4 @@
-//! Tests of placement by the kube-scheduler's rules in a world: where containers land, who makes way, and that each
-//! decision can say why.
+//! Tests of kube-scheduler placement: where containers are placed, which are preempted, and that each decision has a funnel (its filter and score results).
 
 use switchyard_algorithms::kube::{Filter, Outcome, Plugin, Reason};
 use switchyard_base::clock::Time;
@@ -19,15 +18,15 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/// Which containers are ready where, sorted: `a web-1`.
-fn places(world: &World) -> Vec<String> {
+/// Returns the node and name of each ready container, such as `a web-1`, sorted.
+/*>>placements*/ fn places(world: &World) -> Vec<String> {
     let view = world.view();
     let ready = view.containers.iter().filter(|container| container.status == ContainerStatus::Ready);
-    let mut places: Vec<String> = ready
+    let mut placed: Vec<String> = ready
         .map(|container| format!("{} {}", view.workers[container.node.unwrap().index()].name, container.name))
         .collect();
-    places.sort_unstable();
-    places
+    placed.sort_unstable();
+    placed
 }
 
 fn container_of(kind: &EventKind) -> Option<switchyard_base::ids::ContainerId> {
@@ -39,7 +38,7 @@ fn container_of(kind: &EventKind) -> Option<switchyard_base::ids::ContainerId> {
     }
 }
 
-/// The funnels of a container by its name.
+/// Returns the funnels of all placement attempts for the container `name`.
 fn funnels(world: &World, trace: &Trace, name: &str) -> Vec<FunnelView> {
     let decisions = trace.iter().filter(|event| {
         container_of(&event.kind).is_some_and(|container| world.container_name(container).as_deref() == Some(name))
@@ -66,7 +65,7 @@ fn a_container_goes_where_taints_and_labels_let_it() {
 - {{name: fast, requests: {{cpu: 1}}, affinity: {{node: {{preferred: [{{weight: 100, labels: [{{key: disk, values: [ssd]}}]}}]}}}}}}
 "
     ));
-    // The large node has more left; without the toleration it is closed.
+    // The large node has the most free resources, but requires the toleration.
     assert_eq!(places(&world), ["a fast-1", "c web-1", "d db-1"]);
 }
 
@@ -99,24 +98,24 @@ fn containers_are_spread_over_zones_as_evenly_as_asked() {
 - {{name: web, replicas: 5, requests: {{cpu: 0.5, memory: 0.5}}, spread: [{{topology: zone, max_skew: 1}}]}}
 "
     ));
-    let places = places(&world);
-    let east = places.iter().filter(|place| place.starts_with(['a', 'b'])).count();
-    assert_eq!(places.len(), 5, "{places:?}");
-    assert_eq!(east, 3, "{places:?}");
+    let placed = places(&world);
+    let east = placed.iter().filter(|placement| placement.starts_with(['a', 'b'])).count();
+    assert_eq!(placed.len(), 5, "{placed:?}");
+    assert_eq!(east, 3, "{placed:?}");
 }
 
 #[test]
-fn a_container_too_many_for_an_even_spread_says_by_how_much() {
+fn container_that_would_exceed_max_skew_reports_the_skew() {
     let (world, trace) = run("
 nodes: [{name: a, cpu: 1, labels: {zone: east}}, {name: b, cpu: 4, labels: {zone: west}}]
 until: 30s
 services:
 - {name: web, replicas: 4, requests: {cpu: 1}, spread: [{topology: zone}]}
 ");
-    // One in the east fills it: two in the west is all that a skew of 1 allows.
+    // One container fills the east zone, so a maximum skew of 1 allows only two in the west.
     assert_eq!(places(&world), ["a web-2", "b web-1", "b web-3"]);
     let pending = funnels(&world, &trace, "web-4").pop().unwrap();
-    let reason = |place: usize| match &pending.nodes[place].outcome {
+    let reason = |index: usize| match &pending.nodes[index].outcome {
         Outcome::Rejected(reasons) => reasons[0].reason.clone(),
         other => panic!("{other:?}"),
     };
@@ -134,25 +133,25 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
     ));
     let mut seen = 0;
     for event in trace.iter() {
-        let EventKind::ContainerPlaced { node, why, .. } = event.kind else { continue };
+        let EventKind::ContainerPlaced { node, why: reason, .. } = event.kind else { continue };
         let funnel = world.funnel(event.seq).unwrap();
         assert_eq!(funnel.chosen, Some(node));
-        assert_eq!(funnel.looked_at, why.among);
-        let totals = funnel.nodes.iter().filter_map(|known| match &known.outcome {
+        assert_eq!(funnel.looked_at, reason.among);
+        let totals = funnel.nodes.iter().filter_map(|candidate| match &candidate.outcome {
             Outcome::Scored { plugins, total } => {
                 assert_eq!(plugins.iter().map(|plugin| plugin.normalized * plugin.weight).sum::<i64>(), *total);
-                Some((known.node, *total))
+                Some((candidate.node, *total))
             }
             _ => None,
         });
         let totals = totals.collect::<Vec<_>>();
         assert_eq!(funnel.stages.last().unwrap().left as usize, totals.len());
-        let most = totals.iter().map(|(_, total)| *total).max().unwrap();
-        assert_eq!(totals.iter().find(|(_, total)| *total == most), Some(&(node, most)), "the first of the best");
-        assert_eq!(funnel.score, most);
+        let max_total = totals.iter().map(|(_, total)| *total).max().unwrap();
+        assert_eq!(totals.iter().find(|(_, total)| *total == max_total), Some(&(node, max_total)), "the first of the best");
+        assert_eq!(funnel.score, max_total);
         let first = trace.candidates(event.seq).next().unwrap();
         assert_eq!(first.who, CandidateId::Node(node));
-        assert_eq!(first.score, most);
+        assert_eq!(first.score, max_total);
         assert_eq!(first.verdict, Verdict::Chosen);
         seen += 1;
     }
@@ -169,13 +168,13 @@ script: [{at: 10s, scale: {service: urgent, replicas: 1}}]
 ";
 
 #[test]
-fn one_of_a_higher_priority_takes_the_place_of_others_once_they_are_gone() {
+fn higher_priority_container_is_placed_once_its_victims_have_stopped() {
     let (world, trace) = run(URGENT);
-    let out: Vec<_> = trace
+    let preempted: Vec<_> = trace
         .iter()
         .filter(|event| matches!(event.kind, EventKind::ContainerStopping { reason: StopReason::Preempted, .. }))
         .collect();
-    assert_eq!(out.len(), 2, "as many as it takes, and once");
+    assert_eq!(preempted.len(), 2, "as many as it takes, and once");
     let mut placed = trace.iter().filter(|event| matches!(event.kind, EventKind::ContainerPlaced { .. }));
     let placed = placed.next_back().unwrap();
     assert!((placed.at.as_secs_f64() - 12.0).abs() < 0.1, "when they are gone, not at {}", placed.at);
@@ -186,7 +185,7 @@ fn one_of_a_higher_priority_takes_the_place_of_others_once_they_are_gone() {
 }
 
 #[test]
-fn nobody_makes_way_for_an_equal_or_for_one_that_would_not_fit_then() {
+fn no_preemption_for_equal_priority_or_if_the_container_still_would_not_fit() {
     for other in ["priority: 0, requests: {cpu: 2}", "priority: 10, requests: {cpu: 3}"] {
         let (_, trace) = run(&URGENT.replace("requests: {cpu: 2}, priority: 10", other));
         let stopping = trace.iter().filter(|event| matches!(event.kind, EventKind::ContainerStopping { .. }));
@@ -195,18 +194,18 @@ fn nobody_makes_way_for_an_equal_or_for_one_that_would_not_fit_then() {
 }
 
 #[test]
-fn those_go_first_whose_budget_allows_it() {
+fn preemption_prefers_victims_whose_disruption_budget_allows_it() {
     let (_, trace) = run(&URGENT.replace("{name: batch, replicas: 4,", "{name: kept, replicas: 2, requests: {cpu: 1}, budget: {min_available: 2}, node_selector: {kubernetes.io/hostname: a}}\n- {name: batch, replicas: 2,"));
-    let out = trace.iter().filter_map(|event| match event.kind {
+    let preempted = trace.iter().filter_map(|event| match event.kind {
         EventKind::ContainerStopping { container, reason: StopReason::Preempted } => Some(container.0),
         _ => None,
     });
-    // kept is 0 and 1, on a.
-    assert_eq!(out.collect::<Vec<_>>(), [2, 3]);
+    // The service `kept` has containers 0 and 1, on node `a`.
+    assert_eq!(preempted.collect::<Vec<_>>(), [2, 3]);
 }
 
 #[test]
-fn a_drained_node_takes_nobody_whatever_is_tolerated() {
+fn drained_node_rejects_containers_despite_tolerations() {
     let (world, _) = run("
 nodes: [{name: a, cpu: 4, taints: [{key: k}]}, {name: b, cpu: 1}]
 until: 60s
@@ -225,7 +224,7 @@ policies: {binding: late, place: kube}
 ";
 
 #[test]
-fn a_task_placed_by_the_same_rules_can_say_why() {
+fn task_placed_by_kube_policy_has_a_funnel() {
     let (world, trace) = run(TASKS);
     let mut seen = 0;
     for event in trace.iter() {
@@ -241,7 +240,7 @@ fn a_task_placed_by_the_same_rules_can_say_why() {
 }
 
 #[test]
-fn a_task_that_waits_for_room_says_what_each_node_lacks() {
+fn waiting_task_reports_what_each_node_lacks() {
     let text = "version: 1
 nodes: [{name: a, cpu: 2}, {name: b, cpu: 4}]
 workload: [{tasks: [{cpu: 3, work: 4s}, {cpu: 2, work: 4s}, {name: third, cpu: 2, work: 4s}, {name: fourth, cpu: 1, work: 1s}]}]
@@ -264,7 +263,7 @@ policies: {binding: late, place: kube}
 }
 
 #[test]
-fn only_the_last_thousand_are_kept() {
+fn only_the_last_thousand_funnels_are_kept() {
     let (world, trace) = run(&TASKS.replace("until: 60s", "until: 20m"));
     let assigned = trace.iter().filter(|event| matches!(event.kind, EventKind::TaskAssigned { .. }));
     let assigned: Vec<_> = assigned.map(|event| event.seq).collect();
@@ -274,7 +273,7 @@ fn only_the_last_thousand_are_kept() {
 }
 
 #[test]
-fn a_session_that_goes_back_still_says_why() {
+fn rewound_session_has_the_funnels_of_past_decisions() {
     let text = format!("version: 1\n{URGENT}");
     let mut session = Session::new(Scenario::parse(&text).unwrap()).unwrap();
     session.seek(Time::NEVER);
@@ -284,8 +283,8 @@ fn a_session_that_goes_back_still_says_why() {
     assert!(0 < early);
     assert!(early < all.len());
     session.seek(Time(5_000_000));
-    for (place, (seq, funnel)) in all.iter().enumerate() {
-        assert_eq!(session.funnel(*seq).as_ref(), (place < early).then_some(funnel));
+    for (index, (seq, funnel)) in all.iter().enumerate() {
+        assert_eq!(session.funnel(*seq).as_ref(), (index < early).then_some(funnel));
     }
 }
 
@@ -300,12 +299,12 @@ fn a_new_leader_places_by_the_same_rules() {
 script: [{{at: 5s, crash: {crashed}}}, {{at: 10s, scale: {{service: web, replicas: 7}}}}]
 "
         ));
-        let offices = trace.iter().filter(|event| matches!(event.kind, EventKind::TookOffice { .. }));
-        changes += offices.count() - 1;
-        let places = places(&world);
-        let east = places.iter().filter(|place| place.starts_with(['a', 'b'])).count();
-        assert!(places.len() == 7, "{places:?}");
-        assert!((3..=4).contains(&east), "{places:?}");
+        let leaderships = trace.iter().filter(|event| matches!(event.kind, EventKind::TookOffice { .. }));
+        changes += leaderships.count() - 1;
+        let placed = places(&world);
+        let east = placed.iter().filter(|placement| placement.starts_with(['a', 'b'])).count();
+        assert!(placed.len() == 7, "{placed:?}");
+        assert!((3..=4).contains(&east), "{placed:?}");
         for event in trace.iter() {
             let EventKind::ContainerPlaced { node, .. } = event.kind else { continue };
             assert_eq!(world.funnel(event.seq).and_then(|funnel| funnel.chosen), Some(node));

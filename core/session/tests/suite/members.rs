@@ -1,4 +1,4 @@
-//! Members and reads in a reader's hands: one step at a time, and each read in the way that it is asked for.
+//! Tests of Raft membership changes and read modes, driven step by step through user inputs.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::raft::{ReadRule, Why};
@@ -30,6 +30,7 @@ fn act(session: &mut Session, input: Input) -> Vec<Event> {
     session.trace().since(from).cloned().collect()
 }
 
+/// Returns the numbers of the voters and of the learners, according to the leader.
 fn members(session: &Session) -> [Vec<u8>; 2] {
     let view = session.view();
     let leader = view.control.iter().find(|node| node.serving).unwrap();
@@ -48,7 +49,7 @@ fn refused(events: &[Event]) -> Option<Refusal> {
 }
 
 #[test]
-fn a_newcomer_learns_votes_and_the_leader_may_leave() {
+fn learner_can_be_promoted_and_the_leader_removed() {
     let mut session = session("");
     act(&mut session, Input::AddLearner("n4".into()));
     assert_eq!(members(&session), [vec![1, 2, 3], vec![4]]);
@@ -69,7 +70,7 @@ fn a_newcomer_learns_votes_and_the_leader_may_leave() {
 }
 
 #[test]
-fn one_change_at_a_time_and_the_refusal_says_why() {
+fn concurrent_or_premature_membership_changes_are_refused() {
     let mut session = session("");
     session.act(Input::AddLearner("n4".into())).unwrap();
     let events = act(&mut session, Input::AddLearner("n5".into()));
@@ -88,9 +89,9 @@ fn one_change_at_a_time_and_the_refusal_says_why() {
 }
 
 #[test]
-fn what_makes_no_sense_is_not_offered() {
+fn invalid_membership_and_read_inputs_are_rejected() {
     let mut session = session("");
-    for (input, wanted) in [
+    for (input, expected) in [
         (Input::AddLearner("n1".into()), "is a member already"),
         (Input::AddLearner("n99".into()), "is no control node"),
         (Input::Promote("n2".into()), "votes already"),
@@ -98,19 +99,19 @@ fn what_makes_no_sense_is_not_offered() {
         (Input::RemoveMember("n4".into()), "there is no control node"),
         (Input::ReadAs { node: "n1".into(), way: ReadWay::Lease }, "there are no leases"),
     ] {
-        let said = session.allows(&input).unwrap_err().0;
-        assert!(said.contains(wanted), "{said}");
+        let message = session.allows(&input).unwrap_err().0;
+        assert!(message.contains(expected), "{message}");
     }
     act(&mut session, Input::RemoveMember("n3".into()));
-    let said = session.allows(&Input::RemoveMember("n3".into())).unwrap_err().0;
-    assert_eq!(said, "n3 is no member");
+    let message = session.allows(&Input::RemoveMember("n3".into())).unwrap_err().0;
+    assert_eq!(message, "n3 is no member");
     act(&mut session, Input::Crash("n1".into()));
     assert_eq!(session.allows(&Input::Promote("n3".into())).unwrap_err().0, "there is no leader");
 }
 
-/// What a read was answered with: by which rule, and whether out of the past.
-fn read(session: &mut Session, node: &str, way: ReadWay) -> (Option<ReadRule>, Option<bool>) {
-    let events = act(session, Input::ReadAs { node: node.into(), way });
+/// Performs a read, and returns the rule that confirmed it and whether the answer was stale.
+fn read(session: &mut Session, node: &str, mode: ReadWay) -> (Option<ReadRule>, Option<bool>) {
+    let events = act(session, Input::ReadAs { node: node.into(), way: mode });
     let rule = events.iter().find_map(|event| match &event.kind {
         EventKind::Consensus { note } => match **note {
             Why::ReadConfirmed { rule, .. } => Some(rule),
@@ -126,7 +127,7 @@ fn read(session: &mut Session, node: &str, way: ReadWay) -> (Option<ReadRule>, O
 }
 
 #[test]
-fn a_read_is_answered_in_the_way_that_it_is_asked_for() {
+fn read_uses_the_requested_mode() {
     let mut session = session(", reads: lease, check_quorum: false");
     assert_eq!(read(&mut session, "n1", ReadWay::Lease), (Some(ReadRule::Lease), Some(false)));
     assert_eq!(read(&mut session, "n1", ReadWay::ReadIndex), (Some(ReadRule::QuorumAnswered), Some(false)));
@@ -136,10 +137,10 @@ fn a_read_is_answered_in_the_way_that_it_is_asked_for() {
         &mut session,
         Input::Partition(vec![vec!["n1".into()], ["n2", "n3", "gateway", "w1", "w2"].map(String::from).to_vec()]),
     );
-    // Cut off, it neither hears a majority nor has a lease, and a local read returns stale data.
+    // The isolated leader has neither a quorum nor a lease, and a local read returns stale data.
     assert_eq!(read(&mut session, "n1", ReadWay::ReadIndex), (None, None));
     assert_eq!(read(&mut session, "n1", ReadWay::Lease), (None, None));
     assert_eq!(read(&mut session, "n1", ReadWay::Stale), (Some(ReadRule::Local), Some(true)));
-    let leads = session.view().control.iter().filter(|node| node.replica.role == Role::Leader).count();
-    assert_eq!(leads, 2, "it still believes to lead");
+    let leader_count = session.view().control.iter().filter(|node| node.replica.role == Role::Leader).count();
+    assert_eq!(leader_count, 2, "it still believes to lead");
 }

@@ -1,4 +1,4 @@
-//! What can be done to messages and to those who read them: on every way between two sites, and without bound nowhere.
+//! Tests of network faults and slow receivers. Faults work on every link between two sites, and all message buffers are bounded.
 
 use crate::world::scenario;
 use std::collections::BTreeMap;
@@ -17,32 +17,32 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-fn dropped(trace: &Trace, wanted: DropReason) -> Vec<&Event> {
-    let dropped = |event: &&Event| matches!(event.kind, EventKind::MessageDropped { reason, .. } if reason == wanted);
+fn dropped(trace: &Trace, expected: DropReason) -> Vec<&Event> {
+    let dropped = |event: &&Event| matches!(event.kind, EventKind::MessageDropped { reason, .. } if reason == expected);
     trace.iter().filter(dropped).collect()
 }
 
-/// The most messages that were on one way at once.
-fn crowd(trace: &Trace, from: Site, to: Site) -> usize {
-    let mut crowd: BTreeMap<Seq, ()> = BTreeMap::new();
-    let mut most = 0;
+/// Returns the maximum number of messages in flight at once from `from` to `to`.
+/*>>max_in_flight*/ fn crowd(trace: &Trace, from: Site, to: Site) -> usize {
+    let mut in_flight: BTreeMap<Seq, ()> = BTreeMap::new();
+    let mut max = 0;
     for event in trace.iter() {
         match event.kind {
-            EventKind::MessageSent { to: there, .. } if (event.site, there) == (from, to) => {
-                crowd.insert(event.seq, ());
+            EventKind::MessageSent { to: receiver, .. } if (event.site, receiver) == (from, to) => {
+                in_flight.insert(event.seq, ());
             }
             EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } => {
-                crowd.remove(&message);
+                in_flight.remove(&message);
             }
             _ => {}
         }
-        // What finds no room is told as sent and as dropped.
-        most = most.max(crowd.len().saturating_sub(1));
+        // A message that overflows the link is traced as sent and then dropped, so do not count it.
+        max = max.max(in_flight.len().saturating_sub(1));
     }
-    most
+    max
 }
 
-const THREE: &str = "
+/*>>THREE_REPLICAS*/ const THREE: &str = "
 version: 1
 control: {raft: {nodes: 3}}
 nodes: []
@@ -60,9 +60,9 @@ fn a_slow_control_node_takes_its_time_over_each_message() {
     let mut answers = 0;
     for event in trace.iter().filter(|event| event.at > Time(1_000_000) && event.site == n2) {
         if let EventKind::MessageSent { what: MessageKind::AppendReply, .. } = event.kind {
-            // Heartbeats are 50 ms apart, so that it is never at another when one arrives.
-            let heard = trace.get(event.cause.unwrap()).unwrap();
-            assert_eq!(event.at.since(heard.at), Duration::from_millis(20));
+            // Heartbeats are 50 ms apart, so the node is never busy when one arrives.
+            let delivery = trace.get(event.cause.unwrap()).unwrap();
+            assert_eq!(event.at.since(delivery.at), Duration::from_millis(20));
             answers += 1;
         }
     }
@@ -114,14 +114,14 @@ fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
 }
 
 #[test]
-fn a_way_holds_so_many_messages_and_no_more() {
+fn link_holds_a_bounded_number_of_messages() {
     let text = THREE.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let (_, trace) = run(&format!("{text}  - {{at: 1s, impair: {{from: n1, to: all, delay: 1h}}}}\n"));
     let n1 = Site::Control(ReplicaId(0));
     let n2 = Site::Control(ReplicaId(1));
     assert_eq!(crowd(&trace, n1, n2), 1_024);
     assert!(dropped(&trace, DropReason::Full).iter().all(|event| event.site == n1));
-    // A worker's heartbeats are no other.
+    // The limit also applies to a worker's heartbeats.
     let (_, trace) = run("version: 1
 nodes: [{count: 1}]
 until: 5s
@@ -134,16 +134,16 @@ workload: [{tasks: [{arrival: 0s, work: 1s}]}]
     assert_eq!(crowd(&trace, w1, control), 1_024);
 }
 
-const PLAIN: &str = "
+/*>>TWO_WORKERS*/ const PLAIN: &str = "
 version: 1
 nodes: [{count: 2}]
 policies: {balance: round_robin, detect: {heartbeat: 100ms, timeout: 450ms}}
 workload: [{arrivals: {deterministic: {every: 200ms}}, service: {fixed: 300ms}, limit: 20}]
 ";
 
-/// Where messages take no time, a way that is cut still carries nothing.
+/// A cut link delivers nothing, even in a network without latency.
 #[test]
-fn an_isolated_worker_is_given_up_and_comes_back() {
+fn isolated_worker_is_declared_dead_and_rejoins() {
     let (world, trace) = run(&format!("{PLAIN}script: [{{at: 1s, isolate: w1}}, {{at: 3s, heal: all}}]\n"));
     assert_eq!(world.tally().completed, 20);
     let down = trace.iter().find(|event| matches!(event.kind, EventKind::NodeDown { .. })).unwrap();
@@ -156,7 +156,7 @@ fn an_isolated_worker_is_given_up_and_comes_back() {
 }
 
 #[test]
-fn a_run_ends_though_a_way_stays_cut() {
+fn run_ends_even_if_a_link_stays_cut() {
     for cut in ["isolate: w1", "impair: {from: w1, to: control, loss: 1}", "cut: {from: control, to: w1}"] {
         for detect in [", detect: {heartbeat: 100ms, timeout: 450ms}", ""] {
             let text = PLAIN.replace(", detect: {heartbeat: 100ms, timeout: 450ms}", detect);
@@ -166,30 +166,30 @@ fn a_run_ends_though_a_way_stays_cut() {
     }
 }
 
-/// On a connection what is lost is sent again, and what is behind a held message passes it.
+/// A connection retransmits lost messages, and later messages overtake a held one.
 #[test]
 fn messages_of_every_kind_are_held_dropped_and_delivered() {
     let text = format!("{PLAIN}network: {{latency: {{fixed: 20ms}}}}\n");
     let mut session = Session::new(scenario(&text)).unwrap();
     session.seek(Time(210_000));
-    let on_its_way = |session: &Session, what: MessageKind| {
-        session.view().messages.into_iter().find(|message| message.what == what).map(|message| message.id)
+    let find_in_flight = |session: &Session, kind: MessageKind| {
+        session.view().messages.into_iter().find(|message| message.what == kind).map(|message| message.id)
     };
-    let submit = on_its_way(&session, MessageKind::Submit).unwrap();
+    let submit = find_in_flight(&session, MessageKind::Submit).unwrap();
     session.act(Input::Drop(submit.0)).unwrap();
     session.seek(Time(230_000));
-    let order = on_its_way(&session, MessageKind::Order);
+    let order = find_in_flight(&session, MessageKind::Order);
     assert_eq!(order, None, "the second task's submission was lost");
     session.seek(Time(425_000));
-    let again = on_its_way(&session, MessageKind::Submit).unwrap();
-    assert!(again > submit);
+    let retransmission = find_in_flight(&session, MessageKind::Submit).unwrap();
+    assert!(retransmission > submit);
     assert!(session.act(Input::Drop(submit.0)).is_err(), "that try is over");
-    session.act(Input::Hold(again.0)).unwrap();
+    session.act(Input::Hold(retransmission.0)).unwrap();
     session.seek(Time(2_050_000));
-    let held = session.view().messages.into_iter().find(|message| message.id == again).unwrap();
+    let held = session.view().messages.into_iter().find(|message| message.id == retransmission).unwrap();
     assert_eq!(held.due, Time::NEVER);
     assert_eq!(session.view().tally.submitting, 1);
-    session.act(Input::Deliver(again.0)).unwrap();
+    session.act(Input::Deliver(retransmission.0)).unwrap();
     session.seek(Time(2_050_001));
     assert_eq!(session.view().tally.submitting, 0);
     session.seek(Time(20_000_000));
@@ -197,8 +197,8 @@ fn messages_of_every_kind_are_held_dropped_and_delivered() {
 }
 
 #[test]
-fn impaired_ways_lose_double_and_delay_and_every_task_is_done_once() {
-    let plane = "
+fn every_task_completes_once_despite_loss_duplication_and_delay() {
+    let text = "
 version: 1
 control: {raft: {nodes: 3}}
 nodes: [{count: 3}]
@@ -211,15 +211,15 @@ script:
   - {at: 1s, impair: {from: leader, to: w1, loss: 0.3, duplicate: 0.5, delay: 100ms}}
   - {at: 1s, impair: {from: w1, to: leader, loss: 0.3, duplicate: 0.5, delay: 100ms}}
 ";
-    let (world, trace) = run(plane);
+    let (world, trace) = run(text);
     assert_eq!(world.tally().completed, 40);
     assert_eq!(world.broken(), None);
-    let twice = dropped(&trace, DropReason::Duplicate);
-    assert!(twice.len() > 10, "{}", twice.len());
+    let duplicates = dropped(&trace, DropReason::Duplicate);
+    assert!(duplicates.len() > 10, "{}", duplicates.len());
     for site in [Site::Gateway, Site::Worker(switchyard_base::ids::NodeId(0))] {
         assert!(dropped(&trace, DropReason::Lost).iter().any(|event| event.site == site), "nothing lost at {site:?}");
     }
-    // In order on every connection: submissions reach the gateway as they were sent.
+    // Connections preserve order, so submissions reach the gateway in the order in which they were sent.
     let mut last = None;
     for event in trace.iter().filter(|event| event.site == Site::Gateway) {
         let EventKind::MessageDelivered { message, what: MessageKind::Submit } = event.kind else { continue };
@@ -231,7 +231,7 @@ script:
 }
 
 #[test]
-fn sites_that_are_not_there_are_named() {
+fn errors_name_unknown_sites() {
     let mut world = World::new(&scenario(PLAIN)).unwrap();
     world.run(Time(1), &mut ());
     let impair = |from: &str| Input::Impair(Impair { from: from.to_owned(), to: "w1".to_owned(), ..Impair::default() });
@@ -244,11 +244,11 @@ fn sites_that_are_not_there_are_named() {
     for name in ["n1", "client/other", "w3"] {
         assert!(world.allows(&impair(name)).unwrap_err().contains(name), "{name}");
     }
-    for (slow, wanted) in [
+    for (slow, expected) in [
         (Slow { node: "w1".into(), factor: None, delay: Some(Duration::SECOND) }, "worker"),
         (Slow { node: "n1".into(), factor: None, delay: Some(Duration::SECOND) }, "no node"),
     ] {
-        assert!(world.allows(&Input::Slow(slow)).unwrap_err().contains(wanted));
+        assert!(world.allows(&Input::Slow(slow)).unwrap_err().contains(expected));
     }
     for (step, path) in [
         ("slow: {node: w1}", "script.0.slow.factor"),

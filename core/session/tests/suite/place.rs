@@ -1,4 +1,4 @@
-//! Tests of placement: no node is ever overfull, every task is placed in the end, and rules differ as they should.
+//! Tests of placement policies: no node is ever overcommitted, every task is eventually placed, and the policies differ as expected.
 
 use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
@@ -20,8 +20,8 @@ fn run(text: &str) -> (View, Trace) {
     (world.view(), trace)
 }
 
-/// Tasks of three sizes on nodes that come and go, with a control plane that loses its leader.
-fn busy(place: &str, seed: u64) -> String {
+/// Returns a scenario with tasks of three sizes, nodes that crash and restart, and a control plane that loses its leader.
+/*>>busy_scenario*/ fn busy(policy: &str, seed: u64) -> String {
     format!(
         "
 version: 1
@@ -31,7 +31,7 @@ control: {{raft: {{nodes: 3}}}}
 nodes:
   - {{name: big, cpu: 8, memory: 16}}
   - {{name: small, count: 3, cpu: 2, memory: 4, speed: 1.5}}
-policies: {{binding: late, place: {place}, detect: {{heartbeat: 200ms, timeout: 700ms}}}}
+policies: {{binding: late, place: {policy}, detect: {{heartbeat: 200ms, timeout: 700ms}}}}
 workload:
   - {{class: web, cpu: 0.5, memory: 1, arrivals: {{poisson: {{rate: 4}}}}, service: {{exponential: {{mean: 500ms}}}}, end: 40s}}
   - {{class: batch, cpu: 2, memory: 1, arrivals: {{poisson: {{rate: 1}}}}, service: {{exponential: {{mean: 2s}}}}, end: 40s}}
@@ -43,33 +43,33 @@ faults: {{random: {{crash: 0.2}}, until: 30s, length: 3s}}
 
 #[test]
 fn every_task_is_done_and_no_node_overfull_under_every_rule() {
-    for place in keys() {
+    for policy in keys() {
         for seed in 0..4 {
-            let scenario = Scenario::parse(&busy(place, seed)).unwrap();
+            let scenario = Scenario::parse(&busy(policy, seed)).unwrap();
             let mut world = World::new(&scenario).unwrap();
             while world.next_time().is_some_and(|at| at < Time(90_000_000)) {
                 let to = world.now() + switchyard_base::clock::Duration::from_millis(700);
                 world.run(to, &mut ());
                 for worker in world.view().workers {
-                    let full = worker.used.iter().zip(worker.capacity).any(|(used, whole)| *used > whole + 1e-9);
-                    assert!(!full, "{place} {seed}: {} holds {:?}", worker.name, worker.used);
+                    let is_overcommitted = worker.used.iter().zip(worker.capacity).any(|(used, capacity)| *used > capacity + 1e-9);
+                    assert!(!is_overcommitted, "{policy} {seed}: {} holds {:?}", worker.name, worker.used);
                 }
             }
             let tally = world.tally();
-            assert_eq!(tally.completed, tally.arrived, "{place}, seed {seed}: {tally:?}");
-            assert_eq!(world.broken(), None, "{place}, seed {seed}: {tally:?}");
+            assert_eq!(tally.completed, tally.arrived, "{policy}, seed {seed}: {tally:?}");
+            assert_eq!(world.broken(), None, "{policy}, seed {seed}: {tally:?}");
         }
     }
 }
 
 #[test]
-fn a_decision_says_which_nodes_had_room_and_what_was_compared() {
+fn decision_records_feasible_nodes_and_their_scores() {
     let (_, trace) = run(&busy("best_fit", 1));
     let mut ruled_out = 0;
     let mut seen = 0;
     for event in trace.iter() {
-        let EventKind::TaskAssigned { node, why, .. } = event.kind else { continue };
-        let Rule::Place(_) = why.rule else { continue };
+        let EventKind::TaskAssigned { node, why: reason, .. } = event.kind else { continue };
+        let Rule::Place(_) = reason.rule else { continue };
         seen += 1;
         let candidates: Vec<_> = trace.candidates(event.seq).collect();
         assert_eq!(candidates[0].who, CandidateId::Node(node));
@@ -85,10 +85,10 @@ fn a_decision_says_which_nodes_had_room_and_what_was_compared() {
     assert!(ruled_out > 10, "{seen} decisions, {ruled_out} nodes ruled out");
 }
 
-/// Of one run: how many decisions told of a bound, how many of them that their plan is proved best.
-fn bounds(place: &str) -> (u32, u32) {
+/// Runs `policy` and returns how many decisions reported a bound, and how many of those were proved optimal.
+fn bounds(policy: &str) -> (u32, u32) {
     let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
-    let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", place);
+    let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", policy);
     let (_, trace) = run(&text);
     let mut seen = 0;
     let mut proved = 0;
@@ -99,13 +99,13 @@ fn bounds(place: &str) -> (u32, u32) {
         let candidates: Vec<_> = trace.candidates(event.seq).collect();
         let chosen = candidates[0];
         let bound = candidates[1];
-        assert_eq!(chosen.who, CandidateId::Node(node), "{place}");
-        assert_eq!(chosen.verdict, Verdict::Chosen, "{place}");
-        assert_eq!(bound.who, CandidateId::Bound, "{place}");
+        assert_eq!(chosen.who, CandidateId::Node(node), "{policy}");
+        assert_eq!(chosen.verdict, Verdict::Chosen, "{policy}");
+        assert_eq!(bound.who, CandidateId::Bound, "{policy}");
         let reached = chosen.score == bound.score;
-        assert_eq!(bound.verdict, if reached { Verdict::Proved } else { Verdict::Unproved }, "{place}");
-        let within = if place == "knapsack" { chosen.score <= bound.score } else { chosen.score >= bound.score };
-        assert!(within, "{place}: {} and {}", chosen.score, bound.score);
+        assert_eq!(bound.verdict, if reached { Verdict::Proved } else { Verdict::Unproved }, "{policy}");
+        let within = if policy == "knapsack" { chosen.score <= bound.score } else { chosen.score >= bound.score };
+        assert!(within, "{policy}: {} and {}", chosen.score, bound.score);
         seen += 1;
         proved += u32::from(reached);
     }
@@ -113,24 +113,24 @@ fn bounds(place: &str) -> (u32, u32) {
 }
 
 #[test]
-fn rules_that_search_tell_whether_their_plan_is_proved_and_how_far_off_it_may_be() {
-    for place in ["knapsack", "vector_packing", "generalized_assignment", "min_cost"] {
-        let (seen, proved) = bounds(place);
-        assert!(seen > 100, "{place}: {proved} of {seen} proved");
-        assert!(proved == seen, "{place}: {proved} of {seen} proved");
+fn optimising_policies_report_a_bound_and_whether_it_is_reached() {
+    for policy in ["knapsack", "vector_packing", "generalized_assignment", "min_cost"] {
+        let (seen, proved) = bounds(policy);
+        assert!(seen > 100, "{policy}: {proved} of {seen} proved");
+        assert!(proved == seen, "{policy}: {proved} of {seen} proved");
     }
     let (seen, proved) = bounds("linear_relaxation");
     assert!(proved > 10, "linear_relaxation: {proved} of {seen} proved");
     assert!(proved < seen, "linear_relaxation: {proved} of {seen} proved");
 }
 
-/// Memory for four small tasks, or one large one, on each of two nodes.
-fn gaps(place: &str) -> View {
+/// Runs two small tasks and then a large one on two nodes. Each node has memory for two small tasks or one large one.
+/*>>run_fragmentation*/ fn gaps(policy: &str) -> View {
     run(&format!(
         "
 version: 1
 nodes: [{{count: 2, cpu: 8, memory: 8}}]
-policies: {{binding: late, place: {place}}}
+policies: {{binding: late, place: {policy}}}
 workload:
   - class: small
     tasks:
@@ -144,24 +144,24 @@ workload:
 }
 
 #[test]
-fn what_packs_leaves_room_for_the_large_and_what_spreads_does_not() {
-    let wait = |place| {
-        let view = gaps(place);
+fn packing_leaves_capacity_for_a_large_task_but_spreading_does_not() {
+    let wait = |policy| {
+        let view = gaps(policy);
         view.classes.iter().find(|class| class.name == "large").unwrap().metrics.wait.max
     };
-    for (place, expected) in [("first_fit", 0.0), ("best_fit", 0.0), ("next_fit", 0.0), ("worst_fit", 8.0)] {
-        assert_eq!(wait(place), expected, "{place}");
+    for (policy, expected) in [("first_fit", 0.0), ("best_fit", 0.0), ("next_fit", 0.0), ("worst_fit", 8.0)] {
+        assert_eq!(wait(policy), expected, "{policy}");
     }
 }
 
-/// The ten tasks of Topcuoglu's figure in shape, on a slow, a plain and a fast node, with data on the way.
-fn graph(place: &str) -> f64 {
+/// Returns the makespan of a ten-task graph shaped like the one in Topcuoglu's figure, on a slow, a normal and a fast node, with data transfers.
+/*>>graph_makespan*/ fn graph(policy: &str) -> f64 {
     let view = run(&format!(
         "
 version: 1
 nodes: [{{speed: 0.5}}, {{}}, {{speed: 2}}]
 network: {{bandwidth: 1}}
-policies: {{binding: late, place: {place}}}
+policies: {{binding: late, place: {policy}}}
 workload:
   - class: jobs
     tasks:
@@ -178,20 +178,20 @@ workload:
 "
     ))
     .0;
-    assert_eq!(view.tally.completed, 10, "{place}");
+    assert_eq!(view.tally.completed, 10, "{policy}");
     view.metrics.makespan
 }
 
 #[test]
 fn a_plan_of_the_whole_graph_beats_the_next_free_node() {
-    let free = graph("first_fit");
-    for place in ["heft", "cpop"] {
-        assert!(graph(place) < 0.9 * free, "{place}: {} against {free}", graph(place));
+    let first_fit = graph("first_fit");
+    for policy in ["heft", "cpop"] {
+        assert!(graph(policy) < 0.9 * first_fit, "{policy}: {} against {first_fit}", graph(policy));
     }
 }
 
 #[test]
-fn placement_with_early_binding_is_an_error_that_says_what_to_do() {
+fn placement_with_early_binding_is_an_error_that_suggests_late_binding() {
     let error = Scenario::parse("version: 1\nnodes: [{}]\npolicies: {place: best_fit}\nworkload: []").unwrap_err();
     assert!(error.to_string().contains("best_fit chooses among nodes with room"), "{error}");
     assert!(error.to_string().contains("binding: late"), "{error}");

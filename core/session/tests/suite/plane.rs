@@ -25,7 +25,7 @@ fn load(nodes: u8, script: &str) -> String {
     format!("{}{script}", LOAD.replace("NODES", &nodes.to_string()))
 }
 
-/// Every task is recorded as done once, and how many that are.
+/// Asserts that no task was completed twice, and returns the number of completed tasks.
 fn done_once(trace: &Trace) -> usize {
     let mut done: BTreeMap<TaskId, u32> = BTreeMap::new();
     for event in trace.iter() {
@@ -59,15 +59,15 @@ fn a_leader_that_crashes_under_load_costs_nothing_but_time() {
 #[test]
 fn recording_changes_nothing() {
     let scenario = scenario(&load(3, "script: [{at: 2s, crash: n1}, {at: 4s, restart: n1}, {at: 5s, crash: n2}]\n"));
-    let mut quiet = World::new(&scenario).unwrap();
-    quiet.run(Time::NEVER, &mut ());
+    let mut untraced = World::new(&scenario).unwrap();
+    untraced.run(Time::NEVER, &mut ());
     let mut traced = World::new(&scenario).unwrap();
     traced.run(Time::NEVER, &mut Fingerprint::default());
-    assert_eq!(quiet.metrics(), traced.metrics());
-    assert_eq!(quiet.steps(), traced.steps());
+    assert_eq!(untraced.metrics(), traced.metrics());
+    assert_eq!(untraced.steps(), traced.steps());
 }
 
-/// Faults of every kind for ten seconds, then none, and everything that was broken mended.
+/// Returns a script that injects faults of every kind for ten seconds and then repairs them all.
 fn faults(seed: u64, nodes: u8) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "faults");
     let control = |rng: &mut Rng| format!("n{}", rng.below(nodes.into()) + 1);
@@ -88,8 +88,8 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
             13 => Input::Resume(worker(&mut rng)),
             14 => {
                 let mut groups = vec![Vec::new(), Vec::new()];
-                let workers = (1..=4).map(|place| format!("w{place}"));
-                for name in (1..=nodes).map(|place| format!("n{place}")).chain(workers) {
+                let workers = (1..=4).map(|number| format!("w{number}"));
+                for name in (1..=nodes).map(|number| format!("n{number}")).chain(workers) {
                     groups[rng.below(2) as usize].push(name);
                 }
                 Input::Partition(groups)
@@ -111,45 +111,45 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
             25 => Input::SplitVote(All::All),
             26 => Input::SetReplicas { voters: vec!["n1".into(), "n2".into(), "n4".into()], way: ChangeWay::Single },
             _ => {
-                let voters = (1..=1 + rng.below(5)).map(|place| format!("n{place}")).collect();
+                let voters = (1..=1 + rng.below(5)).map(|number| format!("n{number}")).collect();
                 Input::SetReplicas { voters, way: ChangeWay::Joint }
             }
         };
         steps.push(Step { at, input });
     }
-    let mended = Time(10_000_000);
-    let five = (1..=5).map(|place| format!("n{place}"));
-    steps.push(Step { at: mended, input: Input::SetReplicas { voters: five.collect(), way: ChangeWay::Joint } });
-    steps.push(Step { at: mended, input: Input::Heal(All::All) });
-    let controls = (1..=5).map(|place| format!("n{place}"));
+    let repair_time = Time(10_000_000);
+    let all_voters = (1..=5).map(|number| format!("n{number}"));
+    steps.push(Step { at: repair_time, input: Input::SetReplicas { voters: all_voters.collect(), way: ChangeWay::Joint } });
+    steps.push(Step { at: repair_time, input: Input::Heal(All::All) });
+    let controls = (1..=5).map(|number| format!("n{number}"));
     for name in controls.clone() {
-        steps.push(Step { at: mended, input: Input::Drift { node: name.clone(), rate: 1.0 } });
-        steps.push(Step { at: mended, input: Input::SlowDisk { node: name.clone(), sync: Duration::ZERO } });
-        steps.push(Step { at: mended, input: Input::FreeDisk(name) });
+        steps.push(Step { at: repair_time, input: Input::Drift { node: name.clone(), rate: 1.0 } });
+        steps.push(Step { at: repair_time, input: Input::SlowDisk { node: name.clone(), sync: Duration::ZERO } });
+        steps.push(Step { at: repair_time, input: Input::FreeDisk(name) });
     }
-    for name in controls.chain((1..=4).map(|place| format!("w{place}"))) {
-        steps.push(Step { at: mended, input: Input::Resume(name.clone()) });
-        steps.push(Step { at: mended, input: Input::Restart(name) });
+    for name in controls.chain((1..=4).map(|number| format!("w{number}"))) {
+        steps.push(Step { at: repair_time, input: Input::Resume(name.clone()) });
+        steps.push(Step { at: repair_time, input: Input::Restart(name) });
     }
     steps
 }
 
-/// `tasks` is what the tasks carry besides.
-fn survive(seed: u64, binding: &str, tasks: &str) -> BTreeMap<&'static str, u64> {
+/// Runs the workload under random faults, asserts that every task completes once, and returns counts of notable events. `extra_task_keys` is YAML that is added to the task source.
+/*>>run_with_faults*/ fn survive(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<&'static str, u64> {
     let nodes = if seed.is_multiple_of(2) { 3 } else { 5 };
     let text = load(nodes, "").replace("balance: round_robin", &format!("balance: round_robin, binding: {binding}"));
-    let text = text.replace("limit: 50", &format!("limit: 50{tasks}"));
+    let text = text.replace("limit: 50", &format!("limit: 50{extra_task_keys}"));
     let mut scenario = scenario(&text);
     scenario.seed = seed;
     scenario.script = faults(seed, nodes);
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
-    let paste = || format!("seed {seed}, to see it paste:\n{}", scenario.to_yaml());
-    assert_eq!(done_once(&trace), 50, "{} {:?}", paste(), world.tally());
+    let reproduction = || format!("seed {seed}, to see it paste:\n{}", scenario.to_yaml());
+    assert_eq!(done_once(&trace), 50, "{} {:?}", reproduction(), world.tally());
     let mut seen = BTreeMap::new();
     for event in trace.iter() {
-        let what = match &event.kind {
+        let label = match &event.kind {
             EventKind::Fenced { .. } => "fenced reports",
             EventKind::OrderRefused { .. } => "refused orders",
             EventKind::TookOffice { .. } => "offices",
@@ -164,7 +164,7 @@ fn survive(seed: u64, binding: &str, tasks: &str) -> BTreeMap<&'static str, u64>
             EventKind::ReplicaCrashed { lost: 1.. } => "lost writes",
             _ => continue,
         };
-        *seen.entry(what).or_default() += 1;
+        *seen.entry(label).or_default() += 1;
     }
     seen
 }
@@ -174,12 +174,12 @@ fn no_task_is_lost_and_none_is_done_twice_whatever_fails() {
     let mut seen: BTreeMap<_, u64> = BTreeMap::new();
     for seed in 0..40 {
         for binding in ["early", "late", "late, queue: srtf", "late, queue: {round_robin: {quantum: 100ms}}"] {
-            for (what, count) in survive(seed, binding, "") {
-                *seen.entry(what).or_default() += count;
+            for (label, count) in survive(seed, binding, "") {
+                *seen.entry(label).or_default() += count;
             }
         }
     }
-    for what in [
+    for label in [
         "fenced reports",
         "refused orders",
         "offices",
@@ -189,12 +189,12 @@ fn no_task_is_lost_and_none_is_done_twice_whatever_fails() {
         "memberships",
         "lost writes",
     ] {
-        assert!(seen.contains_key(what), "the faults were too mild: no {what} in {seen:?}");
+        assert!(seen.contains_key(label), "the faults were too mild: no {label} in {seen:?}");
     }
 }
 
 #[test]
-fn tasks_that_block_boost_and_share_are_not_lost_either() {
+fn tasks_with_io_are_not_lost_under_time_sharing_policies() {
     for seed in 100..115 {
         for binding in [
             "early, queue: {mlfq: {quantum: 40ms, boost: 500ms}}",
@@ -209,7 +209,7 @@ fn tasks_that_block_boost_and_share_are_not_lost_either() {
     }
 }
 
-/// The page's way through a run: the leader is crashed by hand, time goes back, and all of it reads from its scenario.
+/// Uses a session as the web page does: crashes the leader by user input, rewinds, and replays the run from the exported scenario.
 #[test]
 fn a_session_goes_back_over_an_election() {
     let mut session = Session::new(scenario(&load(3, ""))).unwrap();
@@ -224,12 +224,12 @@ fn a_session_goes_back_over_an_election() {
     assert_eq!(session.view(), before);
     session.seek(Time(4_000_000));
     assert_eq!(session.view(), after);
-    let mut again = Session::new(session.to_scenario()).unwrap();
-    again.seek(Time(4_000_000));
-    assert_eq!(again.fingerprint(), session.fingerprint());
+    let mut replay = Session::new(session.to_scenario()).unwrap();
+    replay.seek(Time(4_000_000));
+    assert_eq!(replay.fingerprint(), session.fingerprint());
 }
 
-/// A held message neither arrives nor is forgotten; a dropped one is told with its reason.
+/// A held message stays in flight without arriving. A dropped message is traced with its reason.
 #[test]
 fn messages_are_held_dropped_and_delivered_by_the_event_that_sent_them() {
     let text = "version: 1\ncontrol: {raft: {nodes: 3}}\nnodes: []\nnetwork: {latency: {fixed: 20ms}}\nuntil: 2s\n";
@@ -251,14 +251,14 @@ fn messages_are_held_dropped_and_delivered_by_the_event_that_sent_them() {
     assert!(session.act(Input::Deliver(held.0)).is_err(), "it is gone");
 }
 
-/// Events are made by the million: they stay small, whatever a protocol has to say.
+/// Runs create millions of events, so `Event` must stay small whatever details a protocol attaches.
 #[test]
 fn events_stay_small() {
     assert!(size_of::<Event>() <= 96, "{}", size_of::<Event>());
 }
 
-/// Three control nodes, led by the first, of which one follower crashes at 4 s; 50 tasks a second.
-fn without(down: &str, seed: u64, latency: [u64; 2], until: u64) -> String {
+/// Returns a scenario with 50 tasks per second and three control nodes, led by `n1`. The follower `down` crashes at 4 s.
+/*>>with_crashed_follower*/ fn without(down: &str, seed: u64, latency: [u64; 2], until: u64) -> String {
     let [low, high] = latency;
     format!(
         "
@@ -275,9 +275,9 @@ script: [{{at: 10ms, timeout: n1}}, {{at: 4s, crash: {down}}}]
     )
 }
 
-/// A worker that always has something to report stays with a leader that answers.
+/// A worker that always has reports pending keeps sending them to a leader that responds.
 #[test]
-fn it_does_not_matter_which_follower_is_down() {
+fn mean_wait_is_independent_of_which_follower_is_down() {
     let wait = |down| {
         let text = without(down, 0, [5, 15], 20).replace(", election_timeout_min: 500ms, election_timeout_max: 1s", "");
         run(&text).0.metrics().all.wait.mean
@@ -286,7 +286,7 @@ fn it_does_not_matter_which_follower_is_down() {
     assert!((waits[0] / waits[1] - 1.0).abs() < 0.1, "{waits:?}");
 }
 
-/// A report waits for its answer for 500 ms, is said again, perhaps to a node that says who leads, and is recorded.
+/// At worst, a worker's report times out after 500 ms, is resent to a node that redirects it to the leader, and is then recorded.
 #[test]
 fn while_a_majority_is_up_no_report_is_recorded_late() {
     for seed in 0..4 {
@@ -299,9 +299,9 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
                     match event.kind {
                         EventKind::TaskFinished { task, attempt, .. } => drop(done.insert((task, attempt), event.at)),
                         EventKind::TaskCompleted { task, attempt, .. } => {
-                            let late = event.at.since(done[&(task, attempt)]);
-                            let most = Duration::from_millis(500 + 3 * 2 * latency[1]);
-                            assert!(late <= most, "seed {seed}, {latency:?}, {down} down: {task} is {late} late");
+                            let delay = event.at.since(done[&(task, attempt)]);
+                            let max_delay = Duration::from_millis(500 + 3 * 2 * latency[1]);
+                            assert!(delay <= max_delay, "seed {seed}, {latency:?}, {down} down: {task} is {delay} late");
                             reports += 1;
                         }
                         _ => {}
@@ -313,8 +313,7 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
     }
 }
 
-/// Recording takes longer here than the gateway's patience, so it asks another node now and then. One that is down gets
-/// nothing of what comes next.
+/// Committing takes longer here than the gateway's timeout, so the gateway sometimes tries another node. It must not send later submissions to a node that is down.
 #[test]
 fn the_gateway_does_not_go_on_asking_a_node_that_is_down() {
     let mean = |down| {

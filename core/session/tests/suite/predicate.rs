@@ -1,4 +1,4 @@
-//! Tests of sentences on a run: what is read, what is refused and where, and that a run stops at exactly the event.
+//! Tests of predicates about a run: parsing, error positions, and stopping a run at exactly the right event.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
@@ -11,10 +11,10 @@ use switchyard_world::view::TaskStatus;
 use switchyard_world::world::World;
 
 fn parse(text: &str) -> Predicate {
-    Predicate::parse(text).unwrap_or_else(|mistake| panic!("{text}: {mistake}"))
+    Predicate::parse(text).unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
-/// The world of a built-in scenario at a time.
+/// Runs the built-in scenario `key` until `at` microseconds and returns its world.
 fn world(key: &str, at: u64) -> World {
     let mut world = World::new(&builtin::scenario(key).unwrap()).unwrap();
     world.run(Time(at), &mut Fingerprint::default());
@@ -22,7 +22,7 @@ fn world(key: &str, at: u64) -> World {
 }
 
 #[test]
-fn sentences_say_what_is_so() {
+fn predicates_evaluate_against_the_world() {
     let world = world("playground", 15_000_000);
     let view = world.view();
     let queue = view.workers[2].queue.length;
@@ -78,8 +78,8 @@ fn and_binds_more_tightly_than_or() {
 }
 
 #[test]
-fn mistakes_have_a_place() {
-    for (text, at, words) in [
+fn parse_errors_have_a_position() {
+    for (text, at, expected) in [
         ("", 1, "the text ends where a number or a metric was expected"),
         ("queue of w3", 12, "the text ends where a comparison such as > 10 was expected"),
         ("queue of", 9, "the name of a node"),
@@ -96,9 +96,9 @@ fn mistakes_have_a_place() {
         ("queue # 3", 7, "there is no meaning to '#' here"),
         ("领导者 > 1 ?", 9, "there is no meaning to '?' here"),
     ] {
-        let mistake = Predicate::parse(text).unwrap_err();
-        assert!(mistake.at == at, "{text}: {mistake}");
-        assert!(mistake.message.contains(words), "{text}: {mistake}");
+        let error = Predicate::parse(text).unwrap_err();
+        assert!(error.at == at, "{text}: {error}");
+        assert!(error.message.contains(expected), "{text}: {error}");
     }
     let deep = "(".repeat(100_000);
     assert!(Predicate::parse(&deep).unwrap_err().message.contains("at most 64 deep"));
@@ -111,7 +111,7 @@ fn names_are_those_of_the_scenario() {
     {
         assert_eq!(parse(good).check(&scenario.names()), Ok(()), "{good}");
     }
-    for (text, at, words) in [
+    for (text, at, expected) in [
         ("two leaders or queue of w9 > 1", 25, "there is no worker \"w9\": expected one of w1, w2"),
         ("queue of n1 > 1", 10, "there is no worker \"n1\""),
         ("term of w1 > 1", 9, "there is no control node \"w1\""),
@@ -119,13 +119,13 @@ fn names_are_those_of_the_scenario() {
         ("task seven finished", 6, "there is no task \"seven\""),
         ("tally.compleet > 1", 1, "did you mean \"tally.completed\""),
     ] {
-        let mistake = parse(text).check(&scenario.names()).unwrap_err();
-        assert!(mistake.at == at, "{text}: {mistake}");
-        assert!(mistake.message.contains(words), "{text}: {mistake}");
+        let error = parse(text).check(&scenario.names()).unwrap_err();
+        assert!(error.at == at, "{text}: {error}");
+        assert!(error.message.contains(expected), "{text}: {error}");
     }
 }
 
-/// Stops a run of a scenario; the event that stopped it.
+/// Runs `session` until the predicate `text` becomes true, and returns the hit.
 fn stop(session: &mut Session, text: &str) -> Option<Hit> {
     match session.advance_until(Time::NEVER, u64::MAX, &mut Watch::new([parse(text)])) {
         Advanced::Stopped(hit) => Some(hit),
@@ -145,7 +145,7 @@ fn a_run_stops_at_exactly_the_event() {
     assert_eq!(session.trace().iter().next_back().map(|event| event.seq.0 + 1), Some(end.0), "nothing was seen beyond");
     session.step_back();
     assert_ne!(session.task(switchyard_base::ids::TaskId(6)).unwrap().status, TaskStatus::Completed);
-    // It stays true, so it stops nothing again.
+    // The predicate stays true, so it does not trigger again.
     session.step();
     assert_eq!(session.view().next, end);
     assert_eq!(stop(&mut session, "task T7 finished"), None);
@@ -168,17 +168,17 @@ fn a_run_stops_at_exactly_the_event() {
 fn two_leaders_are_found_where_a_stale_one_goes_on() {
     let mut session = Session::new(builtin::scenario("stale-leader").unwrap()).unwrap();
     stop(&mut session, "two leaders").expect("the scenario is about that");
-    let leads = |session: &Session| {
+    let leader_count = |session: &Session| {
         let nodes = session.view().control;
         nodes.iter().filter(|node| node.replica.role == switchyard_consensus::Role::Leader).count()
     };
-    assert_eq!(leads(&session), 2);
+    assert_eq!(leader_count(&session), 2);
     session.step_back();
-    assert_eq!(leads(&session), 1);
+    assert_eq!(leader_count(&session), 1);
 }
 
 #[test]
-fn a_stop_in_the_known_past_is_the_same_stop() {
+fn breakpoint_hits_the_same_event_after_rewinding() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
     let first = stop(&mut session, "on crash").unwrap();
     let view = session.view();
@@ -216,7 +216,7 @@ fn the_events_before_and_after_are_found() {
 }
 
 #[test]
-fn expect_takes_sentences_numbers_and_truths() {
+fn expect_accepts_predicates_numbers_and_booleans() {
     let text = |expect: &str| {
         format!(
             "{}\nexpect: {expect}\n",
@@ -242,7 +242,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
     }
     assert!(!claims_of("{two leaders: true}")[0].is_met());
     assert!(!claims_of("{leaders: 2}")[0].is_met());
-    for (expect, words) in [
+    for (expect, expected) in [
         ("{queue of w3: 1}", "expect.queue of w3: character 10: there is no worker \"w3\""),
         ("{queue of w1 >: true}", "character 14: the text ends"),
         ("{makespam: 1}", "there is no metric \"makespam\""),
@@ -251,7 +251,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
         ("{makespan: {}}", "expected min, max or both"),
     ] {
         let error = read(expect).unwrap_err().to_string();
-        assert!(error.contains(words), "{expect}: {error}");
+        assert!(error.contains(expected), "{expect}: {error}");
         assert!(error.starts_with("line "), "{expect}: {error}");
     }
 }

@@ -1,4 +1,4 @@
-//! Every protocol in a world: what all have to do, what their mistakes break, and how they differ side by side.
+//! Tests of every consensus protocol in the simulator: their common guarantees, the invariants that injected mistakes violate, and their differences.
 
 use switchyard_base::clock::Time;
 use switchyard_base::policy::Family as _;
@@ -37,15 +37,15 @@ fn run(scenario: &Scenario) -> (View, Vec<EventKind>) {
     (world.view(), events.0)
 }
 
-fn probed(control: &str, script: &str) -> (View, Vec<EventKind>) {
+/*>>run_with_probe*/ fn probed(control: &str, script: &str) -> (View, Vec<EventKind>) {
     run(&Scenario::parse(&text(control, "compare: {}", script)).unwrap())
 }
 
-fn figures(control: &str, script: &str) -> ProbeFigures {
+/*>>probe_metrics*/ fn figures(control: &str, script: &str) -> ProbeFigures {
     probed(control, script).0.metrics.probe.unwrap()
 }
 
-fn ends_of_lanes(key: &str) -> Vec<View> {
+/*>>final_view_per_protocol*/ fn ends_of_lanes(key: &str) -> Vec<View> {
     let scenario = builtin::scenario(key).unwrap();
     lanes(&scenario, &of_protocols(&scenario)).unwrap().iter().map(|lane| run(&lane.scenario).0).collect()
 }
@@ -57,28 +57,28 @@ fn meets_its_claims(scenario: &Scenario) -> bool {
 }
 
 #[test]
-fn the_example_of_each_mistake_breaks_a_promise_and_none_without_it() {
+fn each_mistake_example_fails_only_with_its_mistake() {
     for key in keys() {
         for rule in profile(key).unwrap().mistakes {
             let scenario = Scenario::parse(rule.example).unwrap();
             let view = run(&scenario).0;
-            assert_eq!(view.protocol.map(|it| (it.key, it.mistake)), Some((key, Some(rule.key))));
-            let sound = scenario.with(&[(&format!("control.{key}.mistake"), "none")]).unwrap();
+            assert_eq!(view.protocol.map(|protocol| (protocol.key, protocol.mistake)), Some((key, Some(rule.key))));
+            let corrected = scenario.with(&[(&format!("control.{key}.mistake"), "none")]).unwrap();
             match view.broken {
-                Some(broken) => assert!(rule.breaks.contains(&broken.invariant), "{}: {broken:?}", rule.key),
-                None => assert!(meets_its_claims(&scenario) && !meets_its_claims(&sound), "{}", rule.key),
+                Some(violation) => assert!(rule.breaks.contains(&violation.invariant), "{}: {violation:?}", rule.key),
+                None => assert!(meets_its_claims(&scenario) && !meets_its_claims(&corrected), "{}", rule.key),
             }
-            assert_eq!(run(&sound).0.broken, None, "{}", rule.key);
+            assert_eq!(run(&corrected).0.broken, None, "{}", rule.key);
         }
     }
 }
 
 #[test]
 fn the_scheduler_finishes_every_task_once_under_each_protocol() {
-    let own = builtin::scenario("leader-crash").unwrap();
-    let own = own.with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")]).unwrap();
+    let scenario = builtin::scenario("leader-crash").unwrap();
+    let scenario = scenario.with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")]).unwrap();
     for key in keys() {
-        let view = run(&own.under(&[ControlPolicy::new(key).unwrap()])).0;
+        let view = run(&scenario.under(&[ControlPolicy::new(key).unwrap()])).0;
         assert_eq!(view.tally.arrived, 94, "{key}");
         assert_eq!(view.tally.completed, 94, "{key}");
         assert_eq!(view.broken, None, "{key}");
@@ -86,7 +86,7 @@ fn the_scheduler_finishes_every_task_once_under_each_protocol() {
 }
 
 #[test]
-fn a_command_costs_what_the_rosetta_table_says() {
+fn cost_per_command_matches_the_protocol_comparison_table() {
     // Messages, disk writes and round trips among five nodes, of which primary-backup uses two.
     let table = [
         ("raft", 8, 5, 1),
@@ -97,13 +97,13 @@ fn a_command_costs_what_the_rosetta_table_says() {
         ("primary_backup", 2, 2, 1),
     ];
     for (key, messages, writes, trips) in table {
-        let quiet = if key == "primary_backup" {
+        let long_timers = if key == "primary_backup" {
             "lease: 8s"
         } else {
             "heartbeat: 5s, election_timeout_min: 20s, election_timeout_max: 40s"
         };
         let text =
-            text(&format!("{{{key}: {{nodes: 5, snapshot_entries: 0, {quiet}}}}}"), "compare: {probe: 40ms}", "");
+            text(&format!("{{{key}: {{nodes: 5, snapshot_entries: 0, {long_timers}}}}}"), "compare: {probe: 40ms}", "");
         let found = run(&Scenario::parse(&text.replace("until: 3s", "until: 40s")).unwrap()).0.metrics.probe.unwrap();
         let costs = [found.messages, found.disk_writes, found.round_trips].map(|cost| cost.round() as i32);
         assert_eq!(costs, [messages, writes, trips], "{key}: {found:?}");
@@ -122,11 +122,11 @@ fn only_multi_paxos_commits_b_without_a() {
 
 #[test]
 fn lanes_notice_a_crash_together_and_zab_recovers_last() {
-    let all: Vec<_> = ends_of_lanes("protocols-crash").iter().map(|view| view.metrics.probe.unwrap()).collect();
-    let noticed = |lane: usize| all[lane].failover.unwrap().phases.into_iter().flatten().next().unwrap().0;
-    assert!(noticed(0).abs_diff(noticed(1)) < 10_000, "{all:?}");
-    assert!(noticed(0).abs_diff(noticed(2)) < 10_000, "{all:?}");
-    assert!(all[2].longest_outage > all[0].longest_outage.max(all[1].longest_outage) + 0.04, "{all:?}");
+    let probes: Vec<_> = ends_of_lanes("protocols-crash").iter().map(|view| view.metrics.probe.unwrap()).collect();
+    let noticed = |lane: usize| probes[lane].failover.unwrap().phases.into_iter().flatten().next().unwrap().0;
+    assert!(noticed(0).abs_diff(noticed(1)) < 10_000, "{probes:?}");
+    assert!(noticed(0).abs_diff(noticed(2)) < 10_000, "{probes:?}");
+    assert!(probes[2].longest_outage > probes[0].longest_outage.max(probes[1].longest_outage) + 0.04, "{probes:?}");
 }
 
 #[test]
@@ -145,8 +145,8 @@ fn only_the_lease_without_an_allowance_overlaps() {
     let lanes = ends_of_lanes("protocols-slow-clock");
     assert!(!lanes[0].metrics.probe.unwrap().broken);
     assert!(lanes[1].metrics.probe.unwrap().broken);
-    let broken: Vec<_> = lanes.iter().map(|it| Some(it.broken?.invariant)).collect();
-    assert_eq!(broken, [None, Some(Invariant::OneLease)]);
+    let violations: Vec<_> = lanes.iter().map(|view| Some(view.broken?.invariant)).collect();
+    assert_eq!(violations, [None, Some(Invariant::OneLease)]);
 }
 
 /// Liskov and Cowling, section 4.2: a view change without progress is followed by the next.
@@ -190,18 +190,18 @@ fn a_node_that_missed_a_compaction_catches_up() {
     for key in keys() {
         let view =
             probed(&format!("{{{key}: {{snapshot_entries: 10}}}}"), "{at: 1s, crash: n2}, {at: 2s, restart: n2}").0;
-        let [leader, late] = [0, 1].map(|node| &view.control[node].replica);
-        assert!(leader.first_index.0 > 200, "{key}: {late:?}");
-        assert!(late.commit_index.0 + 10 > leader.commit_index.0, "{key}: {late:?}");
+        let [leader, lagging] = [0, 1].map(|node| &view.control[node].replica);
+        assert!(leader.first_index.0 > 200, "{key}: {lagging:?}");
+        assert!(lagging.commit_index.0 + 10 > leader.commit_index.0, "{key}: {lagging:?}");
     }
 }
 
 #[test]
 fn a_leader_that_is_cut_off_answers_only_stale_reads() {
     for key in keys() {
-        let answers = |at: &str, way: &str| {
+        let answers = |at: &str, mode: &str| {
             let script =
-                format!("{{at: 1s, partition: [[n1], [others]]}}, {{at: {at}, read_as: {{node: n1, way: {way}}}}}");
+                format!("{{at: 1s, partition: [[n1], [others]]}}, {{at: {at}, read_as: {{node: n1, way: {mode}}}}}");
             let events = probed(key, &script).1.into_iter();
             let fresh = |event| {
                 if let EventKind::ReadAnswered { index, recorded } = event { Some(index >= recorded) } else { None }
@@ -218,11 +218,11 @@ fn a_leader_that_is_cut_off_answers_only_stale_reads() {
 fn writes_that_are_answered_before_they_are_replicated_count_as_lost() {
     let cut = "{at: 1s, partition: [[leader], [others]]}";
     assert_eq!(figures("primary_backup", cut).lost, 0);
-    // One for every 10 ms that is left of a lease of 136 ms, which is renewed every 37 ms.
+    // One write is lost for every 10 ms that remain of a 136 ms lease, which is renewed every 37 ms.
     assert!((9..=14).contains(&figures("{primary_backup: {mistake: answer_first}}", cut).lost));
 }
 
-/// A node that is its own majority decides before its disk is done. The decision has reached no other site by then.
+/// A node that is a majority by itself commits before its disk write finishes. No other site has seen the commit by then.
 #[test]
 fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {
     for control in [
@@ -238,7 +238,7 @@ fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {
 }
 
 #[test]
-fn what_a_lane_cannot_do_is_refused_with_its_place() {
+fn input_unsupported_by_a_compared_protocol_is_rejected_with_its_line() {
     for (control, rest, script, message) in [
         ("zab", "", "{at: 1s, transfer: n2}", "unsupported"),
         ("raft", "compare: {with: [vr]}", "{at: 1s, remove_member: n2}", "unsupported"),

@@ -1,4 +1,4 @@
-//! Races: the same tasks in every lane, each lane as if it ran alone, and what theory says of the order of lanes.
+//! Tests of races: every lane (compared setting) has the same tasks and behaves as if it ran alone, and lanes rank as theory predicts.
 //!
 //! A failure shows the scenario; paste it into a file and `switchyard race` it.
 
@@ -40,66 +40,66 @@ fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
     race.table()
 }
 
-/// A figure of a lane, over all seeds.
-fn figure(table: &Table, lane: usize, key: &str) -> f64 {
-    let place = FIGURES.iter().position(|figure| figure.key == key).unwrap();
-    table.lanes[lane].figures[place].unwrap().mean
+/// Returns the mean of a lane's metric `key` over all seeds.
+/*>>metric_mean*/ fn figure(table: &Table, lane: usize, key: &str) -> f64 {
+    let index = FIGURES.iter().position(|metric| metric.key == key).unwrap();
+    table.lanes[lane].figures[index].unwrap().mean
 }
 
-/// A lane run by itself.
-fn alone(scenario: &Scenario, setting: &Setting) -> (World, Fingerprint) {
-    let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+/// Runs one lane outside a race.
+/*>>run_alone*/ fn alone(scenario: &Scenario, setting: &Setting) -> (World, Fingerprint) {
+    let overrides: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
     let scenario = Scenario { expect: Default::default(), ..scenario.clone() };
-    let mut world = World::new(&scenario.with(&sets).unwrap()).unwrap();
+    let mut world = World::new(&scenario.with(&overrides).unwrap()).unwrap();
     let mut fingerprint = Fingerprint::default();
     world.run(Time::NEVER, &mut fingerprint);
     (world, fingerprint)
 }
 
-/// One lane for each policy of the tables, as many races as that takes.
+/// Returns a lane for each queue, balance and placement policy, split into as many races as needed.
 fn every_policy() -> Vec<Vec<Setting>> {
     let queues = Queue::TABLE.iter().map(|entry| format!("queue={}", entry.key));
     let balances = Balance::TABLE.iter().map(|entry| format!("balance={},binding=early", entry.key));
-    let places = Place::TABLE.iter().map(|entry| format!("place={},binding=late", entry.key));
-    let mut all: Vec<_> = queues.chain(balances).chain(places).map(|text| setting(&text).unwrap()).collect();
+    let placements = Place::TABLE.iter().map(|entry| format!("place={},binding=late", entry.key));
+    let mut all: Vec<_> = queues.chain(balances).chain(placements).map(|text| setting(&text).unwrap()).collect();
     if !all.len().is_multiple_of(2) {
         all.push(setting("as-is").unwrap());
     }
-    // Two by two, so that no race is too small.
+    // Split in pairs, so that no race has fewer than two lanes.
     all.chunks(2).collect::<Vec<_>>().chunks(LANES.end() / 2).map(<[_]>::concat).collect()
 }
 
-/// Lanes that end at different times and draw different chance.
-fn a_few() -> Vec<Vec<Setting>> {
+/// Returns one race whose lanes end at different times and make different random draws.
+/*>>sample_policies*/ fn a_few() -> Vec<Vec<Setting>> {
     let lanes = ["as-is", "queue=srtf", "queue=round_robin", "balance=random,binding=early", "binding=late"];
     vec![lanes.map(|text| setting(text).unwrap()).to_vec()]
 }
 
 #[test]
 fn every_lane_is_as_if_it_ran_alone() {
-    // Cut off by their end, over before it, and without one: then lanes end at different times.
-    let cut = |key: &str| Scenario { until: Some(Time(12_000_000)), ..builtin::scenario(key).unwrap() };
-    let few =
+    // These scenarios are cut off at their end time, finish before it, or have none, in which case lanes end at different times.
+    let truncated = |key: &str| Scenario { until: Some(Time(12_000_000)), ..builtin::scenario(key).unwrap() };
+    let with_few_tasks =
         |key: &str| builtin::scenario(key).unwrap().with(&[("workload.0.limit", "60"), ("expect", "{}")]).unwrap();
     for (key, scenario) in [
-        ("playground", cut("playground")),
-        ("crash-and-recovery", cut("crash-and-recovery")),
-        ("three-regions", cut("three-regions")),
+        ("playground", truncated("playground")),
+        ("crash-and-recovery", truncated("crash-and-recovery")),
+        ("three-regions", truncated("three-regions")),
         ("convoy-fcfs", builtin::scenario("convoy-fcfs").unwrap()),
-        ("fast-and-slow-greedy", few("fast-and-slow-greedy")),
-        ("sixteen-queues", few("sixteen-queues")),
+        ("fast-and-slow-greedy", with_few_tasks("fast-and-slow-greedy")),
+        ("sixteen-queues", with_few_tasks("sixteen-queues")),
     ] {
-        let all = key == "three-regions";
-        for settings in if all { every_policy() } else { a_few() } {
+        let use_every_policy = key == "three-regions";
+        for settings in if use_every_policy { every_policy() } else { a_few() } {
             let table = race(&scenario, &settings, 1);
             for (lane, setting) in table.lanes.iter().zip(&settings) {
                 let (world, fingerprint) = alone(&scenario, setting);
                 assert_eq!(lane.fingerprint, fingerprint.value(), "{key}: {}", setting.name);
                 let metrics = world.metrics();
                 let tally = world.tally();
-                for (known, estimate) in FIGURES.iter().zip(&lane.figures) {
-                    let figure = known.measure(&world, &metrics, &tally);
-                    assert_eq!(estimate.map(|it| it.mean), figure, "{key}: {} {}", setting.name, known.key);
+                for (metric, estimate) in FIGURES.iter().zip(&lane.figures) {
+                    let value = metric.measure(&world, &metrics, &tally);
+                    assert_eq!(estimate.map(|estimate| estimate.mean), value, "{key}: {} {}", setting.name, metric.key);
                 }
             }
         }
@@ -107,7 +107,7 @@ fn every_lane_is_as_if_it_ran_alone() {
 }
 
 #[test]
-fn equal_lanes_never_part_and_nobody_is_best() {
+fn identical_lanes_never_diverge_and_none_is_best() {
     let scenario = builtin::scenario("bursts").unwrap();
     let table = race(&scenario, &[setting("as-is").unwrap(), setting("as-is").unwrap()], 2);
     let [first, second] = &table.lanes[..] else { panic!("two lanes") };
@@ -124,7 +124,7 @@ fn equal_lanes_never_part_and_nobody_is_best() {
 }
 
 #[test]
-fn the_convoy_is_told_task_by_task() {
+fn paired_comparison_shows_the_convoy_effect() {
     let scenario = builtin::scenario("convoy-fcfs").unwrap();
     let table = race(&scenario, &settings(&["queue=fcfs,sjf"]), 1);
     assert_eq!([0, 1].map(|lane| figure(&table, lane, "turnaround_mean")), [27.0, 13.0]);
@@ -134,31 +134,31 @@ fn the_convoy_is_told_task_by_task() {
     assert_eq!(paired.faster, 2);
     assert_eq!(paired.alike, 0);
     assert_eq!(paired.slower, 1);
-    let parted = table.lanes[1].parted.clone().unwrap();
-    assert_eq!(parted.difference.at, Time::ZERO);
-    assert_eq!(parted.here.as_str(), "starts P2 on cpu");
-    assert_eq!(parted.first.as_str(), "starts P1 on cpu");
-    let best = |key: &str| FIGURES.iter().position(|figure| figure.key == key).map(|place| table.lanes[1].best[place]);
+    let divergence = table.lanes[1].parted.clone().unwrap();
+    assert_eq!(divergence.difference.at, Time::ZERO);
+    assert_eq!(divergence.here.as_str(), "starts P2 on cpu");
+    assert_eq!(divergence.first.as_str(), "starts P1 on cpu");
+    let best = |key: &str| FIGURES.iter().position(|metric| metric.key == key).map(|index| table.lanes[1].best[index]);
     assert_eq!(best("turnaround_mean"), Some(true));
     assert_eq!(best("completed"), Some(false));
     assert_eq!(best("utilisation"), Some(false));
 }
 
-/// An input that replaces a policy is replayed in every lane, but not over the policy that the lane is about.
+/// An input that replaces a policy is replayed in every lane, unless that policy is the one under comparison.
 #[test]
-fn a_policy_that_was_changed_by_hand_is_not_raced_in_every_lane() {
-    let known = builtin::scenario("shortest-remaining-time").unwrap();
-    let by_hand = known.with(&[("script", "[{at: 0.000001s, set_queue: fcfs}]"), ("expect", "{}")]).unwrap();
-    let policies = ["fcfs", "sjf", "srtf"].map(|key| Policies { queue: queue(key), ..known.policies.clone() });
+fn policy_change_input_does_not_override_the_raced_policy() {
+    let base = builtin::scenario("shortest-remaining-time").unwrap();
+    let with_input = base.with(&[("script", "[{at: 0.000001s, set_queue: fcfs}]"), ("expect", "{}")]).unwrap();
+    let policies = ["fcfs", "sjf", "srtf"].map(|key| Policies { queue: queue(key), ..base.policies.clone() });
     for lanes in [of_policies(&policies), settings(&["queue=fcfs,sjf,srtf"])] {
-        let table = race(&by_hand, &lanes, 1);
+        let table = race(&with_input, &lanes, 1);
         let means = [0, 1, 2].map(|lane| (figure(&table, lane, "turnaround_mean") * 10.0).round() / 10.0);
         assert_eq!(means, [15.3, 14.3, 13.0]);
     }
 }
 
 #[test]
-fn seeds_make_intervals_and_pairs_make_them_narrow() {
+fn pairing_narrows_the_confidence_interval() {
     let scenario = Scenario::parse(
         "version: 1\nnodes: [{}]\nworkload: [{arrivals: {poisson: {rate: 0.7}}, service: {exponential: {mean: 1s}}, limit: 400}]",
     )
@@ -184,9 +184,9 @@ fn lanes_with_other_tasks_are_refused() {
     };
     for path in ["workload.0.limit=5", "seed=7", "until=5s"] {
         let top = path.split(['.', '=']).next().unwrap();
-        let said = refused(path);
-        assert!(said.starts_with("lane "), "{said}");
-        assert!(said.contains(&format!("{top}: the lanes of a race have the same tasks")), "{said}");
+        let message = refused(path);
+        assert!(message.starts_with("lane "), "{message}");
+        assert!(message.contains(&format!("{top}: the lanes of a race have the same tasks")), "{message}");
     }
     assert_eq!(
         refused("queue=sjff").split(": expected").next(),
@@ -194,8 +194,8 @@ fn lanes_with_other_tasks_are_refused() {
     );
     let many = vec![setting("as-is").unwrap(); 7];
     for settings in [&many[..1], &many[..]] {
-        let said = Race::new(&scenario, settings, 1).err().unwrap().to_string();
-        assert_eq!(said, format!("a race has 2 to 6 lanes, not {}", settings.len()));
+        let message = Race::new(&scenario, settings, 1).err().unwrap().to_string();
+        assert_eq!(message, format!("a race has 2 to 6 lanes, not {}", settings.len()));
     }
     assert_eq!(Race::new(&scenario, &many[..2], 0).err().unwrap().to_string(), "a race has 1 to 1000 seeds, not 0");
 }
@@ -256,7 +256,7 @@ fn a_sweep_needs_a_load_to_change() {
     assert_eq!(refused("first-election"), "workload: there are no tasks, so there is no load to change");
 }
 
-/// Tasks of one worker, and how the worker is.
+/// Generates a scenario with one worker and a random list of tasks.
 fn one_worker() -> impl Strategy<Value = String> {
     let task = (0..30_000_u32, 0..9_000_u32);
     proptest::collection::vec(task, 1..25).prop_map(|tasks| {
@@ -268,8 +268,7 @@ fn one_worker() -> impl Strategy<Value = String> {
     })
 }
 
-/// Any small system: drawn and written tasks, deadlines, tenants, latency, loss, faults at random, or a replicated control
-/// plane.
+/// Generates a small scenario with random and listed tasks, deadlines, tenants, latency and loss, and optionally random faults and a replicated control plane.
 fn any_system() -> impl Strategy<Value = String> {
     let control = prop_oneof![Just(""), Just("control: {raft: {nodes: 3}}\n")];
     let queue_limit =
@@ -298,8 +297,7 @@ script: [{{at: 5s, submit: {{class: listed, count: 5, work: 200ms}}}}]
 proptest! {
     #![proptest_config(Config { cases: 60, failure_persistence: None, rng_seed: RngSeed::Fixed(4), ..Config::default() })]
 
-    /// Schrage (1968) for the first; the second because no order of arrival lets the k-th departure be sooner than that of
-    /// the shortest first: both servers have done the same work at any time.
+    /// Schrage (1968) proves the first inequality. The second holds because the k-th departure under FCFS is never sooner than under SJF, as both servers have done the same work at any time.
     #[test]
     fn srpt_is_never_behind_sjf_nor_sjf_behind_fcfs(text in one_worker()) {
         let scenario = Scenario::parse(&text).unwrap();
@@ -314,10 +312,10 @@ proptest! {
 
     #[test]
     fn a_lane_runs_the_policy_that_it_names_whatever_was_chosen_by_hand(
-        places in proptest::array::uniform3(0..Queue::TABLE.len()),
+        indices in proptest::array::uniform3(0..Queue::TABLE.len()),
         millis in 1..20_000_u32,
     ) {
-        let [first, second, by_hand] = places.map(|place| Queue::TABLE[place].key);
+        let [first, second, by_hand] = indices.map(|index| Queue::TABLE[index].key);
         let plain = builtin::scenario("shortest-remaining-time").unwrap();
         let changed = plain.with(&[("script", &format!("[{{at: {millis}ms, set_queue: {by_hand}}}]"))]).unwrap();
         let lanes = [first, second].map(|key| setting(&format!("queue={key}")).unwrap());
@@ -325,11 +323,9 @@ proptest! {
         prop_assert_eq!(fingerprints(&changed), fingerprints(&plain));
     }
 
-    /// A race refuses to go on when tasks differ, so coming to its end is the proof.
-    /// Whatever inputs replace, the policy that a lane sets is the one that is in force in the end; where lanes do not
-    /// differ, and where a lane sets nothing, the inputs count.
+    /// The policy that a lane sets is still in force at the end, whatever the inputs replace. Inputs do apply to policies in which the lanes do not differ, or which a lane does not set.
     #[test]
-    fn a_lane_runs_under_the_policies_that_it_says(
+    fn a_lane_runs_under_the_policies_that_it_sets(
         lanes in proptest::collection::vec((0..Queue::TABLE.len(), 0..Balance::TABLE.len()), 2..5),
         by_hand in (0..Queue::TABLE.len(), 0..Balance::TABLE.len()),
     ) {
@@ -343,21 +339,23 @@ proptest! {
             let (queue_key, balance_key) = keys(*lane);
             Policies { queue: queue(queue_key), balance: BalancePolicy::new(balance_key).unwrap(), ..Policies::default() }
         }).collect();
-        let alike = [lanes.iter().all(|lane| lane.0 == lanes[0].0), lanes.iter().all(|lane| lane.1 == lanes[0].1)];
+        let same_queue = lanes.iter().all(|lane| lane.0 == lanes[0].0);
+        let same_balance = lanes.iter().all(|lane| lane.1 == lanes[0].1);
         for (lane, raced) in lanes.iter().zip(race_lanes(&scenario, &of_policies(&policies)).unwrap()) {
             let mut world = World::new(&raced.scenario).unwrap();
             world.run(Time::NEVER, &mut ());
             let view = world.view();
-            let expected = keys((if alike[0] { by_hand.0 } else { lane.0 }, if alike[1] { by_hand.1 } else { lane.1 }));
+            let expected = keys((if same_queue { by_hand.0 } else { lane.0 }, if same_balance { by_hand.1 } else { lane.1 }));
             prop_assert_eq!((view.queue_policy.key, view.balance_policy.key), expected);
         }
     }
 
-    #[test]
-    fn all_lanes_of_any_system_have_the_same_tasks(text in any_system(), race_of in 0..100_usize) {
+    /// A race fails as soon as its lanes' tasks differ, so finishing proves that they are the same.
+#[test]
+fn all_lanes_of_any_system_have_the_same_tasks(text in any_system(), race_index in 0..100_usize) {
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let races = every_policy();
-        let settings = &races[race_of % races.len()];
+        let settings = &races[race_index % races.len()];
         let table = race(&scenario, settings, 1);
         prop_assert_eq!(&table, &race(&scenario, settings, 1));
         let last = settings.len() - 1;
@@ -367,15 +365,15 @@ proptest! {
 }
 
 #[test]
-fn all_cores_come_to_what_one_comes_to() {
+fn parallel_and_sequential_runs_give_the_same_results() {
     let scenario = builtin::scenario("single-queue").unwrap().with(&[("workload.0.limit", "300"), ("expect", "{}")]);
     let scenario = scenario.unwrap();
     let settings = settings(&["queue=fcfs,sjf"]);
-    let whole = |seeds| Race::new(&scenario, &settings, seeds).unwrap().finish(&|share| assert!(share <= 1.0)).unwrap();
-    assert_eq!(whole(5), race(&scenario, &settings, 5));
+    let run_parallel = |seeds| Race::new(&scenario, &settings, seeds).unwrap().finish(&|share| assert!(share <= 1.0)).unwrap();
+    assert_eq!(run_parallel(5), race(&scenario, &settings, 5));
 
     let sweep = || Sweep::new(&scenario, &settings, loads("0.5,0.7,0.9").unwrap(), 3).unwrap();
-    let mut slowly = sweep();
-    while !slowly.advance(97).unwrap() {}
-    assert_eq!(sweep().finish(&|_| ()).unwrap(), slowly.curves());
+    let mut sequential = sweep();
+    while !sequential.advance(97).unwrap() {}
+    assert_eq!(sweep().finish(&|_| ()).unwrap(), sequential.curves());
 }

@@ -1,4 +1,4 @@
-//! What is written reads back: any scenario as YAML, as JSON and in a link; and a broken link says what is wrong with it.
+//! Tests that any scenario survives a round trip through YAML, JSON and a link, and that damaged links give clear errors.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -19,7 +19,7 @@ use switchyard_session::builtin;
 use switchyard_session::link::{self, Link};
 use switchyard_session::session::{Mark, Session, SharedBranch, Tree};
 
-/// Up to 30 years: beyond some 60, seconds as a 64-bit float no longer tell each microsecond.
+/// Generates durations of up to 30 years. Beyond about 60, seconds as an `f64` no longer resolve microseconds.
 fn duration() -> impl Strategy<Value = Duration> {
     prop_oneof![0..10_000_000_u64, 0..=LONGEST / 9].prop_map(Duration)
 }
@@ -82,8 +82,8 @@ fn value(kind: ParamKind) -> BoxedStrategy<Value> {
 }
 
 fn policy<F: Family>() -> impl Strategy<Value = Policy<F>> {
-    (0..F::TABLE.len()).prop_flat_map(|place| {
-        let entry = &F::TABLE[place];
+    (0..F::TABLE.len()).prop_flat_map(|index| {
+        let entry = &F::TABLE[index];
         let values: Vec<_> = entry.params.iter().map(|param| value(param.kind)).collect();
         values.prop_map(move |values| {
             let params = entry.params.iter().zip(values);
@@ -94,12 +94,12 @@ fn policy<F: Family>() -> impl Strategy<Value = Policy<F>> {
 }
 
 fn node() -> impl Strategy<Value = NodeSpec> {
-    let marks = (containers::labels(), vec(containers::taint(), 0..2), vec(text(), 0..2));
-    let marks = (marks, of(any::<u32>()), containers::extended());
-    let places = (of(real()), of(text()), marks);
-    (of(text()), any::<u16>(), [real(), real(), real()], real(), any::<u32>(), places).prop_map(
-        |(name, count, [cpu, memory, disk], speed, weight, (price, region, marks))| {
-            let ((labels, taints, images), containers, extended) = marks;
+    let attributes = (containers::labels(), vec(containers::taint(), 0..2), vec(text(), 0..2));
+    let attributes = (attributes, of(any::<u32>()), containers::extended());
+    let extras = (of(real()), of(text()), attributes);
+    (of(text()), any::<u16>(), [real(), real(), real()], real(), any::<u32>(), extras).prop_map(
+        |(name, count, [cpu, memory, disk], speed, weight, (price, region, attributes))| {
+            let ((labels, taints, images), containers, extended) = attributes;
             NodeSpec {
                 name,
                 count,
@@ -147,10 +147,10 @@ fn task() -> impl Strategy<Value = TaskSpec> {
 }
 
 fn source() -> impl Strategy<Value = Source> {
-    let drawn = (of(arrivals()), of(distribution()), of(any::<u64>()), time(), of(time()));
+    let random_fields = (of(arrivals()), of(distribution()), of(any::<u64>()), time(), of(time()));
     let keys = of((any::<u32>(), real()).prop_map(|(count, skew)| Keys { count, skew }));
-    (text(), vec(task(), 0..3), drawn, of(real()), keys).prop_map(|(class, tasks, drawn, cpu, keys)| {
-        let (arrivals, service, limit, start, end) = drawn;
+    (text(), vec(task(), 0..3), random_fields, of(real()), keys).prop_map(|(class, tasks, random_fields, cpu, keys)| {
+        let (arrivals, service, limit, start, end) = random_fields;
         Source { class, tasks, arrivals, service, limit, start, end, cpu, keys, ..Source::default() }
     })
 }
@@ -182,8 +182,8 @@ fn step() -> impl Strategy<Value = Step> {
     (time(), input).prop_map(|(at, input)| Step { at, input })
 }
 
-fn nudge() -> impl Strategy<Value = Input> {
-    let way = prop_oneof![Just(ChangeWay::Joint), Just(ChangeWay::Single)];
+/*>>control_plane_input*/ fn nudge() -> impl Strategy<Value = Input> {
+    let mode = prop_oneof![Just(ChangeWay::Joint), Just(ChangeWay::Single)];
     let read = prop_oneof![Just(ReadWay::Stale), Just(ReadWay::ReadIndex), Just(ReadWay::Lease)];
     prop_oneof![
         text().prop_map(Input::Isolate),
@@ -201,8 +201,8 @@ fn nudge() -> impl Strategy<Value = Input> {
         text().prop_map(Input::AddLearner),
         text().prop_map(Input::Promote),
         text().prop_map(Input::RemoveMember),
-        (text(), read).prop_map(|(node, way)| Input::ReadAs { node, way }),
-        (vec(text(), 0..3), way).prop_map(|(voters, way)| Input::SetReplicas { voters, way }),
+        (text(), read).prop_map(|(node, mode)| Input::ReadAs { node, way: mode }),
+        (vec(text(), 0..3), mode).prop_map(|(voters, mode)| Input::SetReplicas { voters, way: mode }),
         proptest::sample::select(vec![
             Input::SplitVote(All::All),
             Input::AlignTimers(All::All),
@@ -229,7 +229,7 @@ fn policies() -> impl Strategy<Value = Policies> {
     )
         .boxed();
     (any::<bool>(), policy(), policy(), policy(), policy(), detect, of(any::<u32>()), resilience).prop_map(
-        |(late, queue, balance, place, predict, detect, queue_limit, resilience)| {
+        |(late, queue, balance, placement, predict, detect, queue_limit, resilience)| {
             let (detector, client, retry, standby, guard, admit, heal) = resilience;
             let detector = detector.filter(|_| detect.is_none());
             let guard = Stack(guard);
@@ -240,7 +240,7 @@ fn policies() -> impl Strategy<Value = Policies> {
                 binding,
                 queue,
                 balance,
-                place,
+                place: placement,
                 predict,
                 detect,
                 detector,
@@ -256,19 +256,19 @@ fn policies() -> impl Strategy<Value = Policies> {
     )
 }
 
-/// Any value of the type, sensible or not: only reading and writing are at stake.
+/// Generates any `Scenario`, valid or not, since only serialisation is under test.
 fn scenario() -> impl Strategy<Value = Scenario> {
     let regions = (btree_map(text(), btree_map(text(), duration(), 1..3), 0..3), vec(text(), 0..3));
-    let place = (real(), real()).prop_map(|(latitude, longitude)| Place { latitude, longitude });
-    let network = (of(distribution()), real(), regions, btree_map(text(), place, 0..3));
-    let network = network.prop_map(|(latency, loss, (regions, control), places)| Network {
+    let location = (real(), real()).prop_map(|(latitude, longitude)| Place { latitude, longitude });
+    let network = (of(distribution()), real(), regions, btree_map(text(), location, 0..3));
+    let network = network.prop_map(|(latency, loss, (regions, control), locations)| Network {
         bandwidth: latency.as_ref().map(|_| loss.abs()),
         latency,
         loss,
         region: None,
         control,
         regions,
-        places,
+        places: locations,
     });
     let bounds = (of(real()), of(real())).prop_map(|(min, max)| Bounds { min, max });
     let head = (text(), text(), any::<u64>(), of(time()));
@@ -363,7 +363,7 @@ fn links_open_what_was_shared() {
 }
 
 #[test]
-fn a_broken_link_says_what_is_wrong() {
+fn damaged_link_gives_a_specific_error() {
     let scenario = Scenario { seed: 99, ..builtin::scenario("playground").unwrap() };
     let link = link::encode(&scenario, &inputs(), Time(0), None);
     let length = link.rsplit('.').next().unwrap().len();
@@ -376,10 +376,10 @@ fn a_broken_link_says_what_is_wrong() {
     assert_eq!(error("#v1.3"), "the link ends after 4 characters, before its content");
     assert_eq!(error("#v1.4.AAAA"), "characters of the link were changed: its checksum does not match");
     assert_eq!(error("#v1.4.AÄÄA"), "the link has characters that no link has");
-    let lost = link::encode(&scenario, &[Step { at: Time(1), input: Input::Crash("w99".to_owned()) }], Time(0), None);
+    let unknown_node = link::encode(&scenario, &[Step { at: Time(1), input: Input::Crash("w99".to_owned()) }], Time(0), None);
     let expected =
         format!("the link's content is wrong: script.{}.crash: at 1us there is no node", scenario.script.len());
-    assert!(error(&lost).starts_with(&expected), "{}", error(&lost));
+    assert!(error(&unknown_node).starts_with(&expected), "{}", error(&unknown_node));
 }
 
 #[test]
@@ -390,25 +390,25 @@ fn a_link_that_unpacks_to_gigabytes_is_refused() {
     assert_eq!(link::decode(&link).unwrap_err().to_string(), "the link unpacks to more than 10 MB");
 }
 
-/// A link of format 1, as its writers packed it.
-fn of_format_1(json: &serde_json::Value) -> String {
+/// Encodes `json` as a link in format 1, as earlier releases did.
+/*>>encode_format_1*/ fn of_format_1(json: &serde_json::Value) -> String {
     let packed = miniz_oxide::deflate::compress_to_vec_zlib(json.to_string().as_bytes(), 9);
     let text = base64::Engine::encode(&base64::engine::general_purpose::URL_SAFE_NO_PAD, packed);
     format!("v1.{}.{text}", text.len())
 }
 
 fn branches() -> impl Strategy<Value = Tree> {
-    let offshoot = (of("[^\\x00]{0,60}"), 0..usize::MAX, time(), time(), vec(time(), 0..3));
-    (vec(offshoot, 1..6), 0..usize::MAX, of(1..usize::MAX)).prop_map(|(offshoots, present, beside)| {
-        let count = offshoots.len();
-        let branch = |(place, (name, parent, from, known_until, times)): (usize, (_, usize, Time, Time, Vec<Time>))| {
+    let branch_fields = (of("[^\\x00]{0,60}"), 0..usize::MAX, time(), time(), vec(time(), 0..3));
+    (vec(branch_fields, 1..6), 0..usize::MAX, of(1..usize::MAX)).prop_map(|(all_fields, current, compared)| {
+        let count = all_fields.len();
+        let branch = |(index, (name, parent, from, known_until, times)): (usize, (_, usize, Time, Time, Vec<Time>))| {
             let crash = |at| Step { at, input: Input::Crash("w2".to_owned()) };
-            let parent = (place > 0).then(|| (parent % place.max(1), from));
+            let parent = (index > 0).then(|| (parent % index.max(1), from));
             SharedBranch { name, parent, known_until, inputs: times.into_iter().map(crash).collect() }
         };
-        let present = present % count;
-        let beside = beside.map(|beside| (present + beside % count) % count).filter(|beside| *beside != present);
-        Tree { branches: offshoots.into_iter().enumerate().map(branch).collect(), present, beside }
+        let current = current % count;
+        let compared = compared.map(|compared| (current + compared % count) % count).filter(|compared| *compared != current);
+        Tree { branches: all_fields.into_iter().enumerate().map(branch).collect(), present: current, beside: compared }
     })
 }
 
@@ -445,11 +445,11 @@ proptest! {
 }
 
 #[test]
-fn branches_that_do_not_hang_together_are_refused() {
+fn invalid_branch_trees_are_refused() {
     let refused = |changed: &dyn Fn(&mut Link)| {
         let mut link = Link::to(builtin::scenario("playground").unwrap());
-        let hanging = |parent| SharedBranch { parent: Some((parent, Time(5))), ..SharedBranch::default() };
-        link.tree.branches.extend([hanging(0), hanging(1)]);
+        let child_of = |parent| SharedBranch { parent: Some((parent, Time(5))), ..SharedBranch::default() };
+        link.tree.branches.extend([child_of(0), child_of(1)]);
         changed(&mut link);
         link::decode(&link.encode()).unwrap_err().to_string().replace("the link's content is wrong: ", "")
     };
@@ -457,19 +457,19 @@ fn branches_that_do_not_hang_together_are_refused() {
     assert_eq!(refused(&|link| link.tree.branches[0].parent = Some((0, Time(1)))), format!("branches.0.{parent}"));
     assert_eq!(refused(&|link| link.tree.branches[1].parent = None), format!("branches.1.{parent}"));
     assert_eq!(refused(&|link| link.tree.branches[2].parent = Some((2, Time(1)))), format!("branches.2.{parent}"));
-    let two = "branch, beside: two of 3 branches were expected, counted from 0";
-    assert_eq!(refused(&|link| link.tree.present = 3), two);
-    assert_eq!(refused(&|link| link.tree.beside = Some(0)), two);
+    let index_error = "branch, beside: two of 3 branches were expected, counted from 0";
+    assert_eq!(refused(&|link| link.tree.present = 3), index_error);
+    assert_eq!(refused(&|link| link.tree.beside = Some(0)), index_error);
     let many = |link: &mut Link| link.tree.branches.extend(vec![link.tree.branches[1].clone(); 20]);
     assert_eq!(refused(&many), "branches: there are 23, and at most 16");
     let long = |link: &mut Link| link.tree.branches[1].name = Some("x".repeat(61));
     assert_eq!(refused(&long), "branches.1.name: a branch's name has at most 60 characters");
-    let wordy = |link: &mut Link| drop(link.view.insert("tab".to_owned(), "x".repeat(65)));
-    assert_eq!(refused(&wordy), "view: there are at most 16 words of 64 bytes");
+    let long_view = |link: &mut Link| drop(link.view.insert("tab".to_owned(), "x".repeat(65)));
+    assert_eq!(refused(&long_view), "view: there are at most 16 words of 64 bytes");
 }
 
 #[test]
-fn a_session_that_was_shared_has_the_same_branches_and_goes_on_alike() {
+fn shared_session_has_the_same_branches_and_continues_identically() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
     session.seek(Time(4_000_000));
     session.act(Input::Crash("w1".to_owned())).unwrap();
@@ -480,8 +480,8 @@ fn a_session_that_was_shared_has_the_same_branches_and_goes_on_alike() {
     session.seek(Time(7_000_000));
     session.compare(Some(session.branches()[0].id));
     let link = Link::of(&session);
-    let (mut opened, departure) = link::decode(&link.encode()).unwrap().open().unwrap();
-    assert_eq!(departure, None);
+    let (mut opened, divergence) = link::decode(&link.encode()).unwrap().open().unwrap();
+    assert_eq!(divergence, None);
     assert_eq!(opened.tree(), session.tree());
     assert_eq!(opened.view(), session.view());
     assert_eq!(opened.parting(), session.parting());
@@ -494,7 +494,7 @@ fn a_session_that_was_shared_has_the_same_branches_and_goes_on_alike() {
 }
 
 #[test]
-fn a_link_that_leads_too_far_is_refused() {
+fn link_that_takes_too_many_steps_to_open_is_refused() {
     let endless = "version: 1\nnodes: [{}]\nworkload: [{arrivals: {poisson: {rate: 100000}}, service: {fixed: 1us}, limit: 4000000000}]";
     let link = Link { at: Time::NEVER, ..Link::to(Scenario::parse(endless).unwrap()) };
     let problem = link.open().err().unwrap();

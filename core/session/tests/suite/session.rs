@@ -1,4 +1,4 @@
-//! Tests of sessions: a moment is the same however it was reached.
+//! Tests that a session's state at a given time does not depend on how that time was reached.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -26,23 +26,23 @@ fn scenario() -> Scenario {
     Scenario::parse(SCENARIO).unwrap()
 }
 
-/// The same under another discipline, its tasks doing I/O.
+/// Returns `SCENARIO` with the queue policy `queue` and with tasks that do I/O.
 fn with_io(queue: &str) -> Scenario {
     let text = SCENARIO.replace("queue: srtf", &format!("queue: {queue}"));
     Scenario::parse(&text.replace("class: web", "class: web\n    io: {every: 120ms, length: 80ms}")).unwrap()
 }
 
-const SHARING: [&str; 4] = [
+/*>>TIME_SHARING_POLICIES*/ const SHARING: [&str; 4] = [
     "{mlfq: {quantum: [50ms, 100ms], boost: 1s}}",
     "{mlfq: {quantum: 80ms, boost: 700ms, iobump: true}}, binding: late",
     "{lottery: {quantum: 70ms}}",
     "processor_sharing",
 ];
 
-/// The session's moment is that of a fresh run of the same scenario and inputs to the same time.
+/// Asserts that the session's state equals that of a fresh run of the same scenario and inputs to the same time.
 fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
-    session.seek(now); // everything of this microsecond
+    session.seek(now); // Finish all events of the current microsecond.
     let mut fresh = Session::new(session.to_scenario()).unwrap();
     fresh.seek(now);
     assert_eq!(fresh.fingerprint(), session.fingerprint(), "{context}");
@@ -108,10 +108,10 @@ fn a_step_back_undoes_a_step() {
         assert!(back <= next);
         session.step();
     }
-    let here = session.view();
+    let before = session.view();
     session.step_back();
     session.step();
-    assert_eq!(session.view(), here);
+    assert_eq!(session.view(), before);
     session.seek(Time::ZERO);
     while session.step_back().is_some() {}
     assert_eq!(session.view().next.0, 0);
@@ -134,7 +134,7 @@ fn acting_in_the_past_keeps_the_old_future() {
 }
 
 #[test]
-fn what_makes_no_sense_is_rejected_and_changes_nothing() {
+fn invalid_input_is_rejected_and_changes_nothing() {
     let mut session = Session::new(scenario()).unwrap();
     session.seek(Time(5_000_000));
     let before = session.view();

@@ -1,5 +1,4 @@
-//! Tests of the branches of a session: any way of going about in them leads to the state of a straight run, what is
-//! undone is as it was, and where two branches part is found.
+//! Tests of a session's branches: any navigation gives the same state as a fresh run, undo restores the earlier state, and the divergence of two branches is found.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -15,45 +14,45 @@ fn builtin(key: &str) -> Scenario {
     switchyard_session::builtin::scenario(key).unwrap()
 }
 
-/// Number, name, origin and how much was done by hand.
-type Line = (BranchId, Option<String>, Option<(BranchId, Time)>, usize);
+/// A branch's ID, name, parent with the time of the fork, and number of user inputs.
+/*>>BranchSummary*/ type Line = (BranchId, Option<String>, Option<(BranchId, Time)>, usize);
 
-/// Everything that decides a session, and what is seen of it.
+/// The defining and the observable state of a session.
 #[derive(Debug, PartialEq)]
 struct State {
     title: String,
     branch: BranchId,
-    lines: Vec<Line>,
+    /*>>branches*/ lines: Vec<Line>,
     view: View,
     fingerprint: Fingerprint,
 }
 
 fn state(session: &Session) -> State {
-    let line = |branch: &BranchView| {
+    let summarize = |branch: &BranchView| {
         (branch.id, branch.name.as_deref().map(str::to_owned), branch.parent, branch.inputs.len())
     };
     State {
         title: session.scenario().title.clone(),
         branch: session.branch(),
-        lines: session.branches().iter().map(line).collect(),
+        lines: session.branches().iter().map(summarize).collect(),
         view: session.view(),
         fingerprint: session.fingerprint(),
     }
 }
 
-/// The session's moment is that of a fresh run of the same scenario and inputs to the same time.
-fn assert_straight(session: &mut Session, context: &str) {
+/// Asserts that the session's state equals that of a fresh run of the same scenario and inputs to the same time.
+/*>>assert_same_as_fresh*/ fn assert_straight(session: &mut Session, context: &str) {
     let now = session.now();
-    session.seek(now); // everything of this microsecond
+    session.seek(now); // Finish all events of the current microsecond.
     let mut fresh = Session::new(session.to_scenario()).unwrap();
     fresh.seek(now);
     assert_eq!(fresh.fingerprint(), session.fingerprint(), "{context}");
-    let [straight, here] = [fresh.view(), session.view()];
-    assert!(straight == here, "{context}: {:?}", contrast(&here, &straight));
-    // Both keep the newest that they saw.
+    let [expected, actual] = [fresh.view(), session.view()];
+    assert!(expected == actual, "{context}: {:?}", contrast(&actual, &expected));
+    // Each trace retains only its newest events, so compare the overlap.
     let first = fresh.trace().first().max(session.trace().first());
-    let other = fresh.trace().since(first).zip(session.trace().since(first)).find(|(straight, here)| straight != here);
-    assert_eq!(other, None, "{context}");
+    let mismatch = fresh.trace().since(first).zip(session.trace().since(first)).find(|(expected, actual)| expected != actual);
+    assert_eq!(mismatch, None, "{context}");
     assert!(
         session.trace().iter().next_back().map(|event| event.seq)
             >= fresh.trace().iter().next_back().map(|event| event.seq),
@@ -61,7 +60,7 @@ fn assert_straight(session: &mut Session, context: &str) {
     );
 }
 
-/// Something that a person might do to any scenario; many of these make no sense and are refused.
+/// Returns a random user input for any scenario. Many are invalid and will be rejected.
 fn input(rng: &mut Rng, view: &View) -> Input {
     let mut names: Vec<_> = view.workers.iter().map(|worker| worker.name.clone()).collect();
     names.extend(view.control.iter().map(|node| node.name.clone()));
@@ -79,22 +78,22 @@ fn input(rng: &mut Rng, view: &View) -> Input {
     }
 }
 
-/// A time before which some two thousand steps are taken.
+/// Returns the time in microseconds that the scenario reaches in about 2,000 steps.
 fn horizon(scenario: &Scenario) -> u64 {
     let mut world = World::new(scenario).unwrap();
     world.run_some(Time::NEVER, 2_000, &mut Fingerprint::default());
     world.now().0.clamp(1, 600_000_000)
 }
 
-/// What the moves of one run came to: branches opened, things undone, things done again.
+/// The numbers of branches created, undos and redos that the random walks exercised.
 #[derive(Default)]
-struct Met {
+/*>>Coverage*/ struct Met {
     branches: usize,
     undone: usize,
     redone: usize,
 }
 
-fn wander(key: &str, scenario: Scenario, seed: u64, met: &mut Met) {
+/*>>random_walk*/ fn wander(key: &str, scenario: Scenario, seed: u64, coverage: &mut Met) {
     let horizon = horizon(&scenario);
     let mut rng = Rng::stream(seed, key);
     let mut session = Session::new(scenario).unwrap();
@@ -104,8 +103,8 @@ fn wander(key: &str, scenario: Scenario, seed: u64, met: &mut Met) {
         let context = format!("{key}, seed {seed}, move {round}");
         let before = state(&session);
         let branches = session.branches();
-        let any = branches[rng.below(branches.len() as u64) as usize].id;
-        let done = match rng.below(14) {
+        let random_branch = branches[rng.below(branches.len() as u64) as usize].id;
+        let is_undoable = match rng.below(14) {
             0 | 1 => {
                 session.seek(Time(rng.below(horizon)));
                 false
@@ -127,39 +126,39 @@ fn wander(key: &str, scenario: Scenario, seed: u64, met: &mut Met) {
                 session.act(input).is_ok()
             }
             7 => {
-                session.switch(any);
-                any != before.branch
+                session.switch(random_branch);
+                random_branch != before.branch
             }
             8 => match rng.below(4) {
                 0 => {
                     session.fork();
                     true
                 }
-                1 => session.delete(any).is_ok(),
-                _ => session.rename(any, &format!("try {round}")).is_ok(),
+                1 => session.delete(random_branch).is_ok(),
+                _ => session.rename(random_branch, &format!("try {round}")).is_ok(),
             },
             9 => {
-                session.compare(Some(any));
+                session.compare(Some(random_branch));
                 false
             }
             10 | 11 => {
-                met.undone += usize::from(session.undo().is_some());
-                if let Some(then) = past.pop() {
-                    assert_eq!(state(&session), then, "undone: {context}");
+                coverage.undone += usize::from(session.undo().is_some());
+                if let Some(expected) = past.pop() {
+                    assert_eq!(state(&session), expected, "undone: {context}");
                     future.push(before);
                 }
                 continue;
             }
             _ => {
-                met.redone += usize::from(session.redo().is_some());
-                if let Some(then) = future.pop() {
-                    assert_eq!(state(&session), then, "done again: {context}");
+                coverage.redone += usize::from(session.redo().is_some());
+                if let Some(expected) = future.pop() {
+                    assert_eq!(state(&session), expected, "done again: {context}");
                     past.push(before);
                 }
                 continue;
             }
         };
-        if done {
+        if is_undoable {
             past.push(before);
             future.clear();
         }
@@ -169,39 +168,39 @@ fn wander(key: &str, scenario: Scenario, seed: u64, met: &mut Met) {
         session.switch(branch.id);
         assert_straight(&mut session, &format!("{key}, seed {seed}, branch {}", branch.id.0));
     }
-    met.branches += session.branches().len() - 1;
+    coverage.branches += session.branches().len() - 1;
 }
 
 #[test]
-fn any_way_through_any_built_in_scenario_leads_to_the_state_of_a_straight_run() {
-    let mut met = Met::default();
-    for (place, (key, text)) in SCENARIOS.iter().enumerate() {
-        wander(key, Scenario::parse(text).unwrap(), place as u64, &mut met);
+fn random_walk_in_any_builtin_scenario_matches_a_fresh_run() {
+    let mut coverage = Met::default();
+    for (index, (key, text)) in SCENARIOS.iter().enumerate() {
+        wander(key, Scenario::parse(text).unwrap(), index as u64, &mut coverage);
     }
-    let Met { branches, undone, redone } = met;
-    let many = SCENARIOS.len();
-    assert!(branches > many, "{branches} branches, {undone} undone, {redone} redone");
-    assert!(undone > many, "{branches} branches, {undone} undone, {redone} redone");
-    assert!(redone > many / 2, "{branches} branches, {undone} undone, {redone} redone");
+    let Met { branches, undone, redone } = coverage;
+    let scenario_count = SCENARIOS.len();
+    assert!(branches > scenario_count, "{branches} branches, {undone} undone, {redone} redone");
+    assert!(undone > scenario_count, "{branches} branches, {undone} undone, {redone} redone");
+    assert!(redone > scenario_count / 2, "{branches} branches, {undone} undone, {redone} redone");
 }
 
 #[test]
-fn ways_through_runs_with_corrupted_disks_lead_to_the_state_of_a_straight_run() {
-    let mut met = Met::default();
+fn random_walks_with_corrupted_disks_match_a_fresh_run() {
+    let mut coverage = Met::default();
     for (seed, key) in (0..4).zip(["corrupt-disk", "corrupt-result"].into_iter().cycle()) {
-        wander(key, builtin(key), seed, &mut met);
+        wander(key, builtin(key), seed, &mut coverage);
     }
-    assert!(met.branches > 0);
+    assert!(coverage.branches > 0);
 }
 
 #[test]
-fn many_ways_through_the_playground_lead_to_the_state_of_a_straight_run() {
-    let mut met = Met::default();
+fn random_walks_in_the_playground_match_a_fresh_run() {
+    let mut coverage = Met::default();
     for seed in 100..112 {
-        wander("playground", builtin("playground"), seed, &mut met);
+        wander("playground", builtin("playground"), seed, &mut coverage);
     }
-    assert!(met.branches > 10, "{} branches, {} redone", met.branches, met.redone);
-    assert!(met.redone > 10, "{} branches, {} redone", met.branches, met.redone);
+    assert!(coverage.branches > 10, "{} branches, {} redone", coverage.branches, coverage.redone);
+    assert!(coverage.redone > 10, "{} branches, {} redone", coverage.branches, coverage.redone);
 }
 
 #[test]
@@ -212,7 +211,7 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
     session.seek(Time(7_000_000));
     let old = state(&session);
     let run = session.run();
-    let edition = session.edition();
+    let revision = session.edition();
     assert!(session.replace(Scenario::default()).is_err());
     assert_eq!(state(&session), old, "what does not run changes nothing");
     session.replace(builtin("leader-crash")).unwrap();
@@ -223,7 +222,7 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
     assert_eq!(session.undo(), Some(UserAction::Edited));
     assert_eq!(state(&session), old);
     assert_eq!(session.run(), run, "what was known is still known");
-    assert_eq!(session.edition(), edition, "what was known is still known");
+    assert_eq!(session.edition(), revision, "what was known is still known");
     assert_eq!(session.redoable(), Some(&UserAction::Edited));
     session.redo();
     assert_eq!(state(&session), new);
@@ -235,7 +234,7 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
 }
 
 #[test]
-fn so_much_is_remembered_and_no_more() {
+fn undo_history_is_bounded() {
     let mut session = Session::new(builtin("playground")).unwrap();
     for number in 0..UNDO_MAX + 20 {
         session.rename(BranchId(0), &format!("name {number}")).unwrap();
@@ -252,7 +251,7 @@ fn so_much_is_remembered_and_no_more() {
 }
 
 #[test]
-fn names_and_the_first_branch_are_guarded() {
+fn branch_names_are_validated_and_the_root_cannot_be_deleted() {
     let mut session = Session::new(builtin("playground")).unwrap();
     session.rename(BranchId(0), "  as it was ").unwrap();
     assert_eq!(session.branches()[0].name.as_deref(), Some("as it was"));
@@ -264,7 +263,7 @@ fn names_and_the_first_branch_are_guarded() {
 }
 
 #[test]
-fn branches_of_a_deleted_branch_hang_on_what_it_hung_on() {
+fn children_of_a_deleted_branch_move_to_its_parent() {
     let mut session = Session::new(builtin("playground")).unwrap();
     let act = |session: &mut Session, node: &str, at: u64| {
         session.seek(Time(at + 1_000_000));
@@ -286,8 +285,8 @@ fn branches_of_a_deleted_branch_hang_on_what_it_hung_on() {
     assert_straight(&mut session, "after both came back");
 }
 
-/// The first run and, beside it, one in which worker w1 crashes at 4 s.
-fn parted() -> (Session, BranchId) {
+/// Returns a session whose root branch is compared with one in which worker w1 crashes at 4 s, and that branch's ID.
+/*>>diverged_session*/ fn parted() -> (Session, BranchId) {
     let mut session = Session::new(builtin("playground")).unwrap();
     session.seek(Time(9_000_000));
     session.seek(Time(4_000_000));
@@ -302,48 +301,48 @@ fn parted() -> (Session, BranchId) {
 fn the_first_divergence_names_the_input_and_the_event() {
     let (session, crashed) = parted();
     assert_eq!(session.beside(), Some(crashed));
-    let parting = session.parting().expect("both are known beyond the crash").clone();
-    let [here, there] = &parting.inputs;
-    assert_eq!(here, &None);
-    assert_eq!(there.as_ref().map(|step| step.at), Some(Time(4_000_001)));
-    assert_eq!(parting.at, Time(4_000_001));
-    let [here, there] = parting.events.clone().map(|event| event.unwrap_or_else(|| panic!("{parting:?}")));
-    assert!(matches!(there.kind, EventKind::NodeCrashed { .. }), "{there:?}");
-    assert_eq!(here.seq, there.seq);
-    // Before it both tell the same, from it on they do not.
-    let [own, other] = [BranchId(0), crashed].map(|branch| session.trace_of(branch).unwrap());
-    assert!(own.iter().zip(other.iter()).take_while(|(own, _)| own.seq < here.seq).all(|(own, other)| own == other));
-    assert_eq!(own.get(here.seq), Some(&here));
-    assert_eq!(other.get(here.seq), Some(&there));
+    let branch_point = session.parting().expect("both are known beyond the crash").clone();
+    let [current, compared] = &branch_point.inputs;
+    assert_eq!(current, &None);
+    assert_eq!(compared.as_ref().map(|step| step.at), Some(Time(4_000_001)));
+    assert_eq!(branch_point.at, Time(4_000_001));
+    let [current, compared] = branch_point.events.clone().map(|event| event.unwrap_or_else(|| panic!("{branch_point:?}")));
+    assert!(matches!(compared.kind, EventKind::NodeCrashed { .. }), "{compared:?}");
+    assert_eq!(current.seq, compared.seq);
+    // The traces are equal before this event and differ at it.
+    let [root_trace, crashed_trace] = [BranchId(0), crashed].map(|branch| session.trace_of(branch).unwrap());
+    assert!(root_trace.iter().zip(crashed_trace.iter()).take_while(|(left, _)| left.seq < current.seq).all(|(left, right)| left == right));
+    assert_eq!(root_trace.get(current.seq), Some(&current));
+    assert_eq!(crashed_trace.get(current.seq), Some(&compared));
 }
 
 #[test]
-fn playheads_are_linked_and_differences_are_told() {
+fn compared_branch_follows_the_current_time_and_differences_are_reported() {
     let (mut session, crashed) = parted();
     for at in [3_000_000, 8_000_000, 4_500_000] {
         session.seek(Time(at));
-        let there = session.beside_view().unwrap();
-        assert_eq!(there.now, Time(at));
-        let told = contrast(&session.view(), &there);
-        assert_eq!(told.is_empty(), at < 4_000_001, "at {at}: {told:?}");
-        assert_eq!(told.workers.iter().any(|node| node.0 == 0), at > 4_000_000, "at {at}: {told:?}");
+        let compared = session.beside_view().unwrap();
+        assert_eq!(compared.now, Time(at));
+        let differences = contrast(&session.view(), &compared);
+        assert_eq!(differences.is_empty(), at < 4_000_001, "at {at}: {differences:?}");
+        assert_eq!(differences.workers.iter().any(|node| node.0 == 0), at > 4_000_000, "at {at}: {differences:?}");
     }
     session.seek(Time(8_000_000));
-    let told = contrast(&session.view(), &session.beside_view().unwrap());
-    assert!(!told.tasks.is_empty(), "{told:?}");
-    assert!(!told.figures.is_empty(), "{told:?}");
-    // Going over to the other side turns both around.
-    let here = session.view();
+    let differences = contrast(&session.view(), &session.beside_view().unwrap());
+    assert!(!differences.tasks.is_empty(), "{differences:?}");
+    assert!(!differences.figures.is_empty(), "{differences:?}");
+    // Switching to the compared branch swaps the two sides.
+    let current = session.view();
     session.switch(crashed);
     assert_eq!(session.beside(), Some(BranchId(0)));
-    assert_eq!(session.beside_view(), Some(here));
+    assert_eq!(session.beside_view(), Some(current));
     assert_eq!(session.parting().unwrap().inputs[1], None);
     session.delete(crashed).unwrap();
     assert_eq!(session.beside(), None);
 }
 
 #[test]
-fn branches_without_a_difference_part_nowhere() {
+fn identical_branches_have_no_branch_point() {
     let mut session = Session::new(builtin("playground")).unwrap();
     session.seek(Time(6_000_000));
     session.seek(Time(2_000_000));
@@ -353,11 +352,11 @@ fn branches_without_a_difference_part_nowhere() {
     assert_eq!(session.parting(), None);
     assert_eq!(session.parting_inputs(), Some(&[None, None]));
     assert!(contrast(&session.view(), &session.beside_view().unwrap()).is_empty());
-    // What is done now parts them once both are known so far.
+    // A new input makes the branches diverge, once both are simulated that far.
     session
         .act(Input::Submit(Submit { class: "web".to_owned(), count: 1, work: Duration(1), ..Submit::default() }))
         .unwrap();
-    assert_eq!(session.parting().map(|parting| parting.at), Some(Time(6_000_001)));
+    assert_eq!(session.parting().map(|branch_point| branch_point.at), Some(Time(6_000_001)));
     session.undo();
     assert_eq!(session.parting(), None);
 }

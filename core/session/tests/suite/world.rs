@@ -1,4 +1,4 @@
-//! Tests of the world: textbook schedules, conservation laws, failures, exactly once.
+//! Tests of the simulated world: textbook schedules, conservation laws, failures and exactly-once completion.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -18,7 +18,7 @@ pub fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/// Bars of the Gantt chart in seconds: task, start, end; bars of one task that touch are one.
+/// Returns the bars of the Gantt chart as `(task, start, end)` in seconds. Adjacent bars of one task are merged.
 fn gantt(trace: &Trace) -> Vec<(u32, u64, u64)> {
     let mut bars: Vec<(u32, u64, u64)> = Vec::new();
     let mut running = std::collections::BTreeMap::new();
@@ -43,7 +43,7 @@ fn gantt(trace: &Trace) -> Vec<(u32, u64, u64)> {
     bars
 }
 
-/// The jobs of Silberschatz's SRTF example: (0, 8) (1, 4) (2, 9) (3, 5).
+/// Returns a scenario with the jobs of Silberschatz's SRTF example, whose arrivals and lengths are (0, 8) (1, 4) (2, 9) (3, 5).
 fn silberschatz(queue: &str, binding: &str) -> String {
     format!(
         "version: 1
@@ -74,7 +74,7 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
     for (queue, bars) in cases {
         for binding in ["early", "late"] {
             let (_, trace) = run(&silberschatz(queue, binding));
-            // At 4 s the first job's slice is over; those of 1, 2 and 3 s are before it in the queue.
+            // Under round robin, the first job's slice ends at 4 s, and it queues behind those that arrived at 1, 2 and 3 s.
             let expected = bars.to_vec();
             assert_eq!(gantt(&trace), expected, "{queue} {binding}");
         }
@@ -82,7 +82,7 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
 }
 
 #[test]
-fn an_instant_is_whole_before_anything_is_decided() {
+fn simultaneous_arrivals_are_all_queued_before_scheduling() {
     let (_, trace) = run("
 version: 1
 nodes: [{}]
@@ -115,7 +115,7 @@ fn random(queue: &str, binding: &str) -> String {
     RANDOM.replace("QUEUE", queue).replace("BINDING", binding)
 }
 
-/// The same, of tasks that do I/O.
+/// Adds I/O to the tasks of the scenario `text`.
 fn with_io(text: &str) -> String {
     text.replace("    memory: 1\n", "    memory: 1\n    io: {every: 130ms, length: 70ms}\n")
 }
@@ -155,7 +155,7 @@ fn littles_law_holds_to_the_microsecond() {
     }
 }
 
-/// Work is neither lost nor made: what the workers were busy with is the sum of all work.
+/// The workers' total busy time equals the total work of the tasks.
 #[test]
 fn work_is_conserved() {
     for queue in DISCIPLINES {
@@ -213,17 +213,17 @@ fn the_tasks_of_a_lost_node_are_done_elsewhere_exactly_once() {
     assert_eq!(world.tally().completed, 40);
 }
 
-/// A node that is only slow to answer is given up; what it finishes then is refused, because it was given out anew.
+/// A node that is only paused is declared dead. The tasks that it finishes later are refused, because they were reassigned.
 #[test]
-fn a_node_given_up_too_early_is_fenced() {
+fn node_wrongly_declared_dead_is_fenced() {
     let text = CRASH.replace("crash: w1", "pause: w1").replace("restart: w1", "resume: w1");
     let (world, trace) = run(&text);
     let tally = world.tally();
     assert_eq!(tally.completed, 40);
     let up = trace.iter().find(|event| matches!(event.kind, EventKind::NodeUp { .. })).unwrap();
     assert!(up.at > Time(9_000_000));
-    let strays = trace.iter().filter(|event| matches!(event.kind, EventKind::Fenced { .. })).count();
-    assert_eq!(strays as u64, tally.fenced);
+    let fenced = trace.iter().filter(|event| matches!(event.kind, EventKind::Fenced { .. })).count();
+    assert_eq!(fenced as u64, tally.fenced);
     assert!(tally.fenced > 0, "the paused node went on with what had been given to another");
 }
 
@@ -257,12 +257,12 @@ script: [{at: 2s, slow: {node: w1, factor: 0.5}}, {at: 6s, pause: w1}, {at: 9s, 
 #[test]
 fn recording_changes_nothing() {
     let scenario = scenario(&random("srtf", "late"));
-    let mut quiet = World::new(&scenario).unwrap();
-    quiet.run(Time::NEVER, &mut ());
+    let mut untraced = World::new(&scenario).unwrap();
+    untraced.run(Time::NEVER, &mut ());
     let mut traced = World::new(&scenario).unwrap();
     traced.run(Time::NEVER, &mut Fingerprint::default());
-    assert_eq!(quiet.metrics(), traced.metrics());
-    assert_eq!(quiet.now(), traced.now());
+    assert_eq!(untraced.metrics(), traced.metrics());
+    assert_eq!(untraced.now(), traced.now());
 }
 
 #[test]
@@ -275,7 +275,7 @@ fn another_discipline_in_mid_run_keeps_every_task() {
     assert_eq!(world.view().queue_policy.key, "srtf");
 }
 
-/// Every discipline takes over from every other, with tasks that run, wait and do I/O.
+/// Switches between every pair of queue disciplines while tasks are running, waiting and doing I/O.
 #[test]
 fn every_discipline_takes_over_from_every_other() {
     for binding in ["early", "late"] {
@@ -318,12 +318,12 @@ workload:
         assert_eq!(detail.task.remaining, Duration::from_secs(3), "{binding}");
         let view = halfway.view();
         let queue = if binding == "late" { &view.central } else { &view.workers[0].queue };
-        let names: Vec<_> = queue.blocked.iter().map(|it| (it.task.name.as_str(), it.until.0)).collect();
+        let names: Vec<_> = queue.blocked.iter().map(|blocked| (blocked.task.name.as_str(), blocked.until.0)).collect();
         assert_eq!(names, vec![("A", 5_000_000)], "{binding}");
         assert_eq!(queue.length, 0, "{binding}");
         // A waits from 5 to 6, B from 0 to 2 and from 6 to 8.
         assert_eq!(world.metrics().all.wait.mean, 2.5);
-        let untils: Vec<_> = trace
+        let io_events: Vec<_> = trace
             .iter()
             .filter_map(|event| match event.kind {
                 EventKind::TaskBlocked { remaining, until, .. } => Some((event.at.0, remaining.0, until.0)),
@@ -333,13 +333,13 @@ workload:
             .collect();
         let second = 1_000_000;
         let expected = [(2, 3, 5), (5, 0, 0), (8, 1, 11), (11, 0, 0)];
-        assert_eq!(untils, expected.map(|(at, left, until)| (at * second, left * second, until * second)));
+        assert_eq!(io_events, expected.map(|(at, left, until)| (at * second, left * second, until * second)));
     }
 }
 
 /// A run does not wait for a boost when no task is queued.
 #[test]
-fn a_run_ends_with_its_last_task_whatever_is_to_be_boosted() {
+fn pending_priority_boost_does_not_prolong_a_run() {
     for binding in ["early", "late"] {
         let (world, trace) = run(&format!(
             "
@@ -365,13 +365,13 @@ until: 30s
 workload: [{tasks: [{work: 5s, io: {every: 2s, length: 3s}}]}]
 script: [{at: 3s, crash: w1}]
 ");
-    // Found out 3.1 to 3.4 s after the start, and done anew: 5 s of work and two I/Os.
+    // The crash is detected 3.1 to 3.4 s after the start. The task then starts over, with 5 s of work and two I/Os.
     assert_eq!(world.tally().completed, 1);
     let turnaround = world.metrics().all.turnaround.mean;
     assert!((14.1..14.5).contains(&turnaround), "{turnaround}");
 }
 
-/// A job that is a container holds a processor for itself while it runs, and all of them when it wants all.
+/// A job's container holds its requested processors exclusively while it runs, even if it requests all of them.
 #[test]
 fn containers_leave_tasks_fewer_processors_to_share() {
     for (cpu, first, second) in [(1, 6_000_000, 6_000_000), (2, 8_000_000, 8_000_000)] {
@@ -395,8 +395,8 @@ workload: [{{tasks: [{{work: 4s}}, {{work: 4s}}]}}]
 }
 
 #[test]
-fn shared_processors_slow_everybody_down_alike() {
-    let shares = |nodes: &str, tasks: &str, script: &str| {
+fn processor_sharing_slows_all_tasks_equally() {
+    let finish_times = |nodes: &str, tasks: &str, script: &str| {
         let (world, trace) = run(&format!(
             "
 version: 1
@@ -413,26 +413,26 @@ script: [{script}]
         };
         trace.iter().filter_map(end).collect::<Vec<_>>()
     };
-    // Half speed from 1 to 3, then alone.
-    assert_eq!(shares("{}", "{work: 3s}, {arrival: 1s, work: 1s}", ""), [(1, 3_000_000), (0, 4_000_000)]);
-    // Two processors for three: each at two thirds.
+    // Both run at half speed from 1 s to 3 s, and then the first runs alone.
+    assert_eq!(finish_times("{}", "{work: 3s}, {arrival: 1s, work: 1s}", ""), [(1, 3_000_000), (0, 4_000_000)]);
+    // Three tasks share two processors, so each runs at two thirds of full speed.
     assert_eq!(
-        shares("{cpu: 2}", "{work: 2s}, {work: 2s}, {work: 4s}", ""),
+        finish_times("{cpu: 2}", "{work: 2s}, {work: 2s}, {work: 4s}", ""),
         [(0, 3_000_000), (1, 3_000_000), (2, 5_000_000)]
     );
     // A task that needs both processors counts as two.
-    assert_eq!(shares("{cpu: 2}", "{work: 2s, cpu: 2}, {work: 2s}", ""), [(0, 3_000_000), (1, 3_000_000)]);
-    // Frozen for 2 s, then at half speed.
+    assert_eq!(finish_times("{cpu: 2}", "{work: 2s, cpu: 2}, {work: 2s}", ""), [(0, 3_000_000), (1, 3_000_000)]);
+    // The node is paused for 2 s, and later slowed to half speed.
     let script = "{at: 1s, pause: w1}, {at: 3s, resume: w1}, {at: 4s, slow: {node: w1, factor: 0.5}}";
-    assert_eq!(shares("{}", "{work: 3s}, {work: 1500ms}", script), [(1, 6_000_000), (0, 9_000_000)]);
-    // Memory for one at a time: then nothing is shared.
+    assert_eq!(finish_times("{}", "{work: 3s}, {work: 1500ms}", script), [(1, 6_000_000), (0, 9_000_000)]);
+    // Memory suffices for only one task at a time, so nothing is shared.
     assert_eq!(
-        shares("{memory: 1}", "{work: 2s, memory: 1}, {work: 2s, memory: 1}", ""),
+        finish_times("{memory: 1}", "{work: 2s, memory: 1}, {work: 2s, memory: 1}", ""),
         [(0, 2_000_000), (1, 4_000_000)]
     );
-    // Ends between two microseconds: nothing is lost by rounding.
-    let thirds: Vec<_> = (0..7).map(|place| format!("{{arrival: {}us, work: 1s}}", place * 333_333)).collect();
-    assert_eq!(shares("{}", &thirds.join(", "), "").last().map(|end| end.1), Some(7_000_000));
+    // No work is lost to rounding when tasks end between two microseconds.
+    let thirds: Vec<_> = (0..7).map(|index| format!("{{arrival: {}us, work: 1s}}", index * 333_333)).collect();
+    assert_eq!(finish_times("{}", &thirds.join(", "), "").last().map(|end| end.1), Some(7_000_000));
 }
 
 #[test]
@@ -452,7 +452,7 @@ workload: [{tasks: [{work: 5s}, {arrival: 1s, work: 5s}, {arrival: 1s, work: 5s}
 }
 
 #[test]
-fn deadlines_are_missed_by_late_rejected_and_forgotten_tasks() {
+fn deadlines_are_missed_by_late_rejected_and_unfinished_tasks() {
     let (world, _) = run("
 version: 1
 until: 20s
@@ -463,7 +463,7 @@ workload:
     tasks: [{work: 5s}, {work: 5s}, {work: 5s}, {work: 9s, deadline: 16s}, {work: 1s}]
   - tasks: [{arrival: 19s, work: 9s}]
 ");
-    // In time, in time, 15 s against 12 s, not done at 16 s, turned away; the last one has none.
+    // Two tasks are on time, one ends at 15 s instead of 12 s, one is unfinished at 16 s, and one is rejected. The last has no deadline.
     assert_eq!(world.tally().rejected, 1);
     assert_eq!(world.metrics().missed, 3);
     assert_eq!(world.metrics().all.late, 1);
@@ -479,7 +479,7 @@ policies: {balance: greedy}
 workload: [{cpu: 2, tasks: [{work: 30m}]}]
 script: [{at: 30m, remove_node: large}]
 ");
-    // The small one costs 1 a processor and hour, and is busy half of the time; the large one leaves after half an hour.
+    // The small node costs 1 per processor-hour and is busy half the time. The large node is removed after half an hour.
     let metrics = world.metrics();
     assert_eq!(metrics.cost, 2.0 + 5.0);
     assert_eq!(metrics.cost_used, 1.0);
@@ -499,34 +499,34 @@ workload:
     assert_eq!(world.metrics().all.fairness, 25.0 / (3.0 * 9.0));
 }
 
-/// The course of things is one of the world's own: however it is reached, and it sums up to the figures.
+/// The time series agree with the overall metrics, and do not depend on the increments in which the run advances.
 #[test]
-fn the_course_of_use_and_latency_sums_up_to_the_figures() {
+fn utilisation_and_latency_series_agree_with_the_overall_metrics() {
     let scenario = builtin::scenario("crash-and-recovery").unwrap();
     let mut world = World::new(&scenario).unwrap();
     world.run(Time(37_123_456), &mut ());
     let metrics = world.metrics();
     let series = &metrics.series;
     assert_eq!(series.busy.len(), series.waiting.len());
-    let whole = series.width.0 as f64;
-    let last = world.now().0 as f64 - whole * (series.busy.len() - 1) as f64;
-    let weights = (0..series.busy.len()).map(|place| if place + 1 < series.busy.len() { whole } else { last });
+    let bucket_width = series.width.0 as f64;
+    let last = world.now().0 as f64 - bucket_width * (series.busy.len() - 1) as f64;
+    let weights = (0..series.busy.len()).map(|index| if index + 1 < series.busy.len() { bucket_width } else { last });
     let mean: f64 = series.busy.iter().zip(weights).map(|(busy, width)| f64::from(*busy) * width).sum();
     assert!((mean / world.now().0 as f64 - metrics.utilisation).abs() < 1e-4, "{mean} {}", metrics.utilisation);
     assert!(series.busy.iter().all(|busy| (0.0..=1.0).contains(busy)));
     assert!(series.busy.iter().any(|busy| *busy > 0.5));
-    let told: u32 = series.latency.bars.iter().map(|(_, count)| count).sum();
-    assert_eq!(u64::from(told), metrics.all.tasks);
-    let most = series.latency.p99.iter().copied().fold(0.0, f32::max);
-    assert!(f64::from(most) >= metrics.all.turnaround.p99);
-    assert!(f64::from(most) <= metrics.all.turnaround.max * 1.07);
+    let histogram_total: u32 = series.latency.bars.iter().map(|(_, count)| count).sum();
+    assert_eq!(u64::from(histogram_total), metrics.all.tasks);
+    let max_p99 = series.latency.p99.iter().copied().fold(0.0, f32::max);
+    assert!(f64::from(max_p99) >= metrics.all.turnaround.p99);
+    assert!(f64::from(max_p99) <= metrics.all.turnaround.max * 1.07);
 
-    // In small steps, and with looks at it between them.
-    let mut slow = World::new(&scenario).unwrap();
+    // Run again in small increments, reading the metrics in between.
+    let mut incremental = World::new(&scenario).unwrap();
     for at in (0..37_123_456).step_by(531_007) {
-        slow.run(Time(at), &mut ());
-        let _ = slow.metrics();
+        incremental.run(Time(at), &mut ());
+        let _ = incremental.metrics();
     }
-    slow.run(Time(37_123_456), &mut ());
-    assert_eq!(slow.metrics(), metrics);
+    incremental.run(Time(37_123_456), &mut ());
+    assert_eq!(incremental.metrics(), metrics);
 }

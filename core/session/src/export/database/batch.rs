@@ -5,13 +5,13 @@ use switchyard_base::clock::{Duration, Time};
 /// A value of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Cell<'a> {
-    /// Nothing.
+    /// SQL `NULL`.
     Null,
-    /// An integer. Larger ones than SQLite has become its largest.
+    /// An integer. Values beyond SQLite's range saturate at `i64::MAX`.
     Integer(i64),
     /// A float.
     Real(f64),
-    /// A text.
+    /// A string.
     Text(&'a str),
 }
 
@@ -20,27 +20,27 @@ pub enum Cell<'a> {
 pub enum Table {
     /// The run itself.
     Runs,
-    /// Its scenario and its reports.
+    /// The run's scenario and reports.
     Documents,
-    /// Of classes and nodes.
+    /// The names of task classes and nodes.
     Names,
     /// Each task with its last attempt.
     Tasks,
-    /// The other attempts.
+    /// The attempts before each task's last one.
     EarlierAttempts,
-    /// The events that are kept.
+    /// The recorded events.
     Events,
-    /// Of control nodes.
+    /// The role changes of control nodes.
     RoleChanges,
-    /// An outage comes when it begins and again when it ends. The later row replaces the earlier.
+    /// Outages. Each is written when it begins and again when it ends, and the later row replaces the earlier.
     Outages,
-    /// Stretches of time grow with the run, so the rows of a batch replace all earlier ones.
+    /// Time series of metrics. Their intervals widen as the run grows, so the rows of a batch replace all earlier ones.
     Metrics,
-    /// Of a finished run.
+    /// The evaluated expectations of a finished run.
     Claims,
 }
 
-/// By [`Table`]: the name, and how many columns follow `run`.
+/// Each table's name and its number of columns after `run`, indexed by [`Table`].
 const LAYOUT: [(Table, &str, usize); 10] = [
     (Table::Runs, "runs", 12),
     (Table::Documents, "documents", 2),
@@ -55,30 +55,30 @@ const LAYOUT: [(Table, &str, usize); 10] = [
 ];
 
 impl Table {
-    /// All of them.
+    /// Returns all tables.
     pub fn all() -> impl Iterator<Item = Self> {
         LAYOUT.into_iter().map(|(table, ..)| table)
     }
 
-    /// Its name in the schema.
+    /// Returns the table's name in the schema.
     pub fn name(self) -> &'static str {
         LAYOUT[self as usize].1
     }
 
-    /// How many columns follow `run`.
+    /// Returns the number of columns after `run`.
     pub fn width(self) -> usize {
         LAYOUT[self as usize].2
     }
 }
 
-/// Rows of several tables. Their texts share one buffer, so a batch that is used again allocates nothing.
+/// Buffered rows of several tables. Their strings share one buffer, so a reused batch does not allocate.
 #[derive(Default)]
 pub struct Batch {
     slots: [Vec<Slot>; LAYOUT.len()],
     texts: String,
 }
 
-/// A cell in 16 bytes.
+/// The 16-byte stored form of a `Cell`. A string is a range of `Batch::texts`.
 #[derive(Clone, Copy)]
 enum Slot {
     Null,
@@ -88,15 +88,15 @@ enum Slot {
 }
 
 impl Batch {
-    /// The cells of a table, row after row.
+    /// Returns the cells of `table` in row-major order.
     pub fn cells(&self, table: Table) -> impl ExactSizeIterator<Item = Cell<'_>> {
-        (0..self.slots[table as usize].len()).map(move |place| self.cell(table, place))
+        (0..self.slots[table as usize].len()).map(move |index| self.cell(table, index))
     }
 
-    /// One of them.
+    /// Returns the cell of `table` at `index`, counted in row-major order.
     #[inline]
-    pub fn cell(&self, table: Table, place: usize) -> Cell<'_> {
-        match self.slots[table as usize][place] {
+    pub fn cell(&self, table: Table, index: usize) -> Cell<'_> {
+        match self.slots[table as usize][index] {
             Slot::Null => Cell::Null,
             Slot::Integer(number) => Cell::Integer(number),
             Slot::Real(number) => Cell::Real(number),
@@ -104,18 +104,18 @@ impl Batch {
         }
     }
 
-    /// The memory that its rows take.
+    /// Returns the memory used by the rows, in bytes.
     pub fn bytes(&self) -> usize {
         self.slots.iter().map(|slots| size_of_val(&slots[..])).sum::<usize>() + self.texts.len()
     }
 
-    /// Empties it, and keeps its memory.
+    /// Removes all rows and keeps the allocated memory.
     pub fn clear(&mut self) {
         self.slots.iter_mut().for_each(Vec::clear);
         self.texts.clear();
     }
 
-    /// Adds cells; a row may come in several pieces.
+    /// Appends `cells` to `table`. One row may be added in several calls.
     pub(super) fn add(&mut self, table: Table, cells: &[Cell]) {
         self.slots[table as usize].extend(cells.iter().map(|cell| match *cell {
             Cell::Null => Slot::Null,
@@ -124,7 +124,7 @@ impl Batch {
             Cell::Text(text) => {
                 let start = self.texts.len();
                 self.texts.push_str(text);
-                // SQLite refuses a text long before it has 4 GB.
+                // Truncation is harmless: SQLite rejects strings far shorter than 4 GB.
                 Slot::Text { start, length: text.floor_char_boundary(u32::MAX as usize) as u32 }
             }
         }));
@@ -132,9 +132,9 @@ impl Batch {
 }
 
 macro_rules! cells {
-    ($($kind:ty: |$it:ident| $cell:expr;)+) => {
+    ($($kind:ty: |$value:ident| $cell:expr;)+) => {
         $(impl<'a> From<$kind> for Cell<'a> {
-            fn from($it: $kind) -> Self {
+            fn from($value: $kind) -> Self {
                 $cell
             }
         })+
@@ -142,17 +142,17 @@ macro_rules! cells {
 }
 
 cells! {
-    bool: |it| Self::Integer(it.into());
-    u16: |it| Self::Integer(it.into());
-    u32: |it| Self::Integer(it.into());
-    i32: |it| Self::Integer(it.into());
-    i64: |it| Self::Integer(it);
-    u64: |it| Self::Integer(it.try_into().unwrap_or(i64::MAX));
-    Time: |it| it.0.into();
-    Duration: |it| it.0.into();
-    f64: |it| Self::Real(it);
-    &'a str: |it| Self::Text(it);
-    &'a String: |it| Self::Text(it);
+    bool: |value| Self::Integer(value.into());
+    u16: |value| Self::Integer(value.into());
+    u32: |value| Self::Integer(value.into());
+    i32: |value| Self::Integer(value.into());
+    i64: |value| Self::Integer(value);
+    u64: |value| Self::Integer(value.try_into().unwrap_or(i64::MAX));
+    Time: |value| value.0.into();
+    Duration: |value| value.0.into();
+    f64: |value| Self::Real(value);
+    &'a str: |value| Self::Text(value);
+    &'a String: |value| Self::Text(value);
 }
 
 impl<T: Into<Self>> From<Option<T>> for Cell<'_> {
@@ -161,7 +161,7 @@ impl<T: Into<Self>> From<Option<T>> for Cell<'_> {
     }
 }
 
-/// Cells out of values of any of these kinds.
+/// Builds an array of cells from values of any types that convert to `Cell`.
 macro_rules! row {
     ($($value:expr),+ $(,)?) => { [$($crate::export::database::Cell::from($value)),+] };
 }

@@ -1,56 +1,58 @@
-//! The design of a sweep: the part of its plan that a database stores.
+//! The design of a parameter sweep: the part of its plan that a database stores. A sweep runs each setting with many seeds, and each such run is a trial.
 
 use crate::race::Setting;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use switchyard_scenario::RunConfig;
 
-/// The most settings of a sweep: the scenario of each is in memory.
+/// The maximum number of settings in a sweep. The scenario of each is held in memory.
 pub const SETTINGS_MAX: usize = 1_000;
-/// So are the figures of every trial.
+/// The maximum number of trials in a sweep. The metrics of each are held in memory.
 const TRIALS_MAX: usize = 10_000_000;
+/// The maximum number of metrics in a sweep.
+const METRICS_MAX: usize = 1_000;
 
-/// Enough of a plan to conclude from its trials. Its fields are a part of the stored format.
+/// The part of a sweep's plan that is needed to analyse its trials. The fields are part of the stored format.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Design {
-    /// The plan's, or its scenario's.
+    /// The title of the plan, or else of its scenario.
     pub title: String,
-    /// Of the program.
+    /// The version of the program that ran the sweep.
     pub version: String,
-    /// What is compared.
+    /// The settings that are compared.
     pub settings: Vec<Setting>,
-    /// The keys of the figures by which it is compared.
+    /// The keys of the metrics by which the settings are compared.
     pub figures: Vec<String>,
-    /// In decimal: JSON's numbers lose digits in many readers.
+    /// The first seed as a decimal string, because many JSON parsers lose digits of large numbers.
     pub first_seed: String,
-    /// How many seeds each setting runs under, at most.
+    /// The maximum number of seeds that each setting runs with.
     pub seeds: u32,
-    /// When fewer are enough.
+    /// The rule for stopping before all seeds have run.
     pub stop: Option<Stop>,
 }
 
-/// When fewer seeds are enough.
+/// A rule for stopping a sweep early, once its estimates are precise enough.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stop {
-    /// The most that half the interval of the first figure may be, as a share of its mean, in every setting.
+    /// The maximum half-width of the first metric's confidence interval, as a fraction of its mean. Every setting must reach it.
     pub within: f64,
 }
 
 impl Design {
-    /// Whether it is within the limits.
+    /// Checks that the design is within the limits.
     ///
     /// # Errors
-    /// The first field that is not, as a plan spells it.
+    /// Returns an error if a field is invalid. The message names the first such field as it is spelt in a plan.
     pub fn check(&self) -> Result<(), String> {
-        let Self { settings, figures, seeds, .. } = self;
-        let most = TRIALS_MAX / settings.len().max(1);
-        let are_distinct = figures.iter().collect::<BTreeSet<_>>().len() == figures.len();
+        let Self { settings, figures: metrics, seeds, .. } = self;
+        let max_seeds = TRIALS_MAX / settings.len().max(1);
+        let are_distinct = metrics.iter().collect::<BTreeSet<_>>().len() == metrics.len();
         Err(if !(1..=SETTINGS_MAX).contains(&settings.len()) {
             format!("vary: expected 1 to {SETTINGS_MAX} settings")
-        } else if !(1..=most).contains(&(*seeds as usize)) {
-            format!("seeds: expected 1 to {most}, not {seeds}")
-        } else if !are_distinct || !(1..=1_000).contains(&figures.len()) {
+        } else if !(1..=max_seeds).contains(&(*seeds as usize)) {
+            format!("seeds: expected 1 to {max_seeds}, not {seeds}")
+        } else if !are_distinct || !(1..=METRICS_MAX).contains(&metrics.len()) {
             "figures: expected each once".to_owned()
         } else if self.first_seed.parse::<u64>().is_err() {
             "the first seed is no number".to_owned()
@@ -61,34 +63,33 @@ impl Design {
         })
     }
 
-    /// How many trials it has, at most.
+    /// Returns the maximum number of trials.
     pub fn trials(&self) -> usize {
         self.seeds as usize * self.settings.len()
     }
 
-    /// The seed of a replication, which counts from 0.
+    /// Returns the seed of a replication. Replications are numbered from 0.
     pub fn seed(&self, replication: usize) -> u64 {
         self.first_seed.parse::<u64>().unwrap_or(0).wrapping_add(replication as u64)
     }
 
-    /// True when the utilisation is one of its figures, and counts what the containers of this scenario reserve.
+    /// Returns whether utilisation is one of the metrics and includes the CPU that the containers of `scenario` reserve.
     pub fn has_reserved_utilisation(&self, scenario: &str) -> bool {
         self.figures.iter().any(|key| key == "utilisation")
-            && RunConfig::parse(scenario).is_ok_and(|it| it.scenario.reserves_cpu())
+            && RunConfig::parse(scenario).is_ok_and(|config| config.scenario.reserves_cpu())
     }
 
-    /// A hash of all that decides what a trial yields. Neither the number of seeds is in it, nor the scenario's title and summary:
-    /// a plan can be given more of the first, and the others can be corrected.
+    /// Returns a hash of everything that determines a trial's result. The number of seeds and the scenario's title and summary are excluded, so that seeds can be added and the texts corrected.
     #[doc(hidden)]
     pub fn identity(&self, scenario: &str) -> String {
-        // `Scenario::to_yaml` writes a text on one line.
+        // `Scenario::to_yaml` writes each string on a single line.
         let is_prose = |line: &str| line.starts_with("title:") || line.starts_with("summary:");
         self.key(&scenario.split_inclusive('\n').filter(|line| !is_prose(line)).collect::<String>())
     }
 
-    /// The key under which a sweep is first stored: a hash of the design without its number of seeds, and of the scenario.
+    /// Returns the key under which a sweep is first stored: a hash of the scenario and of the design without its number of seeds.
     pub fn key(&self, scenario: &str) -> String {
-        let all = serde_json::json!([self.version, scenario, self.settings, self.figures, self.first_seed]);
-        format!("{:016x}", xxhash_rust::xxh64::xxh64(all.to_string().as_bytes(), 0))
+        let hashed_fields = serde_json::json!([self.version, scenario, self.settings, self.figures, self.first_seed]);
+        format!("{:016x}", xxhash_rust::xxh64::xxh64(hashed_fields.to_string().as_bytes(), 0))
     }
 }

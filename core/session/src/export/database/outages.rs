@@ -8,7 +8,7 @@ use switchyard_trace::trace::{Event, EventKind, Site};
 #[derive(Clone, Copy)]
 pub struct Outage {
     pub number: u32,
-    /// `None` for the control plane as a whole.
+    /// The affected node, or `None` for the control plane as a whole.
     pub site: Option<Site>,
     pub cause: &'static str,
     pub from: Time,
@@ -17,7 +17,7 @@ pub struct Outage {
 
 #[derive(Default)]
 pub struct Outages {
-    /// Those that began or ended and are not written yet.
+    /// Outages whose start or end has not been written yet.
     pub unwritten_changes: Vec<Outage>,
     ongoing: BTreeMap<Option<Site>, Outage>,
     leaders: BTreeSet<ReplicaId>,
@@ -25,7 +25,7 @@ pub struct Outages {
 }
 
 impl Outages {
-    /// A replicated control plane starts without a leader.
+    /// Creates the state for a replicated control plane, which starts in a `no_leader` outage.
     pub fn without_leader() -> Self {
         let mut outages = Self::default();
         outages.set(None, Some("no_leader"), Time(0));
@@ -63,8 +63,8 @@ impl Outages {
     }
 
     fn check_leader(&mut self, at: Time) {
-        let is_led = self.leaders.iter().any(|replica| !self.ongoing.contains_key(&Some(Site::Control(*replica))));
-        self.set(None, (!is_led).then_some("no_leader"), at);
+        let has_leader = self.leaders.iter().any(|replica| !self.ongoing.contains_key(&Some(Site::Control(*replica))));
+        self.set(None, (!has_leader).then_some("no_leader"), at);
     }
 
     fn set(&mut self, site: Option<Site>, cause: Option<&'static str>, at: Time) {

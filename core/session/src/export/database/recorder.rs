@@ -13,19 +13,19 @@ use switchyard_scenario::{Additions, Scenario, to_yaml};
 use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Incident, Sink, Site};
 use switchyard_world::world::World;
 
-/// What a run is made from.
+/// The inputs and options of a recorded run.
 pub struct Origin<'a> {
-    /// The file, key or link, as it was given.
+    /// The scenario's file name, built-in key or link, as the user gave it.
     pub source: &'a str,
-    /// Paths with their values.
+    /// The overridden scenario paths and their values.
     pub overrides: &'a [(&'a str, &'a str)],
-    /// With the overrides in it.
+    /// The scenario with the overrides applied.
     pub scenario: &'a Scenario,
-    /// True to keep the events of each task, request and message, too.
+    /// Whether to also record the routine events of each task, request and message.
     pub all_events: bool,
 }
 
-/// How far a run is: the last columns of `runs`.
+/// The progress of a run, stored in the last columns of the `runs` table.
 pub struct Reached {
     state: &'static str,
     now: Time,
@@ -34,41 +34,42 @@ pub struct Reached {
     claims_met: Option<bool>,
 }
 
-/// What came of a run.
+/// The final results of a run.
 pub struct End<'a> {
-    /// Its report.
+    /// The run's report.
     pub report: &'a Report<'a>,
-    /// The same as a page of figures.
+    /// The report as a text summary.
     pub text: String,
-    /// The same as a document.
+    /// The report as a JSON document.
     pub json: String,
-    /// True when it was stopped before its end.
+    /// Whether the run was stopped before its end.
     pub is_early: bool,
 }
 
-/// The sink that makes the rows.
+/// An event sink that produces database rows.
 pub struct Recorder {
-    /// The rows since it was last taken.
+    /// The rows produced since the caller last took the batch.
     pub batch: Batch,
     all_events: bool,
     lifecycles: Lives,
     outages: Outages,
-    /// Those whose names are rows.
+    /// The task classes whose names have been written.
     classes: BTreeSet<ClassId>,
+    /// The nodes whose names have been written.
     nodes: BTreeSet<NodeId>,
-    /// Changes of role that are not rows yet: the names of control nodes come from the world.
+    /// Role changes that are not yet written, because the names of control nodes must be looked up in the `World`.
     roles: Vec<(Seq, Time, ReplicaId, &'static str, u64)>,
     replicas: Vec<String>,
 }
 
 impl Origin<'_> {
-    /// The run's row of `runs`, and its scenario.
-    pub fn batch(&self, reached: &Reached) -> Batch {
-        self.batch_with(&Additions::default(), reached)
+    /// Returns a batch with the run's row in `runs` and its scenario document.
+    pub fn batch(&self, progress: &Reached) -> Batch {
+        self.batch_with(&Additions::default(), progress)
     }
 
-    /// The same for a scenario with later keys.
-    pub fn batch_with(&self, additions: &Additions, reached: &Reached) -> Batch {
+    /// Returns a batch like [`Self::batch`], including the scenario keys added after 0.1.0.
+    pub fn batch_with(&self, additions: &Additions, progress: &Reached) -> Batch {
         let Self { source, overrides, scenario, all_events } = *self;
         let [overrides, policies] = [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]
             .map(|json| json.expect("both are plain data"));
@@ -76,32 +77,32 @@ impl Origin<'_> {
         let version = env!("CARGO_PKG_VERSION");
         let mut batch = Batch::default();
         batch.add(Table::Runs, &row![&scenario.title, source, &overrides, &policies, &seed, version, all_events]);
-        batch.add(Table::Runs, &reached.cells());
+        batch.add(Table::Runs, &progress.cells());
         batch.add(Table::Documents, &row!["scenario", &to_yaml(&additions.merged_with(scenario))]);
         batch
     }
 }
 
 impl Reached {
-    /// Before the first step.
+    /// Returns the progress before the first step.
     pub fn start() -> Self {
         let fingerprint = Fingerprint::default().to_string();
         Self { state: "unfinished", now: Time::ZERO, events: 0, fingerprint, claims_met: None }
     }
 
-    /// On the way.
-    pub fn of(world: &World, fingerprint: Fingerprint) -> Self {
+    /// Returns the progress of the unfinished run in `world`.
+    /*>>from_world*/ pub fn of(world: &World, fingerprint: Fingerprint) -> Self {
         Self { now: world.now(), events: world.next_seq().0, fingerprint: fingerprint.to_string(), ..Self::start() }
     }
 
-    /// `state`, `reached_us`, `events`, `fingerprint`, `claims_met`.
+    /// Returns the cells for the columns `state`, `reached_us`, `events`, `fingerprint` and `claims_met`.
     pub fn cells(&self) -> [Cell<'_>; 5] {
         row![self.state, self.now, self.events, &self.fingerprint, self.claims_met]
     }
 }
 
 impl Recorder {
-    /// For a run that has not begun.
+    /// Creates a recorder for a run that has not started.
     pub fn new(origin: &Origin) -> Self {
         Self {
             batch: Batch::default(),
@@ -115,16 +116,16 @@ impl Recorder {
         }
     }
 
-    /// Adds the last rows: the tasks that are open, the metrics, the reports and the claims.
+    /// Adds the final rows: unfinished tasks, metrics, reports and evaluated expectations.
     pub fn finish(&mut self, world: &World, fingerprint: Fingerprint, end: &End) -> Reached {
         self.gather(world);
-        for life in self.lifecycles.take_open() {
-            self.add_task(world, &life);
+        for lifecycle in self.lifecycles.take_open() {
+            self.add_task(world, &lifecycle);
         }
         self.add_metrics(world);
         self.batch.add(Table::Documents, &row!["text", &end.text]);
         self.batch.add(Table::Documents, &row!["json", &end.json]);
-        // Claims are about the end of a run.
+        // Expectations apply only to the end of a run.
         if end.is_early {
             return Reached { state: "stopped", ..Reached::of(world, fingerprint) };
         }
@@ -135,11 +136,11 @@ impl Recorder {
         Reached { state: "finished", claims_met: Some(end.report.is_met()), ..Reached::of(world, fingerprint) }
     }
 
-    /// Makes rows of what needs the world's names. To be called between steps, at least once in a thousand.
+    /// Adds the pending rows that need names from `world`. Call this between steps, at least once every thousand steps.
     pub fn gather(&mut self, world: &World) {
-        let mut lives = std::mem::take(&mut self.lifecycles);
-        lives.take_ended(world).for_each(|life| self.add_task(world, &life));
-        self.lifecycles = lives;
+        let mut lifecycles = std::mem::take(&mut self.lifecycles);
+        lifecycles.take_ended(world).for_each(|lifecycle| self.add_task(world, &lifecycle));
+        self.lifecycles = lifecycles;
         for (seq, at, replica, role, term) in std::mem::take(&mut self.roles) {
             let node = self.replica_name(world, replica);
             self.batch.add(Table::RoleChanges, &row![seq.0, at, &node, role, term]);
@@ -162,34 +163,34 @@ impl Recorder {
         self.replicas.get(replica.index()).cloned().unwrap_or_else(|| replica.to_string())
     }
 
-    fn add_task(&mut self, world: &World, life: &Life) {
-        let Life { task, class, priority, arrival, work, first_run, ran, end, outcome, late, .. } = *life;
+    fn add_task(&mut self, world: &World, lifecycle: &Life) {
+        let Life { task, class, priority, arrival, work, first_run, ran, end, outcome, late, .. } = *lifecycle;
         if self.classes.insert(class) {
             self.batch.add(Table::Names, &row!["class", class.0, &world.class_name(class)]);
         }
-        for node in life.earlier.iter().chain(&life.last).map(|attempt| attempt.node) {
+        for node in lifecycle.earlier.iter().chain(&lifecycle.last).map(|attempt| attempt.node) {
             if self.nodes.insert(node) {
                 self.batch.add(Table::Names, &row!["node", node.0, &world.node_name(node)]);
             }
         }
-        let cells = row![task.0, &life.name, class.0, priority, arrival, work, first_run, ran, end, outcome, late];
+        let cells = row![task.0, &lifecycle.name, class.0, priority, arrival, work, first_run, ran, end, outcome, late];
         self.batch.add(Table::Tasks, &cells);
-        self.batch.add(Table::Tasks, &life.last.as_ref().map_or([Cell::Null; 9], attempt));
-        for (place, earlier) in (0_u32..).zip(&life.earlier) {
-            self.batch.add(Table::EarlierAttempts, &row![task.0, place]);
+        self.batch.add(Table::Tasks, &lifecycle.last.as_ref().map_or([Cell::Null; 9], attempt));
+        for (index, earlier) in (0_u32..).zip(&lifecycle.earlier) {
+            self.batch.add(Table::EarlierAttempts, &row![task.0, index]);
             self.batch.add(Table::EarlierAttempts, &attempt(earlier));
         }
     }
 
-    /// Adds the rows of [`metrics::write`], with its rounding. At most once for a batch.
+    /// Adds the rows of [`metrics::write`], with the same rounding. Call this at most once per batch.
     pub fn add_metrics(&mut self, world: &World) {
         let mut table = Vec::new();
         metrics::write(&world.metrics().series, world.now(), &mut table).expect("memory takes every write");
         for line in String::from_utf8_lossy(&table).lines().skip(1) {
-            let [from, to, figure, value] = line.split(',').collect::<Vec<_>>()[..] else { continue };
+            let [from, to, metric, value] = line.split(',').collect::<Vec<_>>()[..] else { continue };
             let [from, to, value] = [from, to, value].map(|text| text.parse::<f64>().expect("a float reads back"));
             let [from, to] = [from, to].map(|seconds| (seconds * 1e6).round() as u64);
-            self.batch.add(Table::Metrics, &row![figure, from, to, value]);
+            self.batch.add(Table::Metrics, &row![metric, from, to, value]);
         }
     }
 }
@@ -215,7 +216,7 @@ impl Sink for Recorder {
     }
 }
 
-/// True for what happens with every task, request or message. No outage and no change of role is among it.
+/// Returns whether `kind` occurs for every task, request or message. Outages and role changes are never routine.
 fn is_routine(kind: &EventKind) -> bool {
     match kind {
         EventKind::TaskArrived { .. }
@@ -241,7 +242,7 @@ fn is_routine(kind: &EventKind) -> bool {
     }
 }
 
-fn attempt(it: &Attempt) -> [Cell<'static>; 9] {
-    let (requeued, reason) = it.requeued.unzip();
-    row![it.number, it.node.0, it.assigned, it.rule(), it.why.among, it.score, it.started, requeued, reason]
+/*>>attempt_cells*/ fn attempt(attempt: &Attempt) -> [Cell<'static>; 9] {
+    let (requeued, reason) = attempt.requeued.unzip();
+    row![attempt.number, attempt.node.0, attempt.assigned, attempt.rule(), attempt.why.among, attempt.score, attempt.started, requeued, reason]
 }

@@ -1,4 +1,4 @@
-//! Gangs start whole, stop whole, and never block one another.
+//! Tests of gang scheduling: a gang's tasks start and stop together, and gangs never deadlock each other.
 
 use super::{Run, built_in, parse};
 use switchyard_base::clock::{Duration, SECOND, Time};
@@ -8,7 +8,7 @@ use switchyard_scenario::{Batch, Distribution, GangAdmission, Scenario};
 use switchyard_trace::trace::JobEvent;
 use switchyard_world::world::World;
 
-/// Two gangs that each fit alone, on one to four nodes of random size. `base` has at least two jobs.
+/// Returns a scenario with two gangs that each fit alone, on one to four nodes of random size. `base` must have at least two jobs.
 fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
     let mut rng = Rng::stream(seed, "gangs");
     let mut scenario = Scenario { seed, ..base.clone() };
@@ -30,8 +30,8 @@ fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
     Scenario { batch: Some(batch.into()), ..scenario }
 }
 
-/// Of so many seeds, those in which a job is left waiting. `GANG_SEEDS` asks for more.
-fn blocked(gangs: &[GangAdmission], seeds: u64) -> usize {
+/// Returns the number of seeds below `seeds` with which a job is left waiting. Set the environment variable `GANG_SEEDS` to test more.
+/*>>count_deadlocks*/ fn blocked(gangs: &[GangAdmission], seeds: u64) -> usize {
     let base = built_in("gang-deadlock", &[("until", "null"), ("expect", "{}")]);
     let is_blocked = |seed: &u64| {
         let mut world = World::new(&two_gangs(&base, *seed, gangs[*seed as usize % gangs.len()])).unwrap();
@@ -51,7 +51,7 @@ fn two_gangs_that_fit_alone_never_block_one_another() {
 }
 
 #[test]
-fn a_run_starts_gangs_when_the_exercise_does() {
+fn gang_start_times_match_the_standalone_algorithm() {
     for seed in 0..100 {
         let mut rng = Rng::stream(seed, "gangs");
         let mut gangs = [(); 5].map(|()| Gang {
@@ -60,9 +60,9 @@ fn a_run_starts_gangs_when_the_exercise_does() {
             arrives: Time(rng.below(9) * SECOND),
         });
         gangs.sort_by_key(|gang| gang.arrives);
-        let job = |(place, Gang { members, runs, arrives }): (usize, &Gang)| {
+        let job = |(index, Gang { members, runs, arrives }): (usize, &Gang)| {
             format!(
-                "{{name: j{place}, arrival: {arrives}, stages: [{{tasks: {members}, gang: {members}, service: {{fixed: {runs}}}}}]}}"
+                "{{name: j{index}, arrival: {arrives}, stages: [{{tasks: {members}, gang: {members}, service: {{fixed: {runs}}}}}]}}"
             )
         };
         let jobs = gangs.iter().enumerate().map(job).collect::<Vec<_>>().join(", ");
@@ -72,7 +72,7 @@ fn a_run_starts_gangs_when_the_exercise_does() {
             let waits = starts(6, &gangs, admission)
                 .into_iter()
                 .zip(gangs)
-                .map(|(at, it)| at.unwrap().since(it.arrives).as_secs_f64());
+                .map(|(at, gang)| at.unwrap().since(gang.arrives).as_secs_f64());
             assert!(run.batch().jobs.iter().map(|job| job.wait).eq(waits), "seed {seed}, {key}");
         }
     }
@@ -100,7 +100,7 @@ batch: {jobs: [{name: a, stages: [{tasks: 4, gang: 4, service: {fixed: 60s}, che
 }
 
 #[test]
-fn members_beyond_the_minimum_start_as_room_comes() {
+fn members_beyond_the_minimum_start_as_capacity_frees_up() {
     let scenario =
         parse("nodes: [{cpu: 5}]\nbatch: {jobs: [{name: a, stages: [{tasks: 8, gang: 4, service: {fixed: 10s}}]}]}");
     assert_eq!(Run::until(&scenario, Time(SECOND)).batch().jobs[0].stages[0].running, 5);

@@ -1,4 +1,4 @@
-//! Guaranteed shares are lent and taken back, and what that wastes is counted.
+//! Tests of batch queues: guaranteed shares are lent and reclaimed, and the work lost to preemption is counted.
 
 use super::{Run, built_in, parse};
 use switchyard_base::clock::{SECOND, Time};
@@ -8,32 +8,32 @@ fn shares(run: &Run) -> Vec<f64> {
 }
 
 #[test]
-fn shares_come_back_level_by_level() {
-    let at = |seconds| shares(&Run::until(&built_in("team-queues", &[]), Time(seconds * SECOND)));
-    // Production, research, and the parts of research.
-    assert_eq!(at(39), [0.0, 1.0, 1.0, 0.0]);
-    assert_eq!(at(41), [0.5, 0.5, 0.5, 0.0]);
-    assert_eq!(at(81), [0.5, 0.5, 0.25, 0.25]);
+fn shares_are_reclaimed_at_each_level_of_the_hierarchy() {
+    let shares_at = |seconds| shares(&Run::until(&built_in("team-queues", &[]), Time(seconds * SECOND)));
+    // The queues are production, research, and the two children of research.
+    assert_eq!(shares_at(39), [0.0, 1.0, 1.0, 0.0]);
+    assert_eq!(shares_at(41), [0.5, 0.5, 0.5, 0.0]);
+    assert_eq!(shares_at(81), [0.5, 0.5, 0.25, 0.25]);
 }
 
 #[test]
-fn what_is_wasted_is_the_work_since_the_last_checkpoint() {
-    let wasted = |sets| Run::of(&built_in("team-queues", sets)).figure("batch.wasted");
-    // Eight tasks go at 40 s and four at 80 s; a checkpoint is written every 31 s.
+fn wasted_work_is_the_work_since_the_last_checkpoint() {
+    let wasted = |overrides| Run::of(&built_in("team-queues", overrides)).figure("batch.wasted");
+    // Eight tasks are preempted at 40 s and four at 80 s. A checkpoint is written every 31 s.
     assert_eq!(wasted(&[]), 8.0 * 9.0 + 4.0 * 18.0);
     assert_eq!(wasted(&[("batch.jobs.0.stages.0.checkpoint", "null")]), 8.0 * 40.0 + 4.0 * 80.0);
-    let patient = Run::of(&built_in("team-queues", &[("batch.reclaim", "false")]));
+    let without_reclaim = Run::of(&built_in("team-queues", &[("batch.reclaim", "false")]));
     // The borrower's tasks end after 300 s of work and nine checkpoints.
-    assert_eq!([patient.figure("batch.wasted"), patient.figure("queues.production.starved")], [0.0, 309.0 - 40.0]);
+    assert_eq!([without_reclaim.figure("batch.wasted"), without_reclaim.figure("queues.production.starved")], [0.0, 309.0 - 40.0]);
 }
 
 #[test]
 fn a_later_queue_has_its_share_within_a_minute_under_each_fair_policy() {
     let hour = "service: {fixed: 1h}";
-    let plane = "until: 5m\ncontrol: raft\nnodes: [{count: 10, cpu: 4, memory: 16}]";
+    let cluster_yaml = "until: 5m\ncontrol: raft\nnodes: [{count: 10, cpu: 4, memory: 16}]";
     for policy in ["max_min", "drf"] {
         let run = Run::of(&parse(&format!(
-            "{plane}
+            "{cluster_yaml}
 policies: {{binding: late, queue: {{{policy}: {{reclaim: true}}}}}}
 workload:
   - {{class: a, tenant: a, arrivals: {{deterministic: {{every: 10ms}}}}, {hour}, limit: 40}}
@@ -47,7 +47,7 @@ workload:
         assert!(run.figure("classes.b.tasks") == 20.0, "{policy}");
     }
     let run = Run::of(&parse(&format!(
-        "{plane}
+        "{cluster_yaml}
 batch:
   reclaim: true
   queues: [{{name: a}}, {{name: b}}]
@@ -65,14 +65,14 @@ batch:
     assert_eq!(run.view.tally.preempted, 20);
 }
 
-/// Queue `b` asks for so many processors of ten at 10 s, while `a` runs these jobs.
-fn contest(jobs: &str, wanted: &str) -> Run {
+/// Runs ten processors on which queue `a` runs `jobs`, and queue `b` submits a stage with `demand` at 10 s.
+/*>>run_competing_queues*/ fn contest(jobs: &str, demand: &str) -> Run {
     let text = format!(
         "nodes: [{{cpu: 10}}]
 batch:
   reclaim: true
   queues: [{{name: a}}, {{name: b, max: 0.7}}]
-  jobs: [{jobs}, {{name: b, queue: b, arrival: 10s, stages: [{{{wanted}, service: {{fixed: 1h}}}}]}}]"
+  jobs: [{jobs}, {{name: b, queue: b, arrival: 10s, stages: [{{{demand}, service: {{fixed: 1h}}}}]}}]"
     );
     Run::until(&parse(&text), Time(20 * SECOND))
 }
@@ -82,12 +82,12 @@ fn job(name: &str, arrival: u32, stage: &str) -> String {
 }
 
 #[test]
-fn the_tasks_that_lose_the_least_go_and_no_more_than_needed() {
+fn preemption_picks_the_cheapest_victims_and_no_more_than_needed() {
     let running = |run: &Run| run.batch().jobs.iter().map(|job| job.stages[0].running).collect::<Vec<_>>();
     let run = contest(&format!("{}, {}", job("old", 0, "tasks: 6"), job("new", 8, "tasks: 4")), "tasks: 3");
     assert_eq!(running(&run), vec![6, 1, 3]);
     assert_eq!(run.figure("batch.wasted"), 3.0 * 2.0);
-    // The small task is not enough, and need not go once the gang has.
+    // Preempting the small task frees too little, and is unnecessary once the gang is preempted.
     let run = contest(
         &format!("{}, {}", job("gang", 0, "tasks: 9, gang: 9"), job("small", 8, "tasks: 1")),
         "tasks: 3, gang: 3",

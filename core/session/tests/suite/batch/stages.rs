@@ -1,4 +1,4 @@
-//! Map, shuffle and reduce: locality, skew, stragglers and their copies.
+//! Tests of map, shuffle and reduce stages: locality, skew, stragglers and speculative copies.
 
 use super::{Run, built_in, parse};
 use switchyard_session::race::{Race, setting};
@@ -18,15 +18,15 @@ batch:
         - {{name: reduce, tasks: 2, service: {{fixed: 30s}}, skew: {skew}}}"
         )))
     };
-    // Two waves of maps. Of 160 of output three quarters lie elsewhere, and a reducer needs half: 6 s.
+    // The maps run in two waves and output 160 units. A reducer needs half, of which three quarters are remote: 6 s.
     assert_eq!(run(0.0).figure("makespan"), 20.0 + 6.0 + 30.0);
-    // The parts are 1 to 1/2: the first has 4/3 of the mean.
+    // The partitions are in the ratio 1 to 1/2, so the first has 4/3 of the mean size.
     assert!((run(1.0).figure("makespan") - (20.0 + 36.0 * 4.0 / 3.0)).abs() < 0.001);
 }
 
 #[test]
-fn waiting_a_little_puts_tasks_beside_their_input() {
-    let local = |wait: &str| {
+fn delay_scheduling_improves_data_locality() {
+    let locality = |wait: &str| {
         let jobs = (0..40).map(|job| {
             format!("{{name: j{job}, stages: [{{name: map, tasks: 4, service: {{uniform: {{low: 5s, high: 15s}}}}, input: {{size: 128}}}}]}}")
         });
@@ -39,13 +39,13 @@ fn waiting_a_little_puts_tasks_beside_their_input() {
         assert_eq!(fetches.count() as f64, (160.0 * (1.0 - run.figure("batch.locality"))).round());
         run.figure("batch.locality")
     };
-    assert!(local("0s") < 0.6, "{} and {}", local("0s"), local("10s"));
-    assert!(local("10s") > 0.9, "{} and {}", local("0s"), local("10s"));
+    assert!(locality("0s") < 0.6, "{} and {}", locality("0s"), locality("10s"));
+    assert!(locality("10s") > 0.9, "{} and {}", locality("0s"), locality("10s"));
 }
 
 #[test]
 fn speculative_copies_cut_the_makespan() {
-    // What the scenario's summary says of the lane without copies.
+    // The scenario's summary quotes this makespan for the run without speculation.
     assert_eq!(Run::of(&built_in("mapreduce", &[("batch.speculate", "false")])).figure("makespan").round(), 362.0);
     let mut ratios = Vec::new();
     for seed in 1..=20 {
@@ -53,14 +53,14 @@ fn speculative_copies_cut_the_makespan() {
         let run = |speculate| {
             Run::of(&built_in("mapreduce", &[("seed", &seed), ("until", "1h"), ("batch.speculate", speculate)]))
         };
-        let with = run("true");
-        let without = run("false");
+        let with_copies = run("true");
+        let without_copies = run("false");
         // Each of the 76 tasks counts once, whichever copy did it.
-        assert_eq!(with.view.tally.completed, 76, "seed {seed}");
-        assert_eq!(with.view.tally.rejected, u64::from(with.batch().copies), "seed {seed}");
-        assert_eq!(without.batch().copies, 0);
-        assert_eq!(without.batch().wasted, 0.0);
-        ratios.push(with.figure("makespan") / without.figure("makespan"));
+        assert_eq!(with_copies.view.tally.completed, 76, "seed {seed}");
+        assert_eq!(with_copies.view.tally.rejected, u64::from(with_copies.batch().copies), "seed {seed}");
+        assert_eq!(without_copies.batch().copies, 0);
+        assert_eq!(without_copies.batch().wasted, 0.0);
+        ratios.push(with_copies.figure("makespan") / without_copies.figure("makespan"));
     }
     ratios.sort_by(f64::total_cmp);
     println!("makespan with copies over that without: {:.2} ({:.2} to {:.2})", ratios[10], ratios[0], ratios[19]);
@@ -68,7 +68,7 @@ fn speculative_copies_cut_the_makespan() {
     assert!(ratios[19] < 1.05);
 }
 
-/// Eight tasks of a minute on ten nodes.
+/// Runs eight one-minute tasks on ten nodes, with speculative execution.
 fn speculating(stage: &str, script: &str) -> Run {
     Run::of(&parse(&format!(
         "until: 1h
@@ -79,7 +79,7 @@ batch: {{speculate: true, late: {{min_age: 30s}}, jobs: [{{name: j, stages: [{{t
 }
 
 #[test]
-fn a_copy_saves_a_task_from_its_node_but_not_from_its_data() {
+fn speculation_helps_with_faulty_nodes_but_not_with_skewed_data() {
     assert_eq!(speculating("", "").batch().copies, 0);
     for fault in ["slow: {node: w1, factor: 0.1}", "pause: w1", "crash: w1"] {
         let run = speculating("", &format!("{{at: 1s, {fault}}}"));

@@ -1,4 +1,4 @@
-//! Random jobs, queues and rules, beside other tasks and under random faults.
+//! Randomised tests of batch jobs, queues and policies, alongside other tasks and under random faults.
 
 use super::{Run, parse};
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use switchyard_base::rng::Rng;
 use switchyard_trace::trace::{EventKind, Fingerprint};
 use switchyard_world::world::World;
 
-fn text(seed: u64) -> String {
+/*>>random_scenario_yaml*/ fn text(seed: u64) -> String {
     let mut rng = Rng::stream(seed, "jobs");
     let mut pick = |options: &[&'static str]| options[rng.below(options.len() as u64) as usize];
     let mut jobs = String::new();
@@ -14,13 +14,13 @@ fn text(seed: u64) -> String {
         let mut stage = || {
             let size =
                 pick(&["tasks: 1", "tasks: 9", "tasks: 4, gang: 4", "tasks: 6, gang: 3", "tasks: 2, gang: 2, cpu: 2"]);
-            let more = pick(&[
+            let extra_keys = pick(&[
                 "",
                 "input: {size: 5, replicas: 1},",
                 "checkpoint: {every: 1s, cost: 100ms},",
                 "output: 3, skew: 1,",
             ]);
-            format!("{{{size}, {more} service: {{uniform: {{low: 1s, high: 4s}}}}}}")
+            format!("{{{size}, {extra_keys} service: {{uniform: {{low: 1s, high: 4s}}}}}}")
         };
         let stages = [stage(), stage()].join(", ");
         let queue = pick(&["a", "b1", "b2"]);
@@ -29,7 +29,7 @@ fn text(seed: u64) -> String {
     }
     let queue = pick(&["fcfs", "srtf", "round_robin", "easy", "{drf: {reclaim: true}}", "processor_sharing"]);
     let gangs = pick(&["backfill", "strict", "skip"]);
-    let plane = match seed % 4 {
+    let faults = match seed % 4 {
         0 => "",
         1 => "script: [{at: 3s, pause: w1}, {at: 4s, crash: w2}, {at: 9s, resume: w1}, {at: 12s, restart: w2}]",
         2 => "faults: {random: {crash: 0.2, pause: 0.1, partition: 0.1}, until: 20s, length: 2s}",
@@ -43,7 +43,7 @@ nodes: [{{count: 4, cpu: 2}}]
 network: {{bandwidth: 10{latency}}}
 policies: {{binding: late, queue: {queue}, detect: {{heartbeat: 500ms, timeout: 2s}}}}
 workload: [{{tenant: t, arrivals: {{poisson: {{rate: 1}}}}, service: {{fixed: 300ms}}, limit: 10}}]
-{plane}
+{faults}
 batch:
   gangs: {gangs}
   reclaim: {}
@@ -87,7 +87,7 @@ fn every_job_ends_and_every_task_ends_once() {
 }
 
 #[test]
-fn a_clone_goes_on_like_the_original_whether_or_not_events_are_made() {
+fn cloned_world_gives_the_same_metrics_without_an_event_sink() {
     for seed in 0..3 {
         let mut world = World::new(&parse(&text(seed))).unwrap();
         world.run("5s".parse().unwrap(), &mut Fingerprint::default());

@@ -1,4 +1,4 @@
-//! Shards that follow the nodes.
+//! Tests of shard rebalancing as nodes join, leave and fail.
 
 use super::{Run, built_in, parse};
 use switchyard_base::ids::NodeId;
@@ -8,9 +8,9 @@ use switchyard_trace::trace::{Adjustment, EventKind};
 use switchyard_world::world::World;
 
 #[test]
-fn a_node_that_joins_four_gets_a_fifth() {
-    // Of 40,000 shards the share has a standard deviation of 1 %; that of a ring, of one over the root of its points.
-    for (partitioner, expected, within) in [
+fn fifth_node_moves_the_expected_fraction_of_shards() {
+    // The moved fraction of 40,000 shards has a relative standard deviation of 1%. On a hash ring, it is one over the square root of the number of points.
+    for (partitioner, expected, tolerance) in [
         ("rendezvous", 0.2, 0.02),
         ("jump", 0.2, 0.02),
         ("ring", 0.2, 0.16),
@@ -27,32 +27,32 @@ script: [{{at: 1s, add_node: {{}}}}]"
         world.run(world.until(), &mut ());
         let data = world.metrics().elastic.unwrap().data.unwrap();
         println!("{partitioner}: {:.4} moved, imbalance {:.3}", data.moved_share, data.imbalance);
-        assert!((data.moved_share / expected - 1.0).abs() <= within, "{partitioner}: {data:?}");
+        assert!((data.moved_share / expected - 1.0).abs() <= tolerance, "{partitioner}: {data:?}");
         assert!(data.pending == 0, "{partitioner}: {data:?}");
     }
 }
 
 #[test]
-fn a_consistent_layout_moves_only_what_the_node_takes_or_had() {
+fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
     for partitioner in [Partitioner::Ring, Partitioner::Rendezvous, Partitioner::Jump, Partitioner::Ranges] {
         let (mut layout, mut rng) = (Layout::new(partitioner, [200, 16], 1, vec![NodeId(0)]), Rng::stream(1, "layout"));
-        let firsts = |layout: &Layout| (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>();
+        let primaries = |layout: &Layout| (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>();
         for new in (1..40).map(NodeId) {
-            let before = firsts(&layout);
+            let before = primaries(&layout);
             let members = layout.members().to_vec();
             let leaves = members.len() > 1 && rng.below(3) == 0;
-            let place = if partitioner == Partitioner::Jump {
+            let index = if partitioner == Partitioner::Jump {
                 members.len() - 1
             } else {
                 rng.below(members.len() as u64) as usize
             };
             if leaves {
-                layout.leave(members[place])
+                layout.leave(members[index])
             } else {
                 layout.join(new)
             }
-            for (before, after) in before.into_iter().zip(firsts(&layout)).filter(|(before, after)| before != after) {
-                assert!(if leaves { before == members[place] } else { after == new }, "{partitioner:?}");
+            for (before, after) in before.into_iter().zip(primaries(&layout)).filter(|(before, after)| before != after) {
+                assert!(if leaves { before == members[index] } else { after == new }, "{partitioner:?}");
             }
             let mut holders = layout.holders(7, 3);
             holders.sort();
@@ -77,15 +77,15 @@ script: [{{at: 3s, add_node: {{}}}}]"
         EventKind::TaskCompleted { node, turnaround, .. } => Some((node.0, turnaround.0 / 1_000)),
         _ => None,
     });
-    // Before the move, during it at half the speed, and after it.
+    // Reads occur in three phases: before the move, during it at half speed, and after it.
     let mut phases: Vec<_> = served.collect();
     assert_eq!(phases.len(), 8);
     phases.dedup();
     assert_eq!(phases, [(0, 100), (0, 200), (1, 100)]);
 }
 
-/// Reads on four nodes with a detector, while a fifth joins at 1 s.
-fn joining(seed: u64, control: &str, replicas: u16, script: &str) -> Run {
+/// Runs reads on four nodes with a failure detector, while a fifth node joins at 1 s.
+/*>>run_with_joining_node*/ fn joining(seed: u64, control: &str, replicas: u16, script: &str) -> Run {
     let partitioner = ["ring", "rendezvous", "jump", "modulo", "ranges"][seed as usize % 5];
     Run::of(&parse(&format!(
         "seed: {seed}
@@ -101,7 +101,7 @@ script: [{{at: 1s, add_node: {{}}}}, {script}]"
 }
 
 #[track_caller]
-fn assert_whole(run: &Run, seed: u64) {
+/*>>assert_data_intact*/ fn assert_whole(run: &Run, seed: u64) {
     let names = ["tally.completed", "data.failed_reads", "data.lost", "data.under_replicated", "data.pending"];
     assert_eq!(names.map(|name| run.figure(name)), [60.0, 0.0, 0.0, 0.0, 0.0], "seed {seed}");
 }
@@ -123,8 +123,8 @@ fn a_crash_during_a_move_loses_nothing_that_has_a_second_copy() {
         let mut rng = Rng::stream(seed, "crash");
         let at = 1_050 + rng.below(1_500);
         let node = 1 + rng.below(5);
-        let back = format!("{{at: {}ms, restart: w{node}}}", at + 1 + rng.below(4_000));
-        let script = format!("{{at: {at}ms, crash: w{node}}}, {}", if seed % 2 == 0 { &back } else { "" });
+        let restart = format!("{{at: {}ms, restart: w{node}}}", at + 1 + rng.below(4_000));
+        let script = format!("{{at: {at}ms, crash: w{node}}}, {}", if seed % 2 == 0 { &restart } else { "" });
         let run = joining(seed, "none", 2, &script);
         assert_whole(&run, seed);
         aborted += run.figure("data.aborted");
@@ -139,7 +139,7 @@ fn the_shard_map_outlives_its_leader() {
     for (seed, control) in [(1, "raft"), (2, "multi_paxos"), (3, "zab")] {
         let run = joining(seed, control, 2, "{at: 2400ms, crash: leader}, {at: 2500ms, crash: w3}");
         assert_whole(&run, seed);
-        let recorded = run.adjustments().filter(|(_, what)| matches!(what, Adjustment::ShardMoved { .. })).count();
+        let recorded = run.adjustments().filter(|(_, adjustment)| matches!(adjustment, Adjustment::ShardMoved { .. })).count();
         assert!(recorded >= 16, "{control}: {recorded}");
         assert!(run.figure("control.offices") >= 2.0, "{control}: {recorded}");
     }

@@ -1,23 +1,21 @@
-//! The horizontal autoscaler, driven by real requests on real containers.
+//! Tests of the horizontal autoscaler, driven by simulated requests on running containers.
 
 use super::{Run, built_in, parse};
 use serde_json::Value;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{Adjustment, EventKind, ScaleBasis, ScaleLimit};
 
-/// The decisions of a run: second, new number, and what asked for it and held it back.
+/// Returns each scaling decision of a run: its time in seconds, the new replica count, its basis, and any limit that restricted it.
 fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
-    let decision = |(second, what)| match what {
+    let decision = |(second, adjustment)| match adjustment {
         Adjustment::ReplicasDecided { to, basis, limit, .. } => Some((second, to, basis, limit)),
         _ => None,
     };
     run.adjustments().filter_map(decision).collect()
 }
 
-/// A case of `kube/hpa` as a cluster at its first look. Each container that is ready has a node; those that are not find
-/// none, and one without metrics gets its node a moment before the look. Requests of a tenth of a processor that outlast the
-/// run make the load; a value is made by a hundred of them, against a target in proportion.
-fn staged(case: &Value) -> String {
+/// Builds a scenario that reproduces a `kube/hpa` reference case at the autoscaler's first evaluation. Each ready container has a node, unready ones find none, and one without metrics gets its node just before the evaluation. The load consists of requests for 0.1 CPU that outlast the run. A custom metric's value is represented by 100 requests, with the target scaled to match.
+/*>>scenario_for_case*/ fn staged(case: &Value) -> String {
     let replicas = case["current_replicas"].as_u64().unwrap();
     let pods = case["pods"].as_array().cloned().unwrap_or_default();
     let unready = pods.iter().filter(|pod| pod["state"] == "unready").count() as u64;
@@ -35,14 +33,14 @@ fn staged(case: &Value) -> String {
         let used = pods.iter().filter(|pod| pod["state"] == "ready").filter_map(|pod| pod["usage"].as_u64());
         ("cpu", case["target_percent"].as_f64().unwrap(), used.sum::<u64>() / 100)
     };
-    let late = "{at: 14s, add_node: {cpu: 10, containers: 1}},".repeat(missing as usize);
+    let late_nodes = "{at: 14s, add_node: {cpu: 10, containers: 1}},".repeat(missing as usize);
     format!(
         "until: 16s
 nodes: [{{count: {ready}, cpu: 10, containers: 1}}]
 workload: [{{class: requests, cpu: 0.1, tasks: [{}]}}]
 services: [{{name: web, replicas: {replicas}, requests: {{cpu: 1}}, limits: {{cpu: 10}}, placed_on: [{}]}}]
 policies: {{balance: least_connections}}
-script: [{late}]
+script: [{late_nodes}]
 autoscale: {{services: [{{service: web, class: requests, max: 20, metric: {metric}, target: {target}, down: {{window: 0}}}}]}}",
         "{work: 1m},".repeat(requests as usize),
         (1..=ready).map(|node| format!("w{node},")).collect::<String>(),
@@ -50,7 +48,7 @@ autoscale: {{services: [{{service: web, class: requests, max: 20, metric: {metri
 }
 
 #[test]
-fn the_published_cases_come_out_of_the_running_system() {
+fn simulated_autoscaler_reproduces_the_published_hpa_cases() {
     let documents =
         serde_json::Deserializer::from_str(include_str!("../../../../../tests/oracles/kube.json")).into_iter::<Value>();
     let hpa = documents.map(Result::unwrap).find(|document| document["kind"] == "kube/hpa").unwrap();
@@ -62,7 +60,7 @@ fn the_published_cases_come_out_of_the_running_system() {
     }
 }
 
-/// One container, and so many requests that outlast the run.
+/// Runs a service that starts with one container and receives `requests` requests that outlast the run.
 fn flooded(requests: usize, scaler: &str) -> Run {
     Run::of(&parse(&format!(
         "until: 80s
@@ -75,9 +73,9 @@ autoscale: {{services: [{{service: web, class: requests, metric: backlog, target
 }
 
 #[test]
-fn policies_and_bounds_pace_the_way_up() {
+fn policies_and_bounds_limit_scale_up() {
     use ScaleLimit::{Bounds, Policy};
-    let steps = |scaler| decisions(&flooded(50, scaler)).into_iter().map(|it| (it.1, it.3)).collect::<Vec<_>>();
+    let steps = |scaler| decisions(&flooded(50, scaler)).into_iter().map(|(_, replicas, _, limit)| (replicas, limit)).collect::<Vec<_>>();
     let doubling = [(5, Some(Policy)), (10, Some(Policy)), (20, Some(Policy)), (40, Some(Policy)), (50, None)];
     assert_eq!(steps("max: 100"), doubling);
     assert_eq!(steps("max: 6, up: {policies: [{by: 3, per: 1m}]}"), [(4, Some(Policy)), (6, Some(Bounds))]);
@@ -86,10 +84,10 @@ fn policies_and_bounds_pace_the_way_up() {
 }
 
 #[test]
-fn only_a_policy_for_the_way_up_may_exceed_all_replicas() {
-    let error = |pace: &str, by: &str| {
+fn only_scale_up_policies_may_exceed_100_percent() {
+    let error = |direction: &str, by: &str| {
         let scaler = format!(
-            "{{service: web, class: c, max: 9, metric: backlog, target: 1, {pace}: {{policies: [{{by: {by}, per: 15s}}]}}}}"
+            "{{service: web, class: c, max: 9, metric: backlog, target: 1, {direction}: {{policies: [{{by: {by}, per: 15s}}]}}}}"
         );
         let rest =
             "version: 1\nuntil: 1s\nnodes: [{}]\nworkload: [{class: c, tasks: [{work: 1s}]}]\nservices: [{name: web}]";
@@ -103,7 +101,7 @@ fn only_a_policy_for_the_way_up_may_exceed_all_replicas() {
 }
 
 #[test]
-fn a_schedule_raises_the_number_and_the_window_keeps_it() {
+fn schedule_raises_replicas_and_the_stabilization_window_holds_them() {
     use ScaleBasis::{Metric, Schedule};
     let run = flooded(1, "max: 9, down: {window: 30s}, schedule: [{at: 10s, for: 10s, every: 1m, min: 4}]");
     let expected = [(15, 4, Schedule, None), (30, 4, Metric, Some(ScaleLimit::Window)), (45, 1, Metric, None)];
@@ -112,21 +110,21 @@ fn a_schedule_raises_the_number_and_the_window_keeps_it() {
 
 #[test]
 fn a_window_ends_the_oscillation_and_an_initialization_period_the_stampede() {
-    let figure = |key, sets: &[_], name| Run::of(&built_in(key, sets)).figure(name);
+    let metric = |key, overrides: &[_], name| Run::of(&built_in(key, overrides)).figure(name);
     let window = [("autoscale.services.0.down.window", "5m")];
-    assert!(figure("autoscaler-oscillates", &window, "autoscalers.web.reversals") <= 1.0);
-    let patient = [("autoscale.services.0.initialization", "90s")];
-    assert!(figure("scale-up-stampede", &patient, "autoscalers.web.peak") <= 10.0);
+    assert!(metric("autoscaler-oscillates", &window, "autoscalers.web.reversals") <= 1.0);
+    let initialization = [("autoscale.services.0.initialization", "90s")];
+    assert!(metric("scale-up-stampede", &initialization, "autoscalers.web.peak") <= 10.0);
 }
 
 #[test]
 fn a_forecast_has_containers_ready_before_the_wave() {
-    let p99 = |sets: &[_]| Run::of(&built_in("predictive-scaling", sets)).figure("all.turnaround.p99");
+    let p99 = |overrides: &[_]| Run::of(&built_in("predictive-scaling", overrides)).figure("all.turnaround.p99");
     assert!(2.0 * p99(&[]) < p99(&[("autoscale.services.0.predict", "null")]));
 }
 
 #[test]
-fn a_steady_use_is_recommended_with_its_margin() {
+fn recommended_cpu_request_is_steady_usage_plus_a_margin() {
     let run = Run::of(&parse(
         "until: 10m
 nodes: [{cpu: 4}]
@@ -153,13 +151,13 @@ script: [{crash}]
 autoscale: {{services: [{{service: web, class: requests, max: 3, target: 50, every: 1s}}]}}"
         )));
         let mut running = 0;
-        let mut most = 0;
+        let mut max_running = 0;
         for event in run.trace.iter() {
             running += i32::from(matches!(event.kind, EventKind::TaskStarted { .. }));
             running -= i32::from(matches!(event.kind, EventKind::TaskFinished { .. }));
-            most = most.max(running);
+            max_running = max_running.max(running);
         }
-        assert_eq!(most, 3, "{control}, {queue}");
+        assert_eq!(max_running, 3, "{control}, {queue}");
         assert_eq!(run.view.tally.completed, 40, "{control}, {queue}");
     }
 }

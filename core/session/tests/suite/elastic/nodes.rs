@@ -1,4 +1,4 @@
-//! The node autoscaler and the bill.
+//! Tests of the node autoscaler and billing.
 
 use super::{Run, built_in, parse};
 use switchyard_session::race::{self, Race};
@@ -6,7 +6,7 @@ use switchyard_trace::trace::{Adjustment, EventKind, Retirement};
 use switchyard_world::view::Health;
 use switchyard_world::world::World;
 
-/// So many containers of one processor, none of which fits on the scenario's own node.
+/// Runs `replicas` containers that request one CPU each, so that none fits on the scenario's fixed node.
 fn cluster(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {
     Run::of(&parse(&format!(
         "until: 15m
@@ -22,7 +22,7 @@ autoscale:
 }
 
 fn orders(run: &Run) -> Vec<(u8, u16)> {
-    let order = |(_, what)| match what {
+    let order = |(_, adjustment)| match adjustment {
         Adjustment::NodesOrdered { pool, nodes, .. } => Some((pool, nodes)),
         _ => None,
     };
@@ -30,7 +30,7 @@ fn orders(run: &Run) -> Vec<(u8, u16)> {
 }
 
 fn retirements(run: &Run) -> Vec<(u64, Retirement)> {
-    let retirement = |(second, what)| match what {
+    let retirement = |(second, adjustment)| match adjustment {
         Adjustment::NodeRetiring { reason, .. } => Some((second, reason)),
         _ => None,
     };
@@ -62,22 +62,22 @@ fn no_node_is_ordered_for_a_container_that_it_would_not_take() {
 }
 
 #[test]
-fn an_unneeded_node_goes_after_its_time_and_one_at_a_time() {
+fn unneeded_nodes_are_removed_one_at_a_time_after_the_delay() {
     let run = cluster(6, "", "", "{at: 295s, scale: {service: web, replicas: 0}}");
     assert_eq!(retirements(&run), [360, 370, 380].map(|second| (second, Retirement::Unneeded)));
     assert_eq!(run.figure("pools.nodes"), 0.0);
 }
 
 #[test]
-fn a_budget_or_a_rule_between_containers_keeps_a_node() {
+fn disruption_budget_or_anti_affinity_prevents_node_removal() {
     let nodes = |service| {
         let script = "{at: 2m, scale: {service: web, replicas: 2}}";
         cluster(16, service, "expander: priority", script).figure("pools.nodes")
     };
     assert_eq!(nodes(""), 1.0);
     assert_eq!(nodes("budget: {max_unavailable: 0}"), 2.0);
-    let apart = "affinity: {anti: {required: [{labels: [{key: service, operator: In, values: [web]}], topology: kubernetes.io/hostname}]}}";
-    assert_eq!(nodes(apart), 2.0);
+    let anti_affinity = "affinity: {anti: {required: [{labels: [{key: service, operator: In, values: [web]}], topology: kubernetes.io/hostname}]}}";
+    assert_eq!(nodes(anti_affinity), 2.0);
 }
 
 #[test]
@@ -92,13 +92,13 @@ fn spot_nodes_and_consolidation_keep_the_budget() {
     let mut reclaimed = 0.0;
     for seed in 0..6 {
         let mut world = World::new(&built_in("spot-and-consolidation", &[("seed", &seed.to_string())])).unwrap();
-        let mut was_whole = false;
+        let mut was_fully_ready = false;
         while world.step(&mut ()) {
             let ready = world.view().container_tally.ready;
-            was_whole |= ready == 10;
-            assert!(!was_whole || ready >= 8, "seed {seed}: {ready} at {}", world.now());
+            was_fully_ready |= ready == 10;
+            assert!(!was_fully_ready || ready >= 8, "seed {seed}: {ready} at {}", world.now());
         }
-        assert!(was_whole);
+        assert!(was_fully_ready);
         reclaimed += f64::from(world.metrics().elastic.unwrap().pools.unwrap().reclaimed);
     }
     assert!(reclaimed >= 6.0, "{reclaimed}");
@@ -118,8 +118,8 @@ autoscale:
   nodes: {{every: 1s, threshold: 0.6, unneeded: 1s, delay_after_add: 1s}}",
             "{work: 4s},".repeat(7)
         )));
-        let figures = ["tally.completed", "tally.requeued", "pools.added", "pools.nodes"].map(|name| run.figure(name));
-        assert_eq!(figures, [7.0, 0.0, 2.0, 0.0], "{control}");
+        let metrics = ["tally.completed", "tally.requeued", "pools.added", "pools.nodes"].map(|name| run.figure(name));
+        assert_eq!(metrics, [7.0, 0.0, 2.0, 0.0], "{control}");
     }
 }
 
@@ -135,7 +135,7 @@ fn a_script_may_name_a_node_of_a_pool() {
 }
 
 #[test]
-fn a_spot_node_may_go_before_the_ledger_has_heard_of_it() {
+fn spot_node_can_be_reclaimed_before_the_control_plane_records_it() {
     let run = Run::of(&parse(
         "until: 3s
 control: raft
@@ -146,19 +146,19 @@ script: [{at: 0, add_node: {}}, {at: 0, remove_node: w2}]",
     assert!(run.figure("pools.reclaimed") >= 2.0);
 }
 
-/// Counted in whole numbers from the events, at prices that make a cent a small part of the bill.
+/// Recomputes the bill from the events in integers, at prices high enough that a cent is a tiny part of it.
 #[test]
 fn the_bill_is_node_hours_times_price_to_the_cent() {
     for seed in 0..6 {
         let seed = seed.to_string();
         let paths = ["nodes.0.price", "autoscale.pools.0.node.price", "autoscale.pools.1.node.price"];
-        let sets = [("seed", &*seed), (paths[0], "1000.01"), (paths[1], "2345.67"), (paths[2], "612.34")];
-        let run = Run::of(&built_in("spot-and-consolidation", &sets));
-        let mut lives = vec![[0, run.view.now.0]; run.view.workers.len()];
+        let overrides = [("seed", &*seed), (paths[0], "1000.01"), (paths[1], "2345.67"), (paths[2], "612.34")];
+        let run = Run::of(&built_in("spot-and-consolidation", &overrides));
+        let mut lifetimes = vec![0..run.view.now.0; run.view.workers.len()];
         for event in run.trace.iter() {
             match event.kind {
-                EventKind::NodeAdded { node } => lives[node.index()][0] = event.at.0,
-                EventKind::NodeRemoved { node } => lives[node.index()][1] = event.at.0,
+                EventKind::NodeAdded { node } => lifetimes[node.index()].start = event.at.0,
+                EventKind::NodeRemoved { node } => lifetimes[node.index()].end = event.at.0,
                 _ => {}
             }
         }
@@ -168,19 +168,19 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
             _ => 100_001,
         };
         let sum: u64 =
-            run.view.workers.iter().zip(lives).map(|(node, [from, to])| (to - from) * cents(&node.name)).sum();
+            run.view.workers.iter().zip(lifetimes).map(|(node, lifetime)| (lifetime.end - lifetime.start) * cents(&node.name)).sum();
         let expected = (sum + 1_800_000_000) / 3_600_000_000;
         let bill = &run.view.metrics.elastic.as_ref().unwrap().bill;
-        let of_lines = bill.lines.iter().map(|line| line.hours * line.price).sum();
+        let sum_of_lines = bill.lines.iter().map(|line| line.hours * line.price).sum();
         assert_eq!(
-            [bill.total, of_lines, run.view.metrics.cost].map(|total| (total * 100.0).round() as u64),
+            [bill.total, sum_of_lines, run.view.metrics.cost].map(|total| (total * 100.0).round() as u64),
             [expected; 3]
         );
     }
 }
 
 #[test]
-fn a_race_tells_the_frontier_of_price_against_p99() {
+fn race_reports_the_pareto_frontier_of_cost_and_p99() {
     let scenario = built_in("node-pools", &[]);
     let lanes =
         ["as-is", "autoscale.services.0.target=85", "autoscale.services.0.target=55", "autoscale.nodes.unneeded=10m"];

@@ -1,4 +1,4 @@
-//! Any service at all, and what a script does to services.
+//! Proptest strategies for arbitrary services and for the scripted inputs that act on them.
 
 use super::{distribution, duration, real, text};
 use proptest::collection::{btree_map, vec};
@@ -57,7 +57,7 @@ fn term() -> BoxedStrategy<PodTerm> {
     term.boxed()
 }
 
-fn neighbours() -> impl Strategy<Value = PodAffinity> {
+/*>>pod_affinity*/ fn neighbours() -> impl Strategy<Value = PodAffinity> {
     let preference = (any::<u8>(), term()).prop_map(|(weight, term)| {
         let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } = term;
         PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys }
@@ -105,7 +105,7 @@ fn image() -> impl Strategy<Value = Image> {
 
 fn fails() -> impl Strategy<Value = Fails> {
     (distribution(), select(vec![Failure::Exit, Failure::Hang]), of(any::<u32>()))
-        .prop_map(|(after, how, times)| Fails { after, how, times })
+        .prop_map(|(after, failure, times)| Fails { after, how: failure, times })
 }
 
 fn amounts() -> impl Strategy<Value = Amounts> {
@@ -142,7 +142,7 @@ fn health() -> BoxedStrategy<Health> {
         .boxed()
 }
 
-/// Any value of the type, sensible or not.
+/// Generates any `ServiceSpec`, valid or not.
 pub fn service() -> impl Strategy<Value = ServiceSpec> {
     let conditions = select(vec![Condition::Started, Condition::Healthy, Condition::Completed]);
     let kind = select(vec![ServiceKind::Service, ServiceKind::Job, ServiceKind::Daemon]);
@@ -154,15 +154,15 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
     let checks = [of(health()), of(health()), of(health()), of(health())];
     let delay = prop_oneof![Just(EvictionDelay::Never), duration().prop_map(EvictionDelay::After)];
     let loss = (delay, any::<bool>(), vec(text(), 0..2), of(any::<u32>()));
-    let life = (checks, of(fails()), restart(), update, of(budget), any::<i32>(), loss);
-    let place = (amounts(), amounts(), labels(), affinity(), vec(toleration(), 0..2), vec(spread(), 0..2)).boxed();
-    let life = life.boxed();
-    (names, counts, life, place).prop_map(|(names, counts, life, place)| {
+    let lifecycle = (checks, of(fails()), restart(), update, of(budget), any::<i32>(), loss);
+    let placement = (amounts(), amounts(), labels(), affinity(), vec(toleration(), 0..2), vec(spread(), 0..2)).boxed();
+    let lifecycle = lifecycle.boxed();
+    (names, counts, lifecycle, placement).prop_map(|(names, counts, lifecycle, placement)| {
         let (name, kind, image, depends_on, labels) = names;
         let (replicas, parallelism, work, ordered, start, stop) = counts;
-        let ([health, startup, liveness, readiness], fails, restart, update, budget, priority, loss) = life;
+        let ([health, startup, liveness, readiness], fails, restart, update, budget, priority, loss) = lifecycle;
         let (eviction_delay, preempts, placed_on, backoff_limit) = loss;
-        let (requests, limits, node_selector, affinity, tolerations, spread) = place;
+        let (requests, limits, node_selector, affinity, tolerations, spread) = placement;
         ServiceSpec {
             name,
             kind,
