@@ -1,9 +1,6 @@
 //! The kube-scheduler: filtering, scoring and preemption, with the reasons for each decision.
 //!
-//! A pod passes through a funnel: the **filters** leave the nodes that may take it, each **score** gives each of those
-//! a number from 0 to 100, the numbers are weighed and added, and the largest sum wins. When nothing is left,
-//! **preemption** looks for pods of lower priority to put out. Arithmetic is upstream's to the last unit: 64-bit
-//! integers that are divided downwards, and doubles only where upstream has them.
+//! A pod passes through a funnel. The **filters** select the feasible nodes, each **score** plugin rates each of them from 0 to 100, and the node with the largest weighted sum wins. If no node is feasible, **preemption** looks for pods of lower priority to evict. The arithmetic matches upstream Kubernetes exactly: 64-bit integers with truncating division, and doubles only where upstream uses them.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_algorithms::kube; }
@@ -20,18 +17,11 @@
 //! # Ok::<(), switchyard::kube::Invalid>(())
 //! ```
 //!
-//! # What is where
+//! # Main types
 //!
-//! Pods of one kind share a [`PodTemplate`], as those of a Deployment do: labels and everything else that placement
-//! looks at. A [`Cluster`] holds nodes, templates and the pods that are bound to nodes. A [`Scheduler`] owns a cluster
-//! and decides; it remembers its last decisions and can say of each why it fell so ([`Funnel`]), and for templates
-//! whose scores depend on each node alone it keeps the nodes in a tournament, so that a decision does not look at all
-//! of them. [`hpa`] is the horizontal autoscaler: how many pods there should be.
+//! Identical pods share a [`PodTemplate`], like the pods of a Deployment. The template holds the labels and everything else that affects placement. A [`Cluster`] holds nodes, templates and the pods that are bound to nodes. A [`Scheduler`] owns a cluster and chooses nodes. It records its recent decisions and can explain each of them as a [`Funnel`]. For templates whose scores depend only on the individual node, it keeps the nodes in a tournament tree, so that a decision need not scan them all. [`hpa`] is the horizontal pod autoscaler, which computes replica counts.
 //!
-//! Quantities are whole: millicores of CPU, bytes of memory, pieces of anything else. Upstream's rules are those of
-//! `kubernetes/kubernetes`, `pkg/scheduler/framework/plugins` and `pkg/controller/podautoscaler`, as of 1.33; volumes,
-//! ports, device claims, nominated pods and the queue are left out, and so are the spread constraints that upstream
-//! assumes for pods of a service that name none.
+//! Quantities are integers: millicores of CPU, bytes of memory, and units of any other resource. "Upstream" means `pkg/scheduler/framework/plugins` and `pkg/controller/podautoscaler` in `kubernetes/kubernetes`, as of 1.33. Volumes, ports, device claims, nominated pods and the scheduling queue are not modelled. Neither are the default spread constraints that upstream applies to pods of a service that specify none.
 
 mod label;
 mod pod;
@@ -81,15 +71,15 @@ pub use topology::HOSTNAME;
 
 use std::fmt;
 
-/// The most that a score of one plugin can be.
+/// The highest normalised score that one plugin can give a node.
 pub const SCORE_MAX: i64 = 100;
 
-/// Why something cannot be part of a cluster, in words.
+/// A validation error: the path of the invalid field, and a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Invalid {
-    /// Which part: `containers[0].requests.cpu`.
+    /// Path of the invalid field, such as `containers[0].requests.cpu`.
     pub path: String,
-    /// What is wrong with it, and what was expected.
+    /// Description of the problem and of the expected value.
     pub message: String,
 }
 
@@ -98,7 +88,7 @@ impl Invalid {
         Self { path: path.into(), message: message.into() }
     }
 
-    /// The same, of a part of something larger.
+    /// Returns this error with `parent` prepended to its path.
     fn with_parent(self, parent: &str) -> Self {
         Self { path: format!("{parent}.{}", self.path), ..self }
     }

@@ -1,7 +1,6 @@
 //! Combinatorial optimisation, and the rules of Kubernetes' scheduler and autoscaler.
 //!
-//! It must not know policies, or simulated time passing.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on policies or on the passing of simulated time. Programs use it through the crate `switchyard`, whose documentation gives an overview of the crates. Used directly, it makes no compatibility promise.
 
 pub mod optimize;
 pub mod kube;

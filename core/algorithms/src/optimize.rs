@@ -1,26 +1,23 @@
 //! Combinatorial optimisation over integers: exact solvers and the standard heuristics.
 //!
-//! Every function here is pure: sizes, costs and orders in, an answer out. Nothing knows a world, a clock or chance.
-//! Rules of thumb ([`fit`], [`list`], [`heft`]) answer at once. Exact searches answer with a [`Search`]: the best that
-//! was found, the bound that no answer beats, and whether the two meet. A search takes a [`Budget`] of steps, not of
-//! seconds, so it gives the same answer on every host.
+//! Every function in this module is pure, and independent of the simulation, the clock and external randomness. The heuristics ([`fit`], [`list`], [`heft`]) return immediately. The exact solvers return a [`Search`]: the best solution found, a bound on the optimum, and whether the two meet. A solver's [`Budget`] is counted in steps rather than seconds, so the result is the same on every host.
 //!
-//! | module | question | method |
+//! | module | problem | method |
 //! | --- | --- | --- |
 //! | [`fit`] | items into bins, one after the other | next, first, best and worst fit, dot product; decreasing orders |
-//! | [`list`] | independent tasks on unlike machines | minimum completion time, min-min, max-min, sufferage |
-//! | [`heft`] | tasks with precedences on unlike machines | HEFT, CPOP |
-//! | [`start_order`] | what starts when, given what needs what | Kahn's waves |
+//! | [`list`] | independent tasks on heterogeneous machines | minimum completion time, min-min, max-min, sufferage |
+//! | [`heft`] | tasks with precedences on heterogeneous machines | HEFT, CPOP |
+//! | [`start_order`] | start order from dependencies | Kahn's topological sort |
 //! | [`knapsack`] | the most profit in one bin | core and dominance |
 //! | [`bin_packing`] | items into the fewest bins | column generation, bin completion |
-//! | [`makespan`] | jobs on machines that are alike at the earliest | by packing |
+//! | [`makespan`] | minimum makespan on identical machines | bisection with bin packing |
 //! | [`vector_packing`] | items of several resources into the fewest bins | bin completion |
-//! | [`min_cost`] | items onto unlike nodes at the least cost | branch and bound |
+//! | [`min_cost`] | items onto heterogeneous nodes at the least cost | branch and bound |
 //! | [`generalized_assignment`] | jobs to agents with capacities at the least cost | Lagrangean branch and bound |
 //! | [`assignment`] | one to one at the least cost | Hungarian method |
 //! | [`transport`] | amounts from sources to sinks at the least cost | successive shortest paths |
 //! | [`linear`] | linear programs | simplex method |
-//! | [`job_shop`] | jobs through machines at the earliest | tabu search, edge finding and branching |
+//! | [`job_shop`] | minimum makespan of a job shop | tabu search, edge finding and branching |
 
 pub mod fit;
 pub mod list;
@@ -37,50 +34,50 @@ pub mod transport;
 pub mod linear;
 pub mod job_shop;
 
-/// The steps that a search may take before it gives up. A step is a look at one thing in one place, a few nanoseconds.
+/// The number of steps that a search may take before it gives up. A step is one elementary operation, which takes a few nanoseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget(pub u64);
 
 impl Budget {
-    /// Some seconds of one core.
+    /// A budget that takes a few seconds on one core.
     pub const SECONDS: Self = Self(2_000_000_000);
 }
 
-/// What an exact search found. "Better" is less or more, as the question has it.
+/// The result of an exact search. "Better" means lower when minimising and higher when maximising.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Search<T> {
-    /// The best answer seen.
+    /// The best solution found.
     pub best: Option<Best<T>>,
-    /// No answer is better than this.
+    /// A bound on the optimum: no solution has a better value.
     pub bound: i64,
-    /// Nothing better than `best` exists; when that is `None`, no answer exists at all.
+    /// Whether `best` is proved optimal or, if it is `None`, the problem is proved infeasible.
     pub proved: bool,
-    /// How many steps it took.
+    /// Number of steps that the search took.
     pub steps: u64,
 }
 
-/// An answer and what it is worth.
+/// A solution and its objective value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Best<T> {
-    /// Its cost or its profit.
+    /// The solution's cost or profit.
     pub value: i64,
-    /// The answer itself.
+    /// The solution.
     pub answer: T,
 }
 
 impl<T> Search<T> {
-    /// How far the best answer may be from the optimum.
+    /// Returns the optimality gap: the distance between the best solution's value and the bound.
     pub fn gap(&self) -> Option<u64> {
         self.best.as_ref().map(|best| best.value.abs_diff(self.bound))
     }
 
-    /// The best answer, when nothing is better.
+    /// Returns the best solution if it is proved optimal.
     pub fn optimum(&self) -> Option<&Best<T>> {
         self.best.as_ref().filter(|_| self.proved)
     }
 }
 
-/// Counts steps against a budget.
+/// A counter of search steps, with their budget.
 #[derive(Clone, Debug)]
 struct StepMeter {
     steps: u64,
@@ -92,7 +89,7 @@ impl StepMeter {
         Self { steps: 0, budget: budget.0 }
     }
 
-    /// Takes so many steps; false when the budget does not allow them any more.
+    /// Records `steps` more steps, and returns whether the total is still within the budget.
     #[inline]
     fn spend(&mut self, steps: u64) -> bool {
         self.steps = self.steps.saturating_add(steps);
@@ -100,12 +97,12 @@ impl StepMeter {
     }
 
     #[inline]
-    fn has_left(&self) -> bool {
+    /*>>is_within_budget*/ fn has_left(&self) -> bool {
         self.steps <= self.budget
     }
 }
 
-/// The members of a bit set, in ascending order.
+/// Returns the indices of the set bits in `set`, in ascending order.
 fn set_bits(mut set: u128) -> impl Iterator<Item = usize> + Clone {
     std::iter::from_fn(move || {
         let item = (set != 0).then(|| set.trailing_zeros() as usize)?;

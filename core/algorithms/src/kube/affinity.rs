@@ -1,7 +1,6 @@
-//! Affinity to nodes: the filters `NodeName` and `NodeAffinity`, and the score `NodeAffinity`.
+//! Node affinity: the filters `NodeName` and `NodeAffinity`, and the score `NodeAffinity`.
 //!
-//! **Filter**: the node has the name and the labels that the pod wants, and meets at least one required term. **Score**:
-//! the weights of the preferred terms that the node meets, those of the pod and those that the scheduler adds.
+//! **Filter**: the node has the name and labels that the pod requires, and matches at least one required term. **Score**: the total weight of the preferred terms that the node matches, both the pod's and those added by the scheduler profile.
 
 use super::Invalid;
 use super::funnel::Reason;
@@ -9,20 +8,20 @@ use super::label::{Labels, Selector};
 use super::node::Node;
 use super::pod::{PodTemplate, Weighted, check_weight};
 
-/// The only field of a node that terms can ask for.
-const NAME: &str = "metadata.name";
+/// The only node field that a term can select on.
+/*>>NAME_FIELD*/ const NAME: &str = "metadata.name";
 
-/// What a node has to be like. A term that asks for nothing is met by no node.
+/// A node selector term: requirements on a node's labels and fields. An empty term matches no node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NodeTerm {
-    /// Its labels.
+    /// Requirements on the node's labels.
     pub labels: Selector,
-    /// Its fields, of which there is one, `metadata.name`.
+    /// Requirements on the node's fields. The only field is `metadata.name`.
     pub fields: Selector,
 }
 
 impl NodeTerm {
-    /// True when the node is like that.
+    /// Returns whether `node` matches this term.
     pub fn matches(&self, node: &Node) -> bool {
         let fields = || Labels::from([(NAME.to_owned(), node.name.clone())]);
         (!self.labels.is_empty() || !self.fields.is_empty())
@@ -34,46 +33,46 @@ impl NodeTerm {
 /// The nodes that a pod needs or prefers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NodeAffinity {
-    /// Terms of which a node has to meet one; `None` for any node, an empty list for no node.
+    /// Terms of which a node must match at least one. `None` allows every node, and an empty list allows none.
     pub required: Option<Vec<NodeTerm>>,
-    /// Terms that make a node more welcome.
+    /// Terms that raise the score of the nodes that match them.
     pub preferred: Vec<Weighted<NodeTerm>>,
 }
 
 impl NodeAffinity {
     pub(super) fn check(&self) -> Result<(), Invalid> {
         let mut preferred = self.preferred.iter().enumerate();
-        preferred.try_for_each(|(place, Weighted { weight, .. })| {
-            check_weight(*weight).map_err(|invalid| invalid.with_parent(&format!("preferred[{place}]")))
+        preferred.try_for_each(|(index, Weighted { weight, .. })| {
+            check_weight(*weight).map_err(|invalid| invalid.with_parent(&format!("preferred[{index}]")))
         })
     }
 }
 
-/// True when the node has the name, the labels and one of the terms that the pod requires.
+/// Returns whether `node` satisfies the pod's node name, node selector and required node affinity.
 pub(super) fn admits(pod: &PodTemplate, node: &Node) -> bool {
     pod.node_name.as_ref().is_none_or(|name| *name == node.name) && matches_required(pod, node)
 }
 
-/// The same without the name: what spreading goes by.
+/// Returns whether `node` satisfies the pod's node selector and required node affinity. Topology spread uses this check, which ignores `node_name`.
 pub(super) fn matches_required(pod: &PodTemplate, node: &Node) -> bool {
     let selected = pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value));
     let terms = pod.node_affinity.required.as_ref();
     selected && terms.is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
 }
 
-/// The label that the node lacks of those that the pod selects by.
+/// Returns a rejection reason for the first entry of the pod's node selector that `node` does not match.
 pub(super) fn missing_label(pod: &PodTemplate, node: &Node) -> Option<Reason> {
     let (key, value) = pod.node_selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value))?;
     Some(Reason::OtherLabel { key: key.clone(), wanted: value.clone(), found: node.labels.get(key).cloned() })
 }
 
-/// True when the pod requires terms and the node meets none.
+/// Returns whether the pod has required node affinity and `node` matches none of its terms.
 pub(super) fn is_unmet(pod: &PodTemplate, node: &Node) -> bool {
     let terms = pod.node_affinity.required.as_ref();
     terms.is_some_and(|terms| !terms.iter().any(|term| term.matches(node)))
 }
 
-/// The weights of the preferred terms that the node meets.
+/// Returns the total weight of the preferred terms, from `pod` and from `added`, that `node` matches.
 pub(super) fn raw_score(pod: &PodTemplate, added: &[Weighted<NodeTerm>], node: &Node) -> i64 {
     let terms = pod.node_affinity.preferred.iter().chain(added);
     terms.filter(|preferred| preferred.term.matches(node)).map(|preferred| i64::from(preferred.weight)).sum()

@@ -1,69 +1,68 @@
-//! Scores of how full a node would be: `NodeResourcesFit` by one of three strategies, and
-//! `NodeResourcesBalancedAllocation`.
+//! Resource allocation scores: `NodeResourcesFit` with its three strategies, and `NodeResourcesBalancedAllocation`.
 //!
-//! Both look at what would be taken with the pod there, resource by resource, and pass over resources that the node
-//! does not have and over those beyond CPU, memory and ephemeral storage that the pod does not ask for. Fit counts
-//! defaults for containers that say nothing of CPU or memory, balanced allocation does not.
+//! Both compute, for each resource, the total requests on the node if the pod were added. They skip resources that the node lacks, and extended resources (all but CPU, memory and ephemeral storage) that the pod does not request. `NodeResourcesFit` assumes default requests for containers that specify no CPU or memory; balanced allocation does not.
 
 use super::cluster::{Cluster, NodeCapacity, NodeId, ResourceUsage, Template};
 use super::demand::{CPU, EPHEMERAL_STORAGE, MEMORY, ResourceId};
 use super::{Invalid, SCORE_MAX};
 
-/// How `NodeResourcesFit` scores the share of a resource that would be taken.
+/// The strategy with which `NodeResourcesFit` scores the requested fraction of a resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Strategy {
-    /// The emptier, the better.
+    /// The strategy that prefers emptier nodes.
     #[default]
     LeastAllocated,
-    /// The fuller, the better.
+    /// The strategy that prefers fuller nodes.
     MostAllocated,
-    /// As a curve says, from the percentage taken to a score.
+    /// A custom curve that maps the requested percentage to a score.
     RequestedToCapacityRatio(BrokenLinear),
 }
 
-/// A curve through points, straight between them, level before the first and after the last.
+/// A piecewise linear function through a list of points. It is constant before the first point and after the last.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokenLinear {
-    /// Invariant: not empty, and the first numbers rise.
+    /// The `(x, y)` points. Invariant: the list is not empty, and `x` is strictly increasing.
     points: Vec<(i64, i64)>,
 }
 
 impl BrokenLinear {
+    /// Creates a curve through the `(x, y)` pairs in `points`.
+    ///
     /// # Errors
     ///
-    /// When there is no point, the first numbers do not rise, or a number is beyond ±1,000,000.
+    /// Returns an error if `points` is empty, `x` is not strictly increasing, or a coordinate is beyond ±1,000,000.
     pub fn new(points: Vec<(i64, i64)>) -> Result<Self, Invalid> {
         if points.is_empty() {
             return Err(Invalid::new("points", "expected at least one point, not 0"));
         }
-        for (place, pair) in points.windows(2).enumerate() {
+        for (index, pair) in points.windows(2).enumerate() {
             if pair[0].0 >= pair[1].0 {
                 let message = format!("expected more than {}, not {}", pair[0].0, pair[1].0);
-                return Err(Invalid::new(format!("points[{}]", place + 1), message));
+                return Err(Invalid::new(format!("points[{}]", index + 1), message));
             }
         }
-        let far = |(x, y): &(i64, i64)| x.unsigned_abs() > 1_000_000 || y.unsigned_abs() > 1_000_000;
-        match points.iter().position(far) {
-            Some(place) => Err(Invalid::new(format!("points[{place}]"), "expected numbers from -1000000 to 1000000")),
+        let is_out_of_range = |(x, y): &(i64, i64)| x.unsigned_abs() > 1_000_000 || y.unsigned_abs() > 1_000_000;
+        match points.iter().position(is_out_of_range) {
+            Some(index) => Err(Invalid::new(format!("points[{index}]"), "expected numbers from -1000000 to 1000000")),
             None => Ok(Self { points }),
         }
     }
 
-    /// The shape of `RequestedToCapacityRatio`: percentages from 0 to 100 and scores from 0 to 10, which count tenfold.
+    /// Creates the curve for `RequestedToCapacityRatio` from percentages (0 to 100) and scores (0 to 10). The scores are multiplied by 10.
     ///
     /// # Errors
     ///
-    /// When there is no point, the percentages do not rise, or a number is out of its range.
+    /// Returns an error if `points` is empty, the percentages are not strictly increasing, or a number is out of range.
     pub fn shape(points: &[(i64, i64)]) -> Result<Self, Invalid> {
-        let outside = |(percent, score): &(i64, i64)| !(0..=100).contains(percent) || !(0..=10).contains(score);
-        if let Some(place) = points.iter().position(outside) {
+        let is_out_of_range = |(percent, score): &(i64, i64)| !(0..=100).contains(percent) || !(0..=10).contains(score);
+        if let Some(index) = points.iter().position(is_out_of_range) {
             let message = "expected a percentage from 0 to 100 and a score from 0 to 10";
-            return Err(Invalid::new(format!("points[{place}]"), message));
+            return Err(Invalid::new(format!("points[{index}]"), message));
         }
         Self::new(points.iter().map(|(percent, score)| (*percent, score * SCORE_MAX / 10)).collect())
     }
 
-    /// The height of the curve at `x`, between points cut off towards the one before.
+    /// Returns the value of the curve at `x`. Interpolated values are truncated towards the previous point's value.
     pub fn at(&self, x: i64) -> i64 {
         let after = self.points.iter().position(|point| x <= point.0);
         match after {
@@ -78,45 +77,45 @@ impl BrokenLinear {
     }
 }
 
-/// One resource that counts for a pod.
+/// A resource that contributes to a node's score for one pod.
 #[derive(Clone, Copy, Debug)]
-struct Part {
+/*>>ScoredResource*/ struct Part {
     resource: ResourceId,
     weight: i64,
-    /// What the pod would add to what is taken.
+    /// The amount that the pod would add to the node's requests.
     requested: i64,
 }
 
-/// The resources that count for a pod.
+/// All resources that contribute to a node's score for one pod.
 #[derive(Clone, Debug)]
-struct Parts {
+/*>>ScoredResources*/ struct Parts {
     all: Vec<Part>,
-    /// CPU and memory when these are all, as they mostly are.
-    main: Option<[Part; 2]>,
+    /// The entries for CPU and memory, in that order, if there are no others. This is the common case.
+    /*>>cpu_and_memory*/ main: Option<[Part; 2]>,
 }
 
 impl Parts {
     fn new(all: Vec<Part>) -> Self {
-        let of = |resource| all.iter().find(|part| part.resource == resource).copied();
-        let main = of(CPU).zip(of(MEMORY)).filter(|_| all.len() == 2);
-        Self { main: main.map(|(cpu, memory)| [cpu, memory]), all }
+        let find = |resource| all.iter().find(|scored| scored.resource == resource).copied();
+        let cpu_and_memory = find(CPU).zip(find(MEMORY)).filter(|_| all.len() == 2);
+        Self { main: cpu_and_memory.map(|(cpu, memory)| [cpu, memory]), all }
     }
 
-    /// Calls `each` with each resource and its share of the node.
+    /// Calls `visit` with each resource and its usage on `node`.
     #[inline]
     fn for_each(
         &self,
         cluster: &Cluster,
         node: NodeId,
-        room: &NodeCapacity,
-        mut each: impl FnMut(&Part, &ResourceUsage),
+        capacity: &NodeCapacity,
+        mut visit: impl FnMut(&Part, &ResourceUsage),
     ) {
         match &self.main {
             Some([cpu, memory]) => {
-                each(cpu, &room.cpu);
-                each(memory, &room.memory);
+                visit(cpu, &capacity.cpu);
+                visit(memory, &capacity.memory);
             }
-            None => self.all.iter().for_each(|part| each(part, cluster.usage(part.resource, node))),
+            None => self.all.iter().for_each(|scored| visit(scored, cluster.usage(scored.resource, node))),
         }
     }
 }
@@ -125,7 +124,7 @@ impl Parts {
 #[derive(Clone, Debug)]
 pub(super) struct FitScorer<'a> {
     strategy: &'a Strategy,
-    parts: Parts,
+    /*>>resources*/ parts: Parts,
 }
 
 impl<'a> FitScorer<'a> {
@@ -135,7 +134,7 @@ impl<'a> FitScorer<'a> {
         strategy: &'a Strategy,
         resources: &[(String, i64)],
     ) -> Self {
-        let part = |(name, weight): &(String, i64)| {
+        let to_scored = |(name, weight): &(String, i64)| {
             let resource = scored_resource(cluster, template, name)?;
             let requested = match resource {
                 CPU | MEMORY => template.demand.nonzero_requested[resource],
@@ -143,33 +142,33 @@ impl<'a> FitScorer<'a> {
             };
             Some(Part { resource, weight: *weight, requested })
         };
-        Self { strategy, parts: Parts::new(resources.iter().filter_map(part).collect()) }
+        Self { strategy, parts: Parts::new(resources.iter().filter_map(to_scored).collect()) }
     }
 
-    /// From 0 to 100; 0 when no resource counts.
+    /// Returns the node's score from 0 to 100, or 0 if no resource contributes.
     #[inline]
-    pub(super) fn score(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity) -> i64 {
+    pub(super) fn score(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity) -> i64 {
         match self.strategy {
-            Strategy::LeastAllocated => self.mean(cluster, node, room, |allocatable, taken| {
-                if taken > allocatable { 0 } else { percent(allocatable - taken, allocatable) }
+            Strategy::LeastAllocated => self.mean(cluster, node, capacity, |allocatable, total_requested| {
+                if total_requested > allocatable { 0 } else { percent(allocatable - total_requested, allocatable) }
             }),
-            Strategy::MostAllocated => self.mean(cluster, node, room, percentage),
-            Strategy::RequestedToCapacityRatio(shape) => self.ratio(cluster, node, room, shape),
+            Strategy::MostAllocated => self.mean(cluster, node, capacity, percentage),
+            Strategy::RequestedToCapacityRatio(shape) => self.ratio(cluster, node, capacity, shape),
         }
     }
 
-    /// Integer division twice: for each resource, and over the weights.
+    /// Returns the weighted mean of `score(allocatable, total_requested)` over the resources. Integer division truncates twice: in each resource's score, and in the mean.
     #[inline]
-    fn mean(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, score: impl Fn(i64, i64) -> i64) -> i64 {
+    fn mean(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, score: impl Fn(i64, i64) -> i64) -> i64 {
         let mut sum = 0;
         let mut weights = 0;
-        self.parts.for_each(cluster, node, room, |part, share| {
-            if share.allocatable != 0 {
-                sum += part.weight * score(share.allocatable, share.nonzero_requested + part.requested);
-                weights += part.weight;
+        self.parts.for_each(cluster, node, capacity, |scored, usage| {
+            if usage.allocatable != 0 {
+                sum += scored.weight * score(usage.allocatable, usage.nonzero_requested + scored.requested);
+                weights += scored.weight;
             }
         });
-        // Division by a number known beforehand takes a fraction of the time of any other.
+        // Dividing by a constant is much faster than dividing by a variable.
         match weights {
             0 => 0,
             1 => sum,
@@ -178,16 +177,16 @@ impl<'a> FitScorer<'a> {
         }
     }
 
-    /// Resources whose score is 0 are left out, and halves are rounded up.
-    fn ratio(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, shape: &BrokenLinear) -> i64 {
+    /// Returns the weighted mean of the scores that `shape` gives the resources, rounded half up. Resources that score 0 are left out.
+    fn ratio(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, shape: &BrokenLinear) -> i64 {
         let mut sum = 0;
         let mut weights = 0;
-        self.parts.for_each(cluster, node, room, |part, share| {
-            if share.allocatable != 0 {
-                let score = shape.at(percentage(share.allocatable, share.nonzero_requested + part.requested));
+        self.parts.for_each(cluster, node, capacity, |scored, usage| {
+            if usage.allocatable != 0 {
+                let score = shape.at(percentage(usage.allocatable, usage.nonzero_requested + scored.requested));
                 if score > 0 {
-                    sum += part.weight * score;
-                    weights += part.weight;
+                    sum += scored.weight * score;
+                    weights += scored.weight;
                 }
             }
         });
@@ -195,27 +194,27 @@ impl<'a> FitScorer<'a> {
     }
 }
 
-/// How much of the whole is taken, 100 when it is more than the whole.
-fn percentage(allocatable: i64, taken: i64) -> i64 {
-    percent(taken.min(allocatable), allocatable)
+/// Returns `total_requested` as a percentage of `allocatable`, capped at 100.
+fn percentage(allocatable: i64, total_requested: i64) -> i64 {
+    percent(total_requested.min(allocatable), allocatable)
 }
 
-/// Neither is below 0, and at most 2⁵³. Unsigned division is the faster one.
+/// Returns `amount` as a percentage of `total`. Both must be from 0 to 2⁵³, which allows the faster unsigned division.
 #[inline]
-fn percent(part: i64, whole: i64) -> i64 {
-    (part as u64 * SCORE_MAX as u64 / whole as u64) as i64
+fn percent(amount: i64, total: i64) -> i64 {
+    (amount as u64 * SCORE_MAX as u64 / total as u64) as i64
 }
 
 /// The score of `NodeResourcesBalancedAllocation` for one pod.
 #[derive(Clone, Debug)]
 pub(super) struct BalanceScorer {
-    parts: Parts,
+    /*>>resources*/ parts: Parts,
 }
 
 impl BalanceScorer {
-    /// `None` for pods that ask nothing of these resources: they would all go to one node.
+    /// Creates the scorer, or returns `None` if the pod requests none of `resources`, since such pods would all go to one node.
     pub(super) fn new(cluster: &Cluster, template: &Template, resources: &[String]) -> Option<Self> {
-        let part = |name: &String| {
+        let to_scored = |name: &String| {
             let resource = scored_resource(cluster, template, name)?;
             let requested = match resource {
                 CPU | MEMORY => template.demand.requested[resource],
@@ -223,18 +222,18 @@ impl BalanceScorer {
             };
             Some(Part { resource, weight: 1, requested })
         };
-        let parts: Vec<Part> = resources.iter().filter_map(part).collect();
-        parts.iter().any(|part| part.requested > 0).then(|| Self { parts: Parts::new(parts) })
+        let scored_resources: Vec<Part> = resources.iter().filter_map(to_scored).collect();
+        scored_resources.iter().any(|scored| scored.requested > 0).then(|| Self { parts: Parts::new(scored_resources) })
     }
 
-    /// 100 less the standard deviation, in percent, of how much of each resource would be taken.
+    /// Returns 100 minus the standard deviation, in percent, of the requested fractions of the resources with the pod added.
     #[inline]
-    pub(super) fn score(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity) -> i64 {
+    pub(super) fn score(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity) -> i64 {
         let mut count = 0_u32;
         let mut first = 0.0;
         let mut last = 0.0;
-        self.parts.for_each(cluster, node, room, |part, share| {
-            if let Some(fraction) = fraction(part, share) {
+        self.parts.for_each(cluster, node, capacity, |scored, usage| {
+            if let Some(fraction) = fraction(scored, usage) {
                 first = last;
                 last = fraction;
                 count += 1;
@@ -243,78 +242,80 @@ impl BalanceScorer {
         let deviation = match count {
             0 | 1 => 0.0,
             2 => ((first - last) / 2.0_f64).abs(),
-            count => self.deviation(cluster, node, room, f64::from(count)),
+            count => self.deviation(cluster, node, capacity, f64::from(count)),
         };
         score_of(deviation)
     }
 
-    /// Of a population of more than two.
-    fn deviation(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, count: f64) -> f64 {
+    /// Returns the population standard deviation of the requested fractions of `count` resources, where `count` exceeds 2.
+    fn deviation(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, count: f64) -> f64 {
         let mut sum = 0.0;
         let mut squares = 0.0;
-        self.parts.for_each(cluster, node, room, |part, share| sum += fraction(part, share).unwrap_or(0.0));
+        self.parts.for_each(cluster, node, capacity, |scored, usage| sum += fraction(scored, usage).unwrap_or(0.0));
         let mean = sum / count;
-        self.parts.for_each(cluster, node, room, |part, share| {
-            squares += fraction(part, share).map_or(0.0, |fraction| (fraction - mean) * (fraction - mean));
+        self.parts.for_each(cluster, node, capacity, |scored, usage| {
+            squares += fraction(scored, usage).map_or(0.0, |fraction| (fraction - mean) * (fraction - mean));
         });
         (squares / count).sqrt()
     }
 }
 
-/// How much of a resource would be taken, 1 at most; `None` when the node does not have it.
+/// Returns the requested fraction of a resource with the pod added, capped at 1, or `None` if the node lacks the resource.
 #[inline]
-fn fraction(part: &Part, share: &ResourceUsage) -> Option<f64> {
-    let taken = (share.requested + part.requested) as f64;
-    (share.allocatable != 0).then(|| (taken / share.allocatable as f64).min(1.0))
+fn fraction(scored: &Part, usage: &ResourceUsage) -> Option<f64> {
+    let total_requested = (usage.requested + scored.requested) as f64;
+    (usage.allocatable != 0).then(|| (total_requested / usage.allocatable as f64).min(1.0))
 }
 
-/// Both scores where they are what they mostly are, in few instructions: the emptier, the better, by CPU and memory with
-/// the same weight.
+/// A fast path for the fit and balance scores in the common configuration: `LeastAllocated`, with only CPU and memory, equally weighted.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FastScores {
+    /// The pod's requests, indexed by `CPU` and `MEMORY`.
     requested: [i64; 2],
+    /// The pod's requests with defaults for containers that specify none, indexed by `CPU` and `MEMORY`.
     nonzero_requested: [i64; 2],
-    /// Of fit and of balanced allocation.
-    weights: [i64; 2],
+    /// Weight of the `NodeResourcesFit` plugin.
+fit_weight: i64,
+/// Weight of the `NodeResourcesBalancedAllocation` plugin.
+balance_weight: i64,
 }
 
 impl FastScores {
-    /// `None` when something is otherwise.
-    pub(super) fn new(allocated: (i64, &FitScorer), balanced: (i64, &BalanceScorer)) -> Option<Self> {
-        let by_fit = allocated.1.parts.main.as_ref()?;
-        let by_balance = balanced.1.parts.main.as_ref()?;
-        let is_even = *allocated.1.strategy == Strategy::LeastAllocated && by_fit[0].weight == by_fit[1].weight;
-        let asked = |parts: &[Part; 2]| [parts[0].requested, parts[1].requested];
-        let weights = [allocated.0, balanced.0];
-        is_even.then(|| Self { requested: asked(by_balance), nonzero_requested: asked(by_fit), weights })
+    /// Creates the fast path from two scorers and their weights, or returns `None` if it does not support their configuration.
+    pub(super) fn new((fit_weight, fit): (i64, &FitScorer), (balance_weight, balance): (i64, &BalanceScorer)) -> Option<Self> {
+let fit_resources = fit.parts.main.as_ref()?;
+let balance_resources = balance.parts.main.as_ref()?;
+let is_supported = *fit.strategy == Strategy::LeastAllocated && fit_resources[CPU].weight == fit_resources[MEMORY].weight;
+let requests = |[cpu, memory]: &[Part; 2]| [cpu.requested, memory.requested];
+is_supported.then(|| Self { requested: requests(balance_resources), nonzero_requested: requests(fit_resources), fit_weight, balance_weight })
     }
 
-    /// Their weighted sum; `None` when the node lacks one of the two resources.
+    /// Returns the weighted sum of the fit and balance scores, or `None` if the node has no CPU or no memory.
     #[inline]
-    pub(super) fn score(&self, room: &NodeCapacity) -> Option<i64> {
-        if room.cpu.allocatable == 0 || room.memory.allocatable == 0 {
+    pub(super) fn score(&self, capacity: &NodeCapacity) -> Option<i64> {
+        if capacity.cpu.allocatable == 0 || capacity.memory.allocatable == 0 {
             return None;
         }
-        let least = |share: &ResourceUsage, asked| {
-            let taken = share.nonzero_requested + asked;
-            if taken > share.allocatable { 0 } else { percent(share.allocatable - taken, share.allocatable) }
+        let least_allocated = |usage: &ResourceUsage, request| {
+            let total_requested = usage.nonzero_requested + request;
+            if total_requested > usage.allocatable { 0 } else { percent(usage.allocatable - total_requested, usage.allocatable) }
         };
         let fraction =
-            |share: &ResourceUsage, asked| ((share.requested + asked) as f64 / share.allocatable as f64).min(1.0);
+            |usage: &ResourceUsage, request| ((usage.requested + request) as f64 / usage.allocatable as f64).min(1.0);
         let deviation =
-            ((fraction(&room.cpu, self.requested[0]) - fraction(&room.memory, self.requested[1])) / 2.0).abs();
-        let fit = (least(&room.cpu, self.nonzero_requested[0]) + least(&room.memory, self.nonzero_requested[1])) / 2;
-        Some(self.weights[0] * fit + self.weights[1] * score_of(deviation))
+            ((fraction(&capacity.cpu, self.requested[CPU]) - fraction(&capacity.memory, self.requested[MEMORY])) / 2.0).abs();
+        let fit = (least_allocated(&capacity.cpu, self.nonzero_requested[CPU]) + least_allocated(&capacity.memory, self.nonzero_requested[MEMORY])) / 2;
+        Some(self.fit_weight * fit + self.balance_weight * score_of(deviation))
     }
 }
 
-/// The score of balanced allocation for a standard deviation from 0 to 1.
+/// Returns the balanced allocation score for a standard deviation from 0 to 1.
 #[inline]
 fn score_of(deviation: f64) -> i64 {
     ((1.0 - deviation) * SCORE_MAX as f64) as i64
 }
 
-/// The id of a resource, unless no node has it, or it is extended and the pod does not ask for it.
+/// Returns the ID of resource `name`, or `None` if the cluster does not know it, or if it is an extended resource that the pod does not request.
 fn scored_resource(cluster: &Cluster, template: &Template, name: &str) -> Option<ResourceId> {
     let resource = cluster.resource_id(name)?;
     (resource <= EPHEMERAL_STORAGE || template.demand.other_request(resource) > 0).then_some(resource)
@@ -325,7 +326,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_curve_is_straight_between_its_points_and_level_beyond() {
+    fn curve_interpolates_between_points_and_is_constant_outside() {
         // Published with kube-scheduler's tests of RequestedToCapacityRatio.
         for (points, values) in [
             (
@@ -347,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn a_curve_that_is_none_is_an_error() {
+    fn shape_rejects_invalid_points() {
         for (points, message) in [
             (&[][..], "points: expected at least one point, not 0"),
             (&[(0, 1), (0, 2)], "points[1]: expected more than 0, not 0"),

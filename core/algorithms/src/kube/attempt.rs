@@ -15,123 +15,123 @@ pub(super) struct Attempt<'a> {
     cluster: &'a Cluster,
     template: &'a Template,
     spread: Option<SpreadFilter<'a>>,
-    pods: Option<PodFilter<'a>>,
+    /*>>pod_affinity*/ pods: Option<PodFilter<'a>>,
 }
 
 impl<'a> Attempt<'a> {
     pub(super) fn new(cluster: &'a Cluster, template: TemplateId) -> Self {
         let template = cluster.template(template);
         let spread = SpreadFilter::new(cluster, template);
-        let pods = PodFilter::new(cluster, template);
-        Self { cluster, template, spread, pods }
+        let pod_affinity = PodFilter::new(cluster, template);
+        Self { cluster, template, spread, pods: pod_affinity }
     }
 
-    /// True when the node may take the pod.
+    /// Returns whether `node` passes all filters.
     pub(super) fn admits(&self, node: NodeId) -> bool {
         self.admits_row(node, self.cluster.status(node), self.cluster.capacity_of(node))
     }
 
     #[inline]
-    fn admits_row(&self, node: NodeId, mark: NodeStatus, room: &NodeCapacity) -> bool {
-        let share = |resource| self.cluster.usage(resource, node);
-        is_eligible_row(self.cluster, self.template, node, mark)
-            && fit::fits(&self.template.demand, room, share)
+    fn admits_row(&self, node: NodeId, status: NodeStatus, capacity: &NodeCapacity) -> bool {
+        let usage = |resource| self.cluster.usage(resource, node);
+        is_eligible_row(self.cluster, self.template, node, status)
+            && fit::fits(&self.template.demand, capacity, usage)
             && self.passes_pod_filters(node)
     }
 
-    /// The filters that depend on other pods.
+    /// Returns whether `node` passes the filters that depend on other pods: topology spread and inter-pod affinity.
     #[inline]
     pub(super) fn passes_pod_filters(&self, node: NodeId) -> bool {
         self.spread.as_ref().is_none_or(|spread| spread.admits(node))
-            && self.pods.as_ref().is_none_or(|pods| pods.admits(node))
+            && self.pods.as_ref().is_none_or(|pod_affinity| pod_affinity.admits(node))
     }
 
-    /// True when only room and marks of nodes can keep the pod away.
+    /// Returns whether only a node's free resources and `NodeStatus` can rule it out for this pod.
     pub(super) fn needs_only_capacity(&self) -> bool {
         self.spread.is_none() && self.pods.is_none() && !self.template.selects_nodes
     }
 
-    /// Looks at nodes from `start` on until enough may take the pod, and calls `each` with those; how many were looked at.
+    /// Calls `visit` with each feasible node, from index `start` on, until the profile's sampling has found enough. Returns the number of nodes examined.
     #[inline]
     pub(super) fn for_each_feasible(
         &self,
         profile: &Profile,
         start: usize,
-        mut each: impl FnMut(NodeId, &NodeCapacity),
+        mut visit: impl FnMut(NodeId, &NodeCapacity),
     ) -> usize {
-        let all = self.cluster.node_id_count();
-        let there = self.cluster.node_count();
-        let enough = Some(profile.sampling.enough(there)).filter(|enough| *enough < there).unwrap_or(usize::MAX);
-        let mut left = 0;
-        let mut looked_at = 0;
-        for range in [start..all, 0..start] {
-            for (node, mark, room) in self.cluster.node_rows(range) {
-                if left == enough {
-                    return looked_at;
+        let id_count = self.cluster.node_id_count();
+        let node_count = self.cluster.node_count();
+        let wanted_count = Some(profile.sampling.enough(node_count)).filter(|wanted_count| *wanted_count < node_count).unwrap_or(usize::MAX);
+        let mut feasible_count = 0;
+        let mut examined = 0;
+        for range in [start..id_count, 0..start] {
+            for (node, status, capacity) in self.cluster.node_rows(range) {
+                if feasible_count == wanted_count {
+                    return examined;
                 }
-                looked_at += 1;
-                if self.admits_row(node, mark, room) {
-                    left += 1;
-                    each(node, room);
+                examined += 1;
+                if self.admits_row(node, status, capacity) {
+                    feasible_count += 1;
+                    visit(node, capacity);
                 }
             }
         }
-        looked_at
+        examined
     }
 
-    /// Everything that keeps the pod away from a node that is there, in the order of the filters.
+    /// Returns every reason why `node`, which must exist, rejects the pod, in filter order.
     pub(super) fn rejections(&self, node: NodeId) -> Vec<Rejection> {
         let pod = &*self.template.pod;
-        let known = self.cluster.existing_node(node);
+        let spec = self.cluster.existing_node(node);
         let mut rejections = Vec::new();
         let mut reject = |filter, reason: Option<Reason>| {
             rejections.extend(reason.map(|reason| Rejection::new(filter, reason)));
         };
-        let is_closed = known.unschedulable && self.template.avoids_unschedulable;
-        reject(Filter::NodeUnschedulable, is_closed.then_some(Reason::Unschedulable));
-        let other = pod.node_name.as_ref().filter(|name| **name != known.name);
-        reject(Filter::NodeName, other.map(|name| Reason::OtherNode { wanted: name.clone() }));
-        reject(Filter::TaintToleration, taint::untolerated(pod, known).map(Reason::from));
-        reject(Filter::NodeAffinity, affinity::missing_label(pod, known));
-        reject(Filter::NodeAffinity, affinity::is_unmet(pod, known).then_some(Reason::NoTermMet));
+        let is_cordoned = spec.unschedulable && self.template.avoids_unschedulable;
+        reject(Filter::NodeUnschedulable, is_cordoned.then_some(Reason::Unschedulable));
+        let required_name = pod.node_name.as_ref().filter(|name| **name != spec.name);
+        reject(Filter::NodeName, required_name.map(|name| Reason::OtherNode { wanted: name.clone() }));
+        reject(Filter::TaintToleration, taint::untolerated(pod, spec).map(Reason::from));
+        reject(Filter::NodeAffinity, affinity::missing_label(pod, spec));
+        reject(Filter::NodeAffinity, affinity::is_unmet(pod, spec).then_some(Reason::NoTermMet));
         for reason in fit::shortages(self.cluster, &self.template.demand, node) {
             reject(Filter::NodeResourcesFit, Some(reason));
         }
         reject(Filter::PodTopologySpread, self.spread.as_ref().and_then(|spread| spread.rejection(node)));
-        reject(Filter::InterPodAffinity, self.pods.as_ref().and_then(|pods| pods.rejection(node)));
+        reject(Filter::InterPodAffinity, self.pods.as_ref().and_then(|pod_affinity| pod_affinity.rejection(node)));
         rejections
     }
 
-    /// What decides the [`Self::rejections`] of a node, if they have nothing of that node alone, such as its free room.
+    /// Returns a key such that nodes with equal keys have equal [`Self::rejections`]. Returns `None` if the rejections may be specific to `node`, for example by quoting its free resources.
     #[inline]
     pub(super) fn rejection_key(&self, node: NodeId, taint_class: u32) -> Option<impl Ord + use<>> {
         let cluster = self.cluster;
         let template = self.template;
-        let is_common = !template.selects_nodes
+        let can_group = !template.selects_nodes
             && fit::fits(&template.demand, cluster.capacity_of(node), |resource| cluster.usage(resource, node))
-            && self.pods.as_ref().is_none_or(|pods| pods.admits(node));
-        is_common.then(|| (taint_class, self.spread.as_ref().and_then(|spread| spread.first_broken(node))))
+            && self.pods.as_ref().is_none_or(|pod_affinity| pod_affinity.admits(node));
+        can_group.then(|| (taint_class, self.spread.as_ref().and_then(|spread| spread.first_broken(node))))
     }
 
-    /// Counts a pod in (1) or out (-1) for the filters that depend on other pods.
+    /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod in the filters that depend on other pods.
     pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
         if let Some(spread) = &mut self.spread {
             spread.update(self.cluster, bound, sign);
         }
-        if let Some(pods) = &mut self.pods {
-            pods.update(bound, sign);
+        if let Some(pod_affinity) = &mut self.pods {
+            pod_affinity.update(bound, sign);
         }
     }
 }
 
-/// True when neither name nor labels nor taints keep the pod away.
+/// Returns whether the name, labels and taints of `node` allow pods of `template`.
 pub(super) fn is_eligible(cluster: &Cluster, template: &Template, node: NodeId) -> bool {
     is_eligible_row(cluster, template, node, cluster.status(node))
 }
 
 #[inline]
-fn is_eligible_row(cluster: &Cluster, template: &Template, node: NodeId, mark: NodeStatus) -> bool {
-    match mark {
+fn is_eligible_row(cluster: &Cluster, template: &Template, node: NodeId, status: NodeStatus) -> bool {
+    match status {
         NodeStatus::Gone => false,
         NodeStatus::Plain if !template.selects_nodes => true,
         NodeStatus::Unschedulable if template.avoids_unschedulable => false,
@@ -141,15 +141,15 @@ fn is_eligible_row(cluster: &Cluster, template: &Template, node: NodeId, mark: N
     }
 }
 
-/// What a plugin says of the nodes that are left.
+/// The kind of result that a score plugin has for the feasible nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum RawScores {
-    /// Nothing: it counts 0 for all.
+    /// No result; the plugin adds 0 to every node.
     Skipped,
-    /// The same for all.
+    /// One raw score that all nodes share.
     Same(i64),
-    /// Something for each.
-    Each,
+    /// A separate raw score for each node, written to the caller's buffer.
+    /*>>PerNode*/ Each,
 }
 
 /// The scores for one pod.
@@ -160,25 +160,24 @@ pub(super) struct Scorer<'a> {
 }
 
 impl Scorer<'_> {
-    /// Adds to the scores of the nodes that are left what the plugins give them that look at more than the node, but
-    /// what they give to all, which is returned. `column` is room to work in.
+    /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`. A score that a plugin gives all nodes alike is added to the return value instead. `column` is a scratch buffer for one plugin's scores.
     pub(super) fn add_relative_scores(&self, nodes: &[NodeId], totals: &mut [i64], column: &mut Vec<i64>) -> i64 {
-        let mut same = 0;
+        let mut shared_score = 0;
         for (plugin, weight) in self.profile.weights.iter().filter(|(plugin, _)| !plugin.is_node_local()) {
             column.clear();
             match self.raw_scores(*plugin, nodes, column) {
                 RawScores::Skipped => {}
-                RawScores::Same(raw) => same += weight * normalized(*plugin, raw, raw),
+                RawScores::Same(raw) => shared_score += weight * normalized(*plugin, raw, raw),
                 RawScores::Each => {
                     normalize(*plugin, column);
                     totals.iter_mut().zip(&*column).for_each(|(total, score)| *total += weight * score);
                 }
             }
         }
-        same
+        shared_score
     }
 
-    /// False when those plugins give the same to all, whichever nodes are left.
+    /// Returns whether a plugin that is not node-local could score some feasible nodes differently from others.
     pub(super) fn has_relative_scores(&self) -> bool {
         self.cluster.has_soft_taints()
             || self.prefers_nodes()
@@ -186,7 +185,7 @@ impl Scorer<'_> {
             || interpod::is_relevant(self.cluster, self.template, self.profile)
     }
 
-    /// What each plugin that says anything gives each node, in their order.
+    /// Returns, for each of `nodes` in order, the scores of all plugins that apply.
     pub(super) fn explain(&self, nodes: &[NodeId]) -> Vec<Vec<PluginScore>> {
         let mut scores = vec![Vec::new(); nodes.len()];
         for (plugin, weight) in &self.profile.weights {
@@ -196,7 +195,7 @@ impl Scorer<'_> {
         scores
     }
 
-    /// What one plugin gives each node, in their order; `None` when it says nothing.
+    /// Returns the score that `plugin` gives each of `nodes` in order, or `None` if the plugin is skipped.
     pub(super) fn plugin_scores(&self, plugin: Plugin, weight: i64, nodes: &[NodeId]) -> Option<Vec<PluginScore>> {
         let mut column = Vec::new();
         match self.raw_scores(plugin, nodes, &mut column) {
@@ -217,7 +216,7 @@ impl Scorer<'_> {
         let cluster = self.cluster;
         let template = self.template;
         let pod = &*template.pod;
-        let any = |is_any| if is_any { RawScores::Each } else { RawScores::Skipped };
+        let to_outcome = |has_scores| if has_scores { RawScores::Each } else { RawScores::Skipped };
         match plugin {
             Plugin::TaintToleration if !cluster.has_soft_taints() => return RawScores::Same(0),
             Plugin::TaintToleration => {
@@ -225,14 +224,14 @@ impl Scorer<'_> {
             }
             Plugin::NodeAffinity if !self.prefers_nodes() => return RawScores::Skipped,
             Plugin::NodeAffinity => column.extend(nodes.iter().map(|node| self.node_affinity_score(*node))),
-            Plugin::PodTopologySpread => return any(spread::raw_scores(cluster, template, nodes, column)),
+            Plugin::PodTopologySpread => return to_outcome(spread::raw_scores(cluster, template, nodes, column)),
             Plugin::InterPodAffinity => {
-                return any(interpod::raw_scores(cluster, template, self.profile, nodes, column));
+                return to_outcome(interpod::raw_scores(cluster, template, self.profile, nodes, column));
             }
             Plugin::NodeResourcesFit => {
                 let Profile { strategy, fit_resources, .. } = self.profile;
-                let allocated = FitScorer::new(cluster, template, strategy, fit_resources);
-                column.extend(nodes.iter().map(|node| allocated.score(cluster, *node, cluster.capacity_of(*node))));
+                let fit = FitScorer::new(cluster, template, strategy, fit_resources);
+                column.extend(nodes.iter().map(|node| fit.score(cluster, *node, cluster.capacity_of(*node))));
             }
             Plugin::NodeResourcesBalancedAllocation => {
                 let balanced = BalanceScorer::new(cluster, template, &self.profile.balanced_resources);
@@ -256,7 +255,7 @@ impl Scorer<'_> {
     }
 }
 
-/// Sets the raw scores of one plugin in relation to each other: from 0 to 100.
+/// Normalises one plugin's raw scores, relative to each other, to the range 0 to 100.
 fn normalize(plugin: Plugin, scores: &mut [i64]) {
     match plugin {
         Plugin::TaintToleration => {
@@ -270,17 +269,17 @@ fn normalize(plugin: Plugin, scores: &mut [i64]) {
     }
 }
 
-/// The same for one raw score, `most` being the largest.
-pub(super) fn normalized(plugin: Plugin, raw: i64, most: i64) -> i64 {
-    let mut scores = [raw, most];
+/// Returns the normalised value of `raw`, where `max` is the plugin's largest raw score.
+pub(super) fn normalized(plugin: Plugin, raw: i64, max: i64) -> i64 {
+    let mut scores = [raw, max];
     normalize(plugin, &mut scores);
     scores[0]
 }
 
-/// 100 for the most; 0 for all when the most is 0.
+/// Scales `scores` so that the largest becomes 100. If the largest is 0, all stay 0.
 fn share_of_max(scores: &mut [i64]) {
-    let most = scores.iter().max().copied().unwrap_or(0);
-    if most > 0 {
-        scores.iter_mut().for_each(|score| *score = SCORE_MAX * *score / most);
+    let max = scores.iter().max().copied().unwrap_or(0);
+    if max > 0 {
+        scores.iter_mut().for_each(|score| *score = SCORE_MAX * *score / max);
     }
 }

@@ -1,8 +1,6 @@
 //! Cluster state: nodes, pod templates, and the pods that are bound to nodes.
 //!
-//! Whatever every decision looks at of every node lies in rows of its own: marks that say whether there is anything
-//! to look at beyond them, and the room for CPU and memory. Ids of nodes and templates are never given twice; those
-//! of pods are given again when the pod is gone.
+//! The per-node data that every decision scans is kept in separate arrays: a status, which shows whether the full `Node` must be checked, and the CPU and memory usage. Node and template IDs are never reused. A pod's ID is reused after the pod is removed.
 
 mod rows;
 mod label_index;
@@ -22,17 +20,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 use switchyard_base::order::Gather as _;
 
-/// A node of a cluster, by the order in which nodes came.
+/// The ID of a node. Nodes are numbered in the order in which they were added to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct NodeId(pub u32);
 
-/// A template of a cluster, by the order in which templates came.
+/// The ID of a pod template. Templates are numbered in the order in which they were added to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TemplateId(pub u32);
 
-/// A pod that is bound to a node.
+/// The ID of a pod that is bound to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PodId(pub u32);
 
@@ -42,27 +40,27 @@ impl NodeId {
     }
 }
 
-/// What is known of a bound pod.
+/// The state of a pod that is bound to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bound {
-    /// What kind of pod it is.
+    /// The pod's template.
     pub template: TemplateId,
-    /// Where it is.
+    /// The node that the pod is bound to.
     pub node: NodeId,
-    /// When it started, in any unit that is the same for all.
+    /// The pod's start time, in any unit that all pods share.
     pub start: i64,
-    /// True while it is on its way out: it still takes room, and is not counted when pods are spread.
+    /// Whether the pod is terminating. Such a pod still holds its resources, but topology spread does not count it.
     pub terminating: bool,
 }
 
-/// Everything about a template that is worked out once.
+/// A pod template with the values that are precomputed from it.
 #[derive(Clone, Debug)]
 pub(super) struct Template {
     pub(super) pod: Arc<PodTemplate>,
     pub(super) demand: Demand,
-    /// The images of its containers with their tags, those of init containers too.
+    /// The tagged image names of all containers, including init containers.
     pub(super) images: Vec<String>,
-    /// True when labels or the name of a node decide whether it can go there.
+    /// Whether the pod restricts its nodes by name or labels.
     pub(super) selects_nodes: bool,
     pub(super) avoids_unschedulable: bool,
 }
@@ -70,12 +68,12 @@ pub(super) struct Template {
 /// Nodes, templates and bound pods.
 #[derive(Clone, Debug)]
 pub struct Cluster {
-    /// By their ids.
+    /// Resource names, indexed by `ResourceId`.
     resources: Vec<String>,
     nodes: Vec<Option<Arc<Node>>>,
     statuses: Vec<NodeStatus>,
     capacities: Vec<NodeCapacity>,
-    /// For each resource beyond CPU and memory, its share of each node.
+    /// Usage of the resources other than CPU and memory, indexed by resource and then by node.
     other_usage: Vec<Vec<ResourceUsage>>,
     pods_by_node: Vec<Vec<PodId>>,
     by_name: BTreeMap<String, NodeId>,
@@ -84,16 +82,16 @@ pub struct Cluster {
     by_label: Arc<LabelIndex>,
     /// The domains of each topology that a template names, computed on demand and kept until labels of nodes change.
     topologies: BTreeMap<String, Arc<OnceLock<Domains>>>,
-    /// Computed on demand, and kept until a node changes.
+    /// Cache for `taint_classes()`, computed on demand and reset when a node changes.
     taint_classes: Arc<OnceLock<Vec<u32>>>,
     /// The bound pods of each template.
     pods_by_template: Vec<BTreeSet<PodId>>,
     pods: Vec<Option<Bound>>,
-    free: Vec<PodId>,
+    /*>>free_pod_ids*/ free: Vec<PodId>,
     namespaces: BTreeMap<String, Labels>,
-    /// The nodes that have each image, ascending, with its size there.
+    /// The nodes that have each image, sorted by ID, with the image's size on each.
     images: BTreeMap<String, Vec<(NodeId, i64)>>,
-    /// How many nodes have taints that make them less welcome.
+    /// Number of nodes with a `PreferNoSchedule` taint.
     soft_tainted_count: u32,
 }
 
@@ -123,60 +121,60 @@ impl Default for Cluster {
 }
 
 impl Cluster {
-    /// The nodes that are there, in the order of their ids.
+    /// Returns the existing nodes in ID order.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
-        self.nodes.iter().enumerate().filter_map(|(place, node)| Some((NodeId(place as u32), &**node.as_ref()?)))
+        self.nodes.iter().enumerate().filter_map(|(index, node)| Some((NodeId(index as u32), &**node.as_ref()?)))
     }
 
-    /// A node, when it is there.
+    /// Returns the node with this ID, if it exists.
     pub fn node(&self, node: NodeId) -> Option<&Node> {
         self.nodes.get(node.index())?.as_deref()
     }
 
-    /// The node of this name.
+    /// Returns the ID of the node called `name`, if there is one.
     pub fn node_named(&self, name: &str) -> Option<NodeId> {
         self.by_name.get(name).copied()
     }
 
-    /// What pods of a template have in common.
+    /// Returns the pod template with this ID.
     pub fn pod_template(&self, template: TemplateId) -> &PodTemplate {
         &self.template(template).pod
     }
 
-    /// A bound pod, when it is there.
+    /// Returns the bound pod with this ID, if it exists.
     pub fn pod(&self, pod: PodId) -> Option<&Bound> {
         self.pods.get(pod.0 as usize)?.as_ref()
     }
 
-    /// All bound pods, in the order of their ids.
+    /// Returns all bound pods in ID order.
     pub fn pods(&self) -> impl Iterator<Item = (PodId, &Bound)> {
-        self.pods.iter().enumerate().filter_map(|(place, pod)| Some((PodId(place as u32), pod.as_ref()?)))
+        self.pods.iter().enumerate().filter_map(|(index, pod)| Some((PodId(index as u32), pod.as_ref()?)))
     }
 
-    /// The pods on a node, in the order in which they came.
+    /// Returns the pods on `node`, in the order in which they were bound.
     pub fn pods_on(&self, node: NodeId) -> &[PodId] {
         self.pods_by_node.get(node.index()).map_or(&[], Vec::as_slice)
     }
 
-    /// How much of a resource is taken on a node.
+    /// Returns the total amount of `resource` that the pods on `node` request.
     pub fn requested(&self, node: NodeId, resource: &str) -> i64 {
-        let id = self.resources.iter().position(|known| known == resource);
+        let id = self.resources.iter().position(|existing| existing == resource);
         id.map_or(0, |id| self.usage(id, node).requested)
     }
 
-    /// What a pod of a template takes of a node: the resources of which it requests more than nothing.
+    /// Returns the name and amount of each non-zero resource request of a pod of `template`.
     pub fn requests(&self, template: TemplateId) -> impl Iterator<Item = (&str, i64)> {
         let demand = &self.template(template).demand;
-        let all =
+        let requests =
             [CPU, MEMORY].map(|id| (id, demand.requested[id])).into_iter().chain(demand.other_requests.iter().copied());
-        all.filter(|(_, amount)| *amount > 0).map(|(id, amount)| (self.resource_name(id), amount))
+        requests.filter(|(_, amount)| *amount > 0).map(|(id, amount)| (self.resource_name(id), amount))
     }
 
     /// Adds a node.
     ///
     /// # Errors
     ///
-    /// When another has its name, or a quantity is below 0 or beyond 2⁵³.
+    /// Returns an error if the name is already in use, or a quantity is negative or exceeds 2⁵³.
     pub(super) fn add_node(&mut self, node: Node) -> Result<NodeId, Invalid> {
         node.check()?;
         if self.by_name.contains_key(&node.name) {
@@ -185,19 +183,19 @@ impl Cluster {
         let id = NodeId(self.nodes.len() as u32);
         self.nodes.push(None);
         self.statuses.push(NodeStatus::Gone);
-        let none = ResourceUsage::default();
-        self.capacities.push(NodeCapacity { cpu: none, memory: none, pods: 0, pods_max: 0 });
-        self.other_usage.iter_mut().for_each(|column| column.push(none));
+        let unused = ResourceUsage::default();
+        self.capacities.push(NodeCapacity { cpu: unused, memory: unused, pods: 0, pods_max: 0 });
+        self.other_usage.iter_mut().for_each(|column| column.push(unused));
         self.pods_by_node.push(Vec::new());
         self.set_node(id, Some(node));
         Ok(id)
     }
 
-    /// Describes a node anew; its pods stay.
+    /// Replaces the description of node `id`. The node keeps its pods.
     ///
     /// # Errors
     ///
-    /// When it is not there, another has the new name, or a quantity is below 0 or beyond 2⁵³.
+    /// Returns an error if the node does not exist, another node has the new name, or a quantity is negative or exceeds 2⁵³.
     pub(super) fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), Invalid> {
         node.check()?;
         if self.node(id).is_none() {
@@ -210,14 +208,14 @@ impl Cluster {
         Ok(())
     }
 
-    /// What a node is from now on; `None` when it is gone, which only an empty one can be.
+    /// Replaces node `id` and updates the indexes. `None` removes the node, which must have no pods.
     pub(super) fn set_node(&mut self, id: NodeId, node: Option<Node>) {
-        let place = id.index();
+        let index = id.index();
         if self.node(id).map(|old| &old.labels) != node.as_ref().map(|new| &new.labels) {
             self.topologies.values_mut().for_each(|domains| *domains = Arc::default());
         }
         self.taint_classes = Arc::default();
-        if let Some(old) = self.nodes[place].take() {
+        if let Some(old) = self.nodes[index].take() {
             self.by_name.remove(&old.name);
             self.soft_tainted_count -= u32::from(has_soft_taint(&old));
             for image in old.images.keys() {
@@ -234,31 +232,31 @@ impl Cluster {
         }
         for id in 0..self.resources.len() {
             let allocatable = amounts.get(&self.resources[id]).copied().unwrap_or(0);
-            self.usage_mut(id, place).allocatable = allocatable;
+            self.usage_mut(id, index).allocatable = allocatable;
         }
-        self.capacities[place].pods_max = node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
-        self.statuses[place] = NodeStatus::Gone;
+        self.capacities[index].pods_max = node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
+        self.statuses[index] = NodeStatus::Gone;
         if let Some(mut node) = node {
             node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
-            self.statuses[place] = NodeStatus::of(&node);
+            self.statuses[index] = NodeStatus::of(&node);
             self.by_name.insert(node.name.clone(), id);
             self.soft_tainted_count += u32::from(has_soft_taint(&node));
             for (image, size) in &node.images {
                 let holders = self.images.entry(image.clone()).or_default();
                 holders.insert(holders.partition_point(|(other, _)| *other < id), (id, *size));
             }
-            self.nodes[place] = Some(Arc::new(node));
+            self.nodes[index] = Some(Arc::new(node));
         }
     }
 
-    /// The template with this content.
+    /// Returns the ID of the template that equals `pod`, and adds the template if it is new.
     ///
     /// # Errors
     ///
-    /// When something of it makes no sense, by its path.
+    /// Returns an error with the field's path if a field of `pod` is invalid.
     pub(super) fn add_template(&mut self, pod: PodTemplate) -> Result<TemplateId, Invalid> {
-        if let Some(known) = self.by_template.get(&pod) {
-            return Ok(*known);
+        if let Some(existing) = self.by_template.get(&pod) {
+            return Ok(*existing);
         }
         pod.check()?;
         let demand = Demand::new(&pod, |resource| self.intern_resource(resource))?;
@@ -268,8 +266,8 @@ impl Cluster {
             pod.node_name.is_some() || !pod.node_selector.is_empty() || pod.node_affinity.required.is_some();
         let id = TemplateId(self.templates.len() as u32);
         Arc::make_mut(&mut self.by_label).add(id, &pod);
-        let spread_keys = pod.spread.iter().map(|it| &it.topology_key);
-        for key in spread_keys.chain(pod.terms().into_iter().map(|it| &it.topology_key)) {
+        let spread_keys = pod.spread.iter().map(|constraint| &constraint.topology_key);
+        for key in spread_keys.chain(pod.terms().into_iter().map(|term| &term.topology_key)) {
             self.topologies.entry(key.clone()).or_default();
         }
         let avoids_unschedulable = taint::avoids_unschedulable(&pod);
@@ -280,11 +278,11 @@ impl Cluster {
         Ok(id)
     }
 
-    /// Puts a pod on a node, whether or not it should be there.
+    /// Binds a pod to a node without running the filters.
     ///
     /// # Errors
     ///
-    /// When the node is not there, or more would be taken of it than a number can say.
+    /// Returns an error if the node does not exist, or if its total requests would overflow.
     pub(super) fn bind(&mut self, bound: Bound) -> Result<PodId, Invalid> {
         if self.node(bound.node).is_none() {
             return Err(Invalid::new("node", format!("there is no node {}", bound.node.0)));
@@ -304,14 +302,14 @@ impl Cluster {
         Ok(pod)
     }
 
-    /// Takes a pod off its node; `None` when it is not there.
+    /// Removes `pod` from its node and returns its state, or returns `None` if it does not exist.
     pub(super) fn unbind(&mut self, pod: PodId) -> Option<Bound> {
         let bound = self.pods.get_mut(pod.0 as usize)?.take()?;
         let template = self.templates[bound.template.0 as usize].clone();
         self.add_usage(bound.node, &template.demand, -1);
         self.pods_by_template[bound.template.0 as usize].remove(&pod);
-        let on = &mut self.pods_by_node[bound.node.index()];
-        on.retain(|other| *other != pod);
+        let node_pods = &mut self.pods_by_node[bound.node.index()];
+        node_pods.retain(|other| *other != pod);
         self.free.push(pod);
         Some(bound)
     }
@@ -329,33 +327,33 @@ impl Cluster {
         };
     }
 
-    /// Whether the sums stay below what a number can say.
+    /// Returns whether `demand` can be added to the totals of `node` without integer overflow.
     fn can_add(&self, node: NodeId, demand: &Demand) -> bool {
-        let room = &self.capacities[node.index()];
-        let pairs = [(room.cpu, CPU), (room.memory, MEMORY)];
-        let main = pairs
+        let capacity = &self.capacities[node.index()];
+        let pairs = [(capacity.cpu, CPU), (capacity.memory, MEMORY)];
+        let cpu_and_memory_in_range = pairs
             .iter()
-            .all(|(share, id)| share.nonzero_requested.checked_add(demand.nonzero_requested[*id]).is_some());
-        let more = |(id, amount): &(ResourceId, i64)| self.usage(*id, node).requested.checked_add(*amount).is_some();
-        main && demand.other_requests.iter().all(more) && room.pods < u32::MAX
+            .all(|(usage, id)| usage.nonzero_requested.checked_add(demand.nonzero_requested[*id]).is_some());
+        let is_in_range = |(id, amount): &(ResourceId, i64)| self.usage(*id, node).requested.checked_add(*amount).is_some();
+        cpu_and_memory_in_range && demand.other_requests.iter().all(is_in_range) && capacity.pods < u32::MAX
     }
 
     fn add_usage(&mut self, node: NodeId, demand: &Demand, sign: i64) {
-        let room = &mut self.capacities[node.index()];
-        for (share, id) in [(&mut room.cpu, CPU), (&mut room.memory, MEMORY)] {
-            share.requested += sign * demand.requested[id];
-            share.nonzero_requested += sign * demand.nonzero_requested[id];
+        let capacity = &mut self.capacities[node.index()];
+        for (usage, id) in [(&mut capacity.cpu, CPU), (&mut capacity.memory, MEMORY)] {
+            usage.requested += sign * demand.requested[id];
+            usage.nonzero_requested += sign * demand.nonzero_requested[id];
         }
-        room.pods = room.pods.wrapping_add_signed(sign as i32);
+        capacity.pods = capacity.pods.wrapping_add_signed(sign as i32);
         for (id, amount) in &demand.other_requests {
-            let share = self.usage_mut(*id, node.index());
-            share.requested += sign * amount;
-            share.nonzero_requested += sign * amount;
+            let usage = self.usage_mut(*id, node.index());
+            usage.requested += sign * amount;
+            usage.nonzero_requested += sign * amount;
         }
     }
 
     fn intern_resource(&mut self, name: &str) -> ResourceId {
-        self.resources.iter().position(|known| known == name).unwrap_or_else(|| {
+        self.resources.iter().position(|existing| existing == name).unwrap_or_else(|| {
             self.resources.push(name.to_owned());
             self.other_usage.push(vec![ResourceUsage::default(); self.nodes.len()]);
             self.resources.len() - 1

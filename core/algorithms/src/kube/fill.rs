@@ -1,7 +1,6 @@
 //! Filling a cluster with pods of one template.
 //!
-//! Each pod changes the room of one node and the count of one domain for each topology. So the filters and the node-local
-//! scores are computed once and then updated, where a series of decisions would compute them for every pod.
+//! Each pod changes the free resources of one node, and the count of one domain per topology. The filters and node-local scores are therefore computed once and updated incrementally, whereas separate decisions would recompute them for every pod.
 
 use super::attempt::{Attempt, Scorer, is_eligible};
 use super::cluster::{NodeId, TemplateId};
@@ -9,25 +8,24 @@ use super::node_local::NodeLocalPlugins;
 use super::scheduler::Scheduler;
 
 impl Scheduler {
-    /// Binds up to `most` pods, until one gets no node. Each goes where [`Self::schedule`] puts it when all nodes are
-    /// looked at and the first wins a tie. The decisions are not remembered.
+    /// Binds up to `max_pods` pods of template `id`, and stops at the first that fits nowhere. Each goes where [`Self::schedule`] would put it with no sampling and with ties going to the first node. The decisions are not recorded in the history.
     #[doc(hidden)]
-    pub fn fill(&mut self, id: TemplateId, most: usize) {
-        // The filters borrow a cluster while this one changes.
-        let before = self.cluster().clone();
-        let template = before.template(id);
-        let mut attempt = Attempt::new(&before, id);
-        let alone = NodeLocalPlugins::new(&before, template, self.profile());
-        let open = before.nodes().map(|(node, _)| node).filter(|node| is_eligible(&before, template, *node));
-        let mut with_room: Vec<(NodeId, i32)> =
-            open.filter_map(|node| Some((node, alone.score_if_fits(node)?))).collect();
+    pub fn fill(&mut self, id: TemplateId, max_pods: usize) {
+        // The filters borrow a copy of the cluster, because binding pods mutates the original.
+        let initial = self.cluster().clone();
+        let template = initial.template(id);
+        let mut attempt = Attempt::new(&initial, id);
+        let local_plugins = NodeLocalPlugins::new(&initial, template, self.profile());
+        let eligible = initial.nodes().map(|(node, _)| node).filter(|node| is_eligible(&initial, template, *node));
+        let mut candidates: Vec<(NodeId, i32)> =
+            eligible.filter_map(|node| Some((node, local_plugins.score_if_fits(node)?))).collect();
         let mut nodes = Vec::new();
         let mut totals = Vec::new();
         let mut column = Vec::new();
-        for _ in 0..most {
+        for _ in 0..max_pods {
             nodes.clear();
             totals.clear();
-            for (node, score) in with_room.iter().filter(|(node, _)| attempt.passes_pod_filters(*node)) {
+            for (node, score) in candidates.iter().filter(|(node, _)| attempt.passes_pod_filters(*node)) {
                 nodes.push(*node);
                 totals.push(i64::from(*score));
             }
@@ -39,10 +37,10 @@ impl Scheduler {
             let Some((&best, _)) = nodes.iter().zip(&totals).min_by_key(|(_, total)| -**total) else { return };
             let Ok(pod) = self.bind(id, best, 0) else { return };
             attempt.update(self.cluster().pod(pod).expect("it was just bound"), 1);
-            let place = with_room.partition_point(|(node, _)| *node < best);
+            let index = candidates.partition_point(|(node, _)| *node < best);
             match NodeLocalPlugins::new(self.cluster(), template, self.profile()).score_if_fits(best) {
-                Some(score) => with_room[place].1 = score,
-                None => drop(with_room.remove(place)),
+                Some(score) => candidates[index].1 = score,
+                None => drop(candidates.remove(index)),
             }
         }
     }

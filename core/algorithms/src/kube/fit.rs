@@ -1,38 +1,37 @@
-//! The filter `NodeResourcesFit`: room for one more pod, and enough of everything that it asks for.
+//! The filter `NodeResourcesFit`: the node needs a free pod slot and enough of every resource that the pod requests.
 //!
-//! A resource that a pod asks nothing of cannot keep it away, even where the node is overfull of it. What is not even
-//! there in all cannot be had by putting others out.
+//! A resource that the pod does not request never rejects it, even if the node is overcommitted on that resource. Preemption cannot help when a request exceeds the node's total allocatable amount.
 
 use super::cluster::{Cluster, NodeCapacity, NodeId, ResourceUsage};
 use super::demand::{CPU, Demand, MEMORY, ResourceId};
 use super::funnel::Reason;
 
-/// True when the pod has room, `room` and `share` being what the node has now.
+/// Returns whether `demand` fits on a node with `capacity`. `usage_of` returns the node's usage of any other resource.
 #[inline]
-pub(super) fn fits<'a>(demand: &Demand, room: &NodeCapacity, share: impl Fn(ResourceId) -> &'a ResourceUsage) -> bool {
-    let lacks = |asked: i64, share: &ResourceUsage| asked > 0 && asked > share.free();
-    room.pods < room.pods_max
-        && !lacks(demand.requested[CPU], &room.cpu)
-        && !lacks(demand.requested[MEMORY], &room.memory)
-        && !demand.other_requests.iter().any(|(id, asked)| lacks(*asked, share(*id)))
+pub(super) fn fits<'a>(demand: &Demand, capacity: &NodeCapacity, usage_of: impl Fn(ResourceId) -> &'a ResourceUsage) -> bool {
+    let lacks = |requested: i64, usage: &ResourceUsage| requested > 0 && requested > usage.free();
+    capacity.pods < capacity.pods_max
+        && !lacks(demand.requested[CPU], &capacity.cpu)
+        && !lacks(demand.requested[MEMORY], &capacity.memory)
+        && !demand.other_requests.iter().any(|(id, requested)| lacks(*requested, usage_of(*id)))
 }
 
-/// Everything that it lacks.
+/// Returns a rejection reason for each resource, including pod slots, of which `node` has too little for `demand`.
 pub(super) fn shortages(cluster: &Cluster, demand: &Demand, node: NodeId) -> Vec<Reason> {
-    let room = cluster.capacity_of(node);
+    let capacity = cluster.capacity_of(node);
     let mut reasons = Vec::new();
-    if room.pods >= room.pods_max {
-        reasons.push(Reason::TooManyPods { pods: room.pods, max: room.pods_max });
+    if capacity.pods >= capacity.pods_max {
+        reasons.push(Reason::TooManyPods { pods: capacity.pods, max: capacity.pods_max });
     }
-    let main = [(CPU, demand.requested[CPU]), (MEMORY, demand.requested[MEMORY])];
-    for (resource, asked) in main.into_iter().chain(demand.other_requests.iter().copied()) {
-        let share = cluster.usage(resource, node);
-        if asked > 0 && asked > share.free() {
+    let cpu_and_memory = [(CPU, demand.requested[CPU]), (MEMORY, demand.requested[MEMORY])];
+    for (resource, requested) in cpu_and_memory.into_iter().chain(demand.other_requests.iter().copied()) {
+        let usage = cluster.usage(resource, node);
+        if requested > 0 && requested > usage.free() {
             reasons.push(Reason::Insufficient {
                 resource: cluster.resource_name(resource).to_owned(),
-                asked,
-                free: share.free(),
-                allocatable: share.allocatable,
+                asked: requested,
+                free: usage.free(),
+                allocatable: usage.allocatable,
             });
         }
     }

@@ -1,5 +1,4 @@
-//! The explanation of a decision, as plain data: for every node what kept the pod away, with the numbers that were
-//! compared, or what each plugin gave it; then the winner, and what decided the tie.
+//! The explanation of a scheduling decision, as plain data. For each node it holds either the rejection reasons, with the numbers that were compared, or each plugin's score. It also names the winner and the tie-breaking rule.
 
 use super::cluster::{NodeId, TemplateId};
 use super::profile::{Filter, Plugin, Tie};
@@ -8,20 +7,20 @@ use serde::Serialize;
 use std::fmt;
 use switchyard_base::order::Sort as _;
 
-/// Whether a node takes a pod.
+/// The result of filtering a node for a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Status {
-    /// It does.
+    /// The node accepts the pod.
     Fits,
-    /// It does not; it might when others are put out.
+    /// The node rejects the pod, but might accept it after other pods are preempted.
     Unschedulable,
-    /// It does not, whichever pods are evicted.
+    /// The node rejects the pod, whichever pods are evicted.
     UnschedulableAndUnresolvable,
 }
 
 impl Status {
-    /// The word for it in upstream's tests.
+    /// Returns the name that the upstream Kubernetes tests use for this status.
     pub fn name(self) -> &'static str {
         match self {
             Self::Fits => "fits",
@@ -31,7 +30,7 @@ impl Status {
     }
 }
 
-/// What was compared when a node was ruled out.
+/// The reason why a node was rejected, with the values that were compared.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Reason {
@@ -39,21 +38,21 @@ pub enum Reason {
     Unschedulable,
     /// The pod names another node.
     OtherNode {
-        /// The one it names.
+        /// The node name that the pod requires.
         wanted: String,
     },
     /// The pod does not tolerate a taint.
     Untolerated {
-        /// The taint's name.
+        /// The taint's key.
         key: String,
         /// The taint's value.
         value: String,
-        /// What the taint does.
+        /// The taint's effect.
         effect: Effect,
     },
-    /// A label is not the one that the pod selects by.
+    /// A node label does not match the pod's node selector.
     OtherLabel {
-        /// The label.
+        /// The label's key.
         key: String,
         /// The value that the pod wants.
         wanted: String,
@@ -62,61 +61,61 @@ pub enum Reason {
     },
     /// No required term of node affinity is met.
     NoTermMet,
-    /// The node has as many pods as it takes.
+    /// The node has reached its pod limit.
     TooManyPods {
-        /// Pods on it.
+        /// Number of pods on the node.
         pods: u32,
-        /// The most it takes.
+        /// The node's pod limit.
         max: u32,
     },
-    /// Less is free than the pod asks for.
+    /// The node has less of a resource free than the pod requests.
     Insufficient {
-        /// Of which resource.
+        /// The resource's name.
         resource: String,
-        /// What the pod asks for.
+        /// The amount that the pod requests.
         asked: i64,
-        /// What is free.
+        /// The amount that is free on the node.
         free: i64,
-        /// What there is in all.
+        /// The node's total allocatable amount.
         allocatable: i64,
     },
     /// The node is in no domain of a topology that the pod needs.
     NoTopology {
-        /// The label it lacks.
+        /// The topology label that the node lacks.
         key: String,
     },
-    /// Its domain would exceed the emptiest by too many pods.
+    /// The node's topology domain would exceed the emptiest domain by more than `max_skew` pods.
     Skew {
-        /// The topology.
+        /// The topology key.
         key: String,
         /// The node's domain.
         domain: String,
-        /// Matching pods in it.
+        /// Number of matching pods in the node's domain.
         count: i64,
-        /// 1 when the newcomer matches too.
+        /// The incoming pod's contribution: 1 if it matches the selector itself, otherwise 0.
         own: i64,
-        /// Matching pods in the emptiest domain.
+        /// Number of matching pods in the emptiest domain.
         least: i64,
-        /// By how many a domain may exceed it.
+        /// The largest allowed difference from the emptiest domain.
         max_skew: u32,
     },
-    /// Its domain has no pod that the pod has to be near to.
+    /// The node's domain has no pod that satisfies the incoming pod's required affinity.
     NotMet {
-        /// The topology.
+        /// The topology key.
         key: String,
         /// The node's domain.
         domain: String,
     },
-    /// Its domain has a pod that the pod must not be near to.
+    /// The node's domain has a pod that the incoming pod's anti-affinity excludes.
     Refused {
-        /// The topology.
+        /// The topology key.
         key: String,
         /// The node's domain.
         domain: String,
     },
-    /// Its domain has a pod that must not be near to the pod.
+    /// The node's domain has a pod whose anti-affinity excludes the incoming pod.
     RefusedByOthers {
-        /// The topology.
+        /// The topology key.
         key: String,
         /// The node's domain.
         domain: String,
@@ -133,12 +132,12 @@ impl fmt::Display for Reason {
             Self::OtherLabel { key, wanted, found: Some(found) } => write!(f, "{key} is {found}, wanted {wanted}"),
             Self::NoTermMet => write!(f, "meets no required term of node affinity"),
             Self::TooManyPods { pods, max } => write!(f, "{pods} pods of {max}"),
-            Self::Insufficient { resource, asked, free, .. } => {
-                write!(f, "insufficient {resource}: {asked} asked, {free} free")
+            Self::Insufficient { resource, asked: requested, free, .. } => {
+                write!(f, "insufficient {resource}: {requested} asked, {free} free")
             }
             Self::NoTopology { key } => write!(f, "no label {key}"),
-            Self::Skew { domain, count, own, least, max_skew, .. } => {
-                write!(f, "{count} + {own} pods in {domain}, {least} elsewhere: a skew above {max_skew}")
+            Self::Skew { domain, count, own: self_match, least: min_count, max_skew, .. } => {
+                write!(f, "{count} + {self_match} pods in {domain}, {min_count} elsewhere: a skew above {max_skew}")
             }
             Self::NotMet { key, domain } => write!(f, "no pod to be near to in {key} {domain}"),
             Self::Refused { key, domain } => write!(f, "a pod to be away from in {key} {domain}"),
@@ -151,18 +150,18 @@ impl fmt::Display for Reason {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Rejection {
-    /// Which filter did it.
+    /// The filter that rejected the node.
     pub filter: Filter,
-    /// Whether putting others out might help.
+    /// Whether preempting other pods might help.
     pub status: Status,
-    /// What was compared.
+    /// The reason, with the values that were compared.
     pub reason: Reason,
 }
 
 impl Rejection {
     pub(super) fn new(filter: Filter, reason: Reason) -> Self {
         let status = match &reason {
-            Reason::Insufficient { asked, allocatable, .. } if asked > allocatable => {
+            Reason::Insufficient { asked: requested, allocatable, .. } if requested > allocatable => {
                 Status::UnschedulableAndUnresolvable
             }
             Reason::TooManyPods { .. }
@@ -176,53 +175,53 @@ impl Rejection {
     }
 }
 
-/// What one plugin gave a node.
+/// The score that one plugin gave a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PluginScore {
     /// The plugin.
     pub plugin: Plugin,
-    /// Its number before it is set in relation to other nodes.
+    /// The score before normalisation across nodes.
     pub raw: i64,
-    /// From 0 to 100.
+    /// The normalised score, from 0 to 100.
     pub normalized: i64,
-    /// What the plugin counts for.
+    /// The plugin's weight.
     pub weight: i64,
-    /// Both multiplied: what is added to the total.
+    /// The product of `normalized` and `weight`, which is added to the node's total.
     pub weighted: i64,
 }
 
-/// What became of a node.
+/// The outcome of a scheduling decision for one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "FunnelOutcome"))]
 pub enum Outcome {
-    /// It was ruled out: every reason, in the order of the filters; the first filter decides the status.
+    /// The node was rejected for these reasons, in filter order. The first filter determines the status.
     Rejected(Vec<Rejection>),
-    /// It was scored.
+    /// The node passed the filters and was scored.
     Scored {
-        /// By each plugin that had anything to say.
+        /// The score from each plugin that was not skipped.
         plugins: Vec<PluginScore>,
-        /// Their sum.
+        /// The sum of the weighted scores.
         total: i64,
     },
-    /// Enough others were found before it was looked at.
+    /// The node was not examined, because enough feasible nodes had already been found.
     NotLookedAt,
 }
 
-/// One node of a decision.
+/// A node and its outcome in one scheduling decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct NodeVerdict {
-    /// Which node.
+    /// The node's ID.
     pub node: NodeId,
-    /// Its name.
+    /// The node's name.
     pub name: String,
-    /// What became of it.
+    /// Whether the node was rejected, scored or skipped.
     pub outcome: Outcome,
 }
 
 impl NodeVerdict {
-    /// Its score, when it was scored.
+    /// Returns the node's total score, if it was scored.
     pub fn total(&self) -> Option<i64> {
         match &self.outcome {
             Outcome::Scored { total, .. } => Some(*total),
@@ -230,7 +229,7 @@ impl NodeVerdict {
         }
     }
 
-    /// Whether it takes the pod; what the first filter that rules it out says.
+    /// Returns the status from the first filter that rejected the node, or [`Status::Fits`] if none did.
     pub fn status(&self) -> Status {
         match &self.outcome {
             Outcome::Rejected(rejections) => status(rejections),
@@ -239,34 +238,33 @@ impl NodeVerdict {
     }
 }
 
-/// What the first filter says that rules a node out.
+/// Returns the most severe status from the first filter in `rejections`, or `Status::Fits` if the list is empty.
 pub(super) fn status(rejections: &[Rejection]) -> Status {
     let first = rejections.first().map(|first| first.filter);
-    let by_first = rejections.iter().filter(|rejection| Some(rejection.filter) == first);
-    by_first.map(|rejection| rejection.status).max().unwrap_or(Status::Fits)
+    let from_first_filter = rejections.iter().filter(|rejection| Some(rejection.filter) == first);
+    from_first_filter.map(|rejection| rejection.status).max().unwrap_or(Status::Fits)
 }
 
-/// Why a decision fell as it did.
+/// The explanation of one scheduling decision: how each node was filtered and scored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Funnel {
-    /// The kind of pod.
+    /// The template of the pod being scheduled.
     pub template: TemplateId,
-    /// Every node that was there, in the order of their ids.
+    /// Every node that existed at the time, in ID order.
     pub nodes: Vec<NodeVerdict>,
     /// The node that was chosen; `None` when the pod has to wait.
     pub winner: Option<NodeId>,
-    /// Its score.
+    /// The winner's score.
     pub score: i64,
-    /// How many nodes had that score.
+    /// Number of nodes with the winning score.
     pub ties: u32,
-    /// What decided among them.
+    /// The tie-breaking rule.
     pub tie: Tie,
 }
 
 impl Funnel {
-    /// In a line what keeps the pod waiting, as upstream puts it: `0/3 nodes are available: 2 NodeResourcesFit,
-    /// 1 TaintToleration`. `None` when it was placed.
+    /// Returns a one-line reason why the pod is pending, in the style of Kubernetes: `0/3 nodes are available: 2 NodeResourcesFit, 1 TaintToleration`. Returns `None` if the pod was placed.
     pub fn pending(&self) -> Option<String> {
         if self.winner.is_some() {
             return None;

@@ -1,5 +1,4 @@
-//! Decision history: the last decisions and the changes since, from which the reasons for any of them are computed on
-//! demand. A decision that is never explained costs a few numbers.
+//! Decision history: recent decisions and an undo log of the cluster changes since. Explanations are computed from these on demand, so a decision that is never explained only stores a few numbers.
 
 use super::cluster::{Bound, Cluster, NodeId, PodId, TemplateId};
 use super::label::Labels;
@@ -7,48 +6,47 @@ use super::node::Node;
 use super::scheduler::Decision;
 use std::collections::VecDeque;
 
-/// The most changes that are remembered for each decision. When more happen, decisions from before them are forgotten
-/// too.
+/// Capacity of the undo log, per retained decision. If the log overflows, decisions older than its first entry can no longer be explained.
 const CHANGES_MAX: usize = 16;
 
-/// Something that happened to the cluster, with what it takes to undo it.
+/// A change to the cluster, with the data needed to undo it.
 #[derive(Clone, Debug)]
 pub(super) enum Change {
     Bound(PodId),
     Unbound(Bound),
-    /// What the node was.
+    /// A changed node and its previous description.
     Node(NodeId, Option<Box<Node>>),
     Terminating(PodId),
-    /// What the labels of the namespace were.
+    /// A changed namespace and its previous labels.
     Namespace(String, Option<Labels>),
 }
 
-/// A decision, and when it fell.
+/// A recorded decision and its position in the undo log.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PastDecision {
-    /// How many changes there had been.
+    /// Number of cluster changes before the decision.
     changes: u64,
     pub(super) template: TemplateId,
     pub(super) decision: Decision,
-    /// Where the look at the nodes began.
+    /// Index of the node at which the scan started.
     pub(super) start: usize,
 }
 
-/// What is remembered.
+/// Recent decisions and the undo log needed to explain them.
 #[derive(Clone, Debug)]
 pub(super) struct History {
-    /// The most decisions.
-    max: usize,
-    /// How many changes there have been in all.
-    count: u64,
+    /// Maximum number of decisions to retain.
+    /*>>max_decisions*/ max: usize,
+    /// Total number of changes so far, including those no longer in `changes`.
+    /*>>change_count*/ count: u64,
     changes: VecDeque<Change>,
     decisions: VecDeque<PastDecision>,
 }
 
 impl History {
-    /// With at most so many decisions.
-    pub(super) fn new(max: usize) -> Self {
-        Self { max, count: 0, changes: VecDeque::new(), decisions: VecDeque::new() }
+    /// Creates a history that retains at most `max_decisions` decisions.
+    pub(super) fn new(max_decisions: usize) -> Self {
+        Self { max: max_decisions, count: 0, changes: VecDeque::new(), decisions: VecDeque::new() }
     }
 
     pub(super) fn record_change(&mut self, change: Change) {
@@ -60,27 +58,27 @@ impl History {
     }
 
     pub(super) fn record_decision(&mut self, template: TemplateId, decision: Decision, start: usize) {
-        let remembered = PastDecision { changes: self.count, template, decision, start };
-        push(&mut self.decisions, remembered, self.max);
+        let past = PastDecision { changes: self.count, template, decision, start };
+        push(&mut self.decisions, past, self.max);
     }
 
-    /// How many decisions are remembered whose reasons can still be worked out.
+    /// Returns the number of retained decisions that can still be explained.
     pub(super) fn len(&self) -> usize {
         let oldest = self.count - self.changes.len() as u64;
-        self.decisions.iter().rev().take_while(|remembered| remembered.changes >= oldest).count()
+        self.decisions.iter().rev().take_while(|past| past.changes >= oldest).count()
     }
 
-    /// The decision before the last `ago` ones, and the cluster as it was then.
-    pub(super) fn recall(&self, now: &Cluster, ago: usize) -> Option<(PastDecision, Cluster)> {
-        let remembered = *self.decisions.iter().rev().take(self.len()).nth(ago)?;
-        let mut cluster = now.clone();
-        let since = (self.count - remembered.changes) as usize;
-        self.changes.iter().rev().take(since).for_each(|change| undo(&mut cluster, change));
-        Some((remembered, cluster))
+    /// Returns a past decision and the cluster as it was then. `ago` is 0 for the latest decision.
+    pub(super) fn recall(&self, current: &Cluster, ago: usize) -> Option<(PastDecision, Cluster)> {
+        let past = *self.decisions.iter().rev().take(self.len()).nth(ago)?;
+        let mut cluster = current.clone();
+        let changes_since = (self.count - past.changes) as usize;
+        self.changes.iter().rev().take(changes_since).for_each(|change| undo(&mut cluster, change));
+        Some((past, cluster))
     }
 }
 
-/// Adds to a queue; what is too much falls out at its other end.
+/// Appends `item` to `queue`, and drops the oldest item if the length would exceed `max`.
 fn push<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
     if max > 0 {
         if queue.len() == max {
@@ -90,7 +88,7 @@ fn push<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
     }
 }
 
-/// Ids of pods come out as they were: they are given again in the reverse order in which they became free.
+/// Reverts `change`. Pods get their original IDs back, because freed IDs are reused in LIFO order.
 fn undo(cluster: &mut Cluster, change: &Change) {
     match change {
         Change::Bound(pod) => drop(cluster.unbind(*pod)),

@@ -1,12 +1,8 @@
 //! The horizontal pod autoscaler: how many pods there should be.
 //!
-//! The ratio of what is measured to what is wanted says by how much to multiply the pods; within the tolerance around 1
-//! nothing changes. Pods that cannot be measured are taken for what makes the change smaller: missing metrics count as
-//! all of the request on the way down and as nothing on the way up, pods that are not ready as nothing on the way up.
-//! When that turns the change around, nothing changes. Doubles, rounded up, as upstream has them.
+//! The replica count is multiplied by the ratio of the measured value to the target, unless that ratio is within the tolerance around 1. Pods without a measurement are assigned values that dampen the change. A pod with missing metrics counts as using its full request when scaling down, and nothing when scaling up. An unready pod counts as using nothing when scaling up. If these assumptions reverse the direction, the count stays the same. As in upstream Kubernetes, the calculation uses doubles and rounds up.
 //!
-//! [`Autoscaler`] turns such recommendations into steps: within bounds, no faster than its policies allow, and not down
-//! while any recommendation of the last minutes was higher.
+//! [`Autoscaler`] turns these recommendations into scaling steps. It stays within its bounds, scales no faster than its policies allow, and does not scale below a recommendation from the stabilisation window.
 
 mod behavior;
 
@@ -16,8 +12,7 @@ use super::Invalid;
 use switchyard_base::clock::Time;
 
 impl Autoscaler {
-    /// One that finds so many pods at time 0, with its least and most pods and its behaviours up and down. That number
-    /// counts as a recommendation, so nothing shrinks within the first window.
+    /// Creates an autoscaler that has `replicas` pods at time 0, with replica bounds and scale-up and scale-down behaviours. `replicas` counts as a recommendation, so there is no scale-down within the first stabilisation window.
     pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
         let mut autoscaler = Self::new(replicas, replicas);
         autoscaler.up = up;
@@ -29,32 +24,32 @@ impl Autoscaler {
     }
 }
 
-/// What is known of a pod's usage.
+/// A pod's readiness and measured usage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Usage {
-    /// It is ready, and this is what it uses; `None` when there are no metrics of it.
+    /// A ready pod with its usage, or with `None` if its metrics are missing.
     Ready(Option<i64>),
-    /// It is pending, not ready, or too young for its CPU to mean anything.
+    /// A pod that is pending, not ready, or too new for its CPU usage to be meaningful.
     Unready,
-    /// It failed or is being deleted: it does not count at all.
+    /// A pod that has failed or is being deleted, and is not counted at all.
     Ignored,
 }
 
 /// A pod whose use of a resource is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Measured {
-    /// What it requests of the resource; at least 0.
+    /// The amount of the resource that the pod requests; at least 0.
     pub request: i64,
-    /// What it uses, in the same unit.
+    /// The pod's usage, in the same unit as `request`.
     pub usage: Usage,
 }
 
-/// By how much the ratio may be off 1 without any change.
+/// The deviation of the usage ratio from 1 within which the autoscaler does not scale.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Tolerance {
-    /// Above 1.
+    /// The tolerated deviation above 1.
     pub up: f64,
-    /// Below 1.
+    /// The tolerated deviation below 1.
     pub down: f64,
 }
 
@@ -70,20 +65,19 @@ impl Tolerance {
     }
 }
 
-/// Pods for a target of utilization: usage in percent of what is requested. `current` is how many pods there are to be
-/// now.
+/// Returns the recommended replica count for a utilisation target, which is usage as a percentage of requests. `current` is the currently desired replica count.
 ///
 /// # Errors
 ///
-/// When there is no pod, no ready pod has metrics, or those that have request nothing.
+/// Returns an error if `pods` is empty, no ready pod has metrics, or the pods with metrics request nothing.
 pub fn by_utilization(
     current: u32,
     target_percent: u32,
     pods: &[Measured],
     tolerance: Tolerance,
 ) -> Result<u32, Invalid> {
-    let most = i64::from(target_percent.max(100));
-    let all_of = |request: i64| i128::from(request) * i128::from(most) / 100;
+    let fallback_percent = i64::from(target_percent.max(100));
+    let fallback_usage = |request: i64| i128::from(request) * i128::from(fallback_percent) / 100;
     let ratio = |counted: &[(i64, i128)]| {
         let usage: i128 = counted.iter().map(|(_, usage)| usage).sum();
         let requests: i128 = counted.iter().map(|(request, _)| i128::from(*request)).sum();
@@ -92,14 +86,14 @@ pub fn by_utilization(
             requests => Ok((usage * 100 / requests) as f64 / f64::from(target_percent)),
         }
     };
-    recommend_by_usage(current, pods, all_of, ratio, tolerance)
+    recommend_by_usage(current, pods, fallback_usage, ratio, tolerance)
 }
 
-/// Pods for a target of the mean of a value that each pod has.
+/// Returns the recommended replica count for a target mean of a per-pod metric.
 ///
 /// # Errors
 ///
-/// When there is no pod, or no ready pod has a value.
+/// Returns an error if `values` is empty, or no ready pod has a value.
 pub fn by_pod_value(current: u32, target: u64, values: &[Usage], tolerance: Tolerance) -> Result<u32, Invalid> {
     let pods: Vec<Measured> = values.iter().map(|usage| Measured { request: 0, usage: *usage }).collect();
     let ratio = |counted: &[(i64, i128)]| {
@@ -109,7 +103,7 @@ pub fn by_pod_value(current: u32, target: u64, values: &[Usage], tolerance: Tole
     recommend_by_usage(current, &pods, |_| i128::from(target), ratio, tolerance)
 }
 
-/// Pods for a target of one value for all: of an object, or from outside. `ready` pods are there for it.
+/// Returns the recommended replica count for a target value of an object metric or external metric. `ready` is the number of ready pods.
 pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / target as f64;
     match current {
@@ -119,19 +113,18 @@ pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: To
     }
 }
 
-/// Pods for a target of one value's share for each pod.
+/// Returns the recommended replica count when `target` applies to `value` divided by the number of pods.
 pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / (target as f64 * f64::from(current));
-    // Without pods the ratio is infinite, or none at all.
+    // With no pods, the ratio is infinite or NaN.
     if ratio.is_nan() || tolerance.covers(ratio) { current } else { (value as f64 / target as f64).ceil() as u32 }
 }
 
-/// What both rules for pods have in common. `all_of` is what a pod without metrics counts on the way down, `ratio` that
-/// of pods as their requests and usages.
+/// Implements `by_utilization` and `by_pod_value`. `fallback_usage` maps a request to the usage assumed for a pod without metrics when scaling down. `ratio` computes the usage-to-target ratio from `(request, usage)` pairs.
 fn recommend_by_usage(
     current: u32,
     pods: &[Measured],
-    all_of: impl Fn(i64) -> i128,
+    fallback_usage: impl Fn(i64) -> i128,
     ratio: impl Fn(&[(i64, i128)]) -> Result<f64, Invalid>,
     tolerance: Tolerance,
 ) -> Result<u32, Invalid> {
@@ -152,28 +145,28 @@ fn recommend_by_usage(
     if counted.is_empty() {
         return Err(Invalid::new("pods", "no ready pod has metrics"));
     }
-    let first = ratio(&counted)?;
+    let measured_ratio = ratio(&counted)?;
     let ready = counted.len();
-    let up_with_unready = first > 1.0 && !unready.is_empty();
+    let up_with_unready = measured_ratio > 1.0 && !unready.is_empty();
     if missing.is_empty() && !up_with_unready {
-        return Ok(if tolerance.covers(first) { current } else { (first * ready as f64).ceil() as u32 });
+        return Ok(if tolerance.covers(measured_ratio) { current } else { (measured_ratio * ready as f64).ceil() as u32 });
     }
-    if first < 1.0 {
-        counted.extend(missing.iter().map(|request| (*request, all_of(*request))));
-    } else if first > 1.0 {
+    if measured_ratio < 1.0 {
+        counted.extend(missing.iter().map(|request| (*request, fallback_usage(*request))));
+    } else if measured_ratio > 1.0 {
         counted.extend(missing.iter().map(|request| (*request, 0)));
     }
     if up_with_unready {
         counted.extend(unready);
     }
-    let again = ratio(&counted)?;
-    let turned = (first < 1.0 && again > 1.0) || (first > 1.0 && again < 1.0);
-    if turned || tolerance.covers(again) {
+    let adjusted_ratio = ratio(&counted)?;
+    let is_reversed = (measured_ratio < 1.0 && adjusted_ratio > 1.0) || (measured_ratio > 1.0 && adjusted_ratio < 1.0);
+    if is_reversed || tolerance.covers(adjusted_ratio) {
         return Ok(current);
     }
-    let desired = (again * counted.len() as f64).ceil() as u32;
-    let backwards = (again < 1.0 && desired > current) || (again > 1.0 && desired < current);
-    Ok(if backwards { current } else { desired })
+    let desired = (adjusted_ratio * counted.len() as f64).ceil() as u32;
+    let contradicts_ratio = (adjusted_ratio < 1.0 && desired > current) || (adjusted_ratio > 1.0 && desired < current);
+    Ok(if contradicts_ratio { current } else { desired })
 }
 
 #[cfg(test)]
@@ -200,29 +193,29 @@ mod tests {
             (10, 100, &[used(1_110); 10], 12),
             (10, 100, &[used(900); 10], 10),
             (10, 100, &[used(890); 10], 9),
-            // Nothing is counted for pods that are not ready on the way up, and on the way down they are not counted.
+            // Unready pods count as using nothing when scaling up, and are left out when scaling down.
             (3, 30, &[Unready, used(500), used(700)], 4),
             (3, 30, &[used(400), Unready, Unready], 3),
             (5, 50, &[used(100), used(300), used(500), Unready, Unready], 2),
-            // Missing metrics: all of the request on the way down, nothing on the way up.
+            // Pods with missing metrics count as using their full request when scaling down, and nothing when scaling up.
             (4, 100, &[used(400), used(95), Ready(None), Ready(None)], 3),
             (2, 100, &[used(1_900), Ready(None)], 2),
             (2, 100, &[used(1_000), Ready(None)], 2),
             (2, 100, &[used(600), Ready(None)], 2),
-            // Of a target beyond 100 % a missing pod takes as much as the target.
+            // If the target exceeds 100 %, a pod with missing metrics counts as using the target.
             (2, 200, &[used(500), Ready(None)], 2),
             (2, 400, &[used(500), Ready(None)], 2),
             (3, 50, &[Unready, used(2_000), Ready(None)], 4),
             (2, 30, &[used(500), used(700), Ignored, Ignored], 4),
             (1, 50, &[used(0)], 0),
         ] {
-            let found = by_utilization(current, target, &pods(usages), TOLERANCE);
-            assert_eq!(found, Ok(expected), "{usages:?} at {target} %");
+            let actual = by_utilization(current, target, &pods(usages), TOLERANCE);
+            assert_eq!(actual, Ok(expected), "{usages:?} at {target} %");
         }
     }
 
     #[test]
-    fn what_is_not_measured_is_an_error() {
+    fn utilization_without_usable_metrics_is_an_error() {
         for (pods, message) in [
             (vec![], "pods: expected at least one pod, not 0"),
             (pods(&[Usage::Ready(None), Usage::Unready]), "pods: no ready pod has metrics"),
@@ -240,7 +233,7 @@ mod tests {
         let usages = [used(20_000), used(10_000), used(30_000)];
         assert_eq!(by_pod_value(3, 15_000, &usages, TOLERANCE), Ok(4));
         assert_eq!(by_pod_value(3, 20_000, &usages, TOLERANCE), Ok(3));
-        // One more without a value counts as the target on the way down, and as nothing on the way up.
+        // A pod without a value counts as the target when scaling down, and as 0 when scaling up.
         let usages = [used(5_000), used(5_000), Usage::Ready(None)];
         assert_eq!(by_pod_value(3, 20_000, &usages, TOLERANCE), Ok(2));
         assert_eq!(by_pod_value(3, 3_000, &usages, TOLERANCE), Ok(4));

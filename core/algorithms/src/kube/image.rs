@@ -1,8 +1,6 @@
 //! The score `ImageLocality`: nodes that already have a pod's images.
 //!
-//! Each image counts with its size times the share of nodes that have it, so that the first node with a new image
-//! does not draw every pod; the sum is scaled between 23 MiB, which is worth 0, and 1,000 MiB for each container,
-//! which is worth 100.
+//! Each image contributes its size times the fraction of nodes that have it, so that the first node with a new image does not attract every pod. The sum is scaled linearly from 23 MiB (score 0) to 1,000 MiB per container (score 100).
 
 use super::SCORE_MAX;
 use super::cluster::{Cluster, NodeId, Template};
@@ -10,37 +8,37 @@ use super::cluster::{Cluster, NodeId, Template};
 const BYTES_MIN: i64 = 23 << 20;
 const BYTES_MAX: i64 = 1_000 << 20;
 
-/// The name of an image with its tag, `latest` when it has none.
+/// Returns `image` with the tag `latest` appended if it has no tag.
 pub fn with_tag(image: &str) -> String {
-    // A colon before the last slash is that of a port.
+    // A colon before the last slash introduces a port, not a tag.
     let tagged = image.rsplit('/').next().is_some_and(|name| name.contains(':'));
     if tagged { image.to_owned() } else { format!("{image}:latest") }
 }
 
 /// The score of `ImageLocality` for one pod.
 pub(super) struct ImageScorer<'a> {
-    /// For each of its images that some node has, those nodes and its size there.
+    /// One list for each of the pod's images that some node has: those nodes, with the image's size on each.
     nodes_by_image: Vec<&'a [(NodeId, i64)]>,
-    nodes: usize,
-    /// The bytes that are worth 100.
-    max: i64,
+    /*>>node_count*/ nodes: usize,
+    /// The byte total that scores 100.
+    /*>>max_bytes*/ max: i64,
 }
 
 impl<'a> ImageScorer<'a> {
-    /// `None` when the pod's images are too rare or too small to count on any node, so that all score 0.
+    /// Creates the scorer, or returns `None` if the pod's images are so rare or small that every node scores 0.
     pub(super) fn new(cluster: &'a Cluster, template: &Template) -> Option<Self> {
         let nodes_by_image: Vec<_> =
             template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
         let max = BYTES_MAX * template.images.len() as i64;
         let locality = Self { nodes_by_image, nodes: cluster.node_count(), max };
-        // Most images that count at all do so on the first node that has them.
+        // This usually ends early: most images that score at all do so on the first node that has them.
         let may_count = |nodes_by_image: &&[(NodeId, i64)]| {
             nodes_by_image.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN)
         };
         locality.nodes_by_image.iter().any(may_count).then_some(locality)
     }
 
-    /// From 0 to 100.
+    /// Returns the node's score, from 0 to 100.
     pub(super) fn score(&self, node: NodeId) -> i64 {
         match self.bytes(node) {
             ..=BYTES_MIN => 0,
@@ -48,7 +46,7 @@ impl<'a> ImageScorer<'a> {
         }
     }
 
-    /// The sizes of the images that a node has, each times the share of nodes that have it.
+    /// Returns the total size of the pod's images on `node`, each weighted by the fraction of nodes that have it.
     fn bytes(&self, node: NodeId) -> i64 {
         let bytes = |nodes_by_image: &&[(NodeId, i64)]| {
             let (_, size) = nodes_by_image[nodes_by_image.binary_search_by_key(&node, |(id, _)| *id).ok()?];

@@ -1,13 +1,8 @@
-//! Affinity between pods: which other pods a pod needs or likes to be near to, or away from. Near means in one domain
-//! of a topology.
+//! Inter-pod affinity and anti-affinity: which other pods a pod must or would rather share a topology domain with, or avoid.
 //!
-//! **Filter**: for each required term of affinity, the node's domain has a pod that meets all of them; for each of
-//! anti-affinity, none that meets it; and no pod that is there already refuses the newcomer in that domain. When no pod
-//! anywhere meets the terms of affinity but the newcomer itself does, it may be the first of its group.
+//! **Filter**: for each required affinity term, the node's domain must have a pod that matches all such terms. For each anti-affinity term, it must have no matching pod. No existing pod's anti-affinity may exclude the incoming pod from the domain. If no pod anywhere matches the affinity terms but the incoming pod does, it may be placed as the first of its group.
 //!
-//! **Score**: for each pod that is there, its domain gains or loses the weight of every preferred term between it and
-//! the newcomer, in both directions, and gains the hard weight for each term of affinity that it requires and the
-//! newcomer meets. The sums are scaled to 0 for the least and 100 for the most.
+//! **Score**: each existing pod's domain gains or loses the weight of every preferred term that matches between that pod and the incoming pod, in either direction. It also gains `hard_pod_affinity_weight` for each required affinity term of the existing pod that the incoming pod matches. The sums are scaled so that the lowest is 0 and the highest is 100.
 
 use super::cluster::{Bound, Cluster, NodeId, Template, TemplateId};
 use super::funnel::Reason;
@@ -19,16 +14,16 @@ use super::{Invalid, SCORE_MAX};
 use std::rc::Rc;
 use switchyard_base::order;
 
-/// Some pods, and what near to them means.
+/// A pod affinity term: a set of pods, and the topology that defines co-location with them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PodTerm {
-    /// Their labels; `None` for no pod.
+    /// Selector for the target pods' labels. `None` matches no pod.
     pub selector: Option<Selector>,
-    /// The label of nodes that makes domains.
+    /// The node label whose values define the topology domains.
     pub topology_key: String,
-    /// Their namespaces. When this is empty and there is no selector of namespaces, that of the pod with the term.
+    /// Namespaces of the target pods. If this is empty and there is no `namespace_selector`, the namespace of the pod that has the term is used.
     pub namespaces: Vec<String>,
-    /// Namespaces besides those, by their labels.
+    /// Selector for further namespaces, by their labels.
     pub namespace_selector: Option<Selector>,
     /// Labels whose values have to be those of the pod with the term.
     pub match_label_keys: Vec<String>,
@@ -45,28 +40,28 @@ impl PodTerm {
         }
     }
 
-    /// Whether pods of `other` are those that this term of `own` means.
+    /// Returns whether this term, which belongs to `owner`, matches pods of `other`.
     #[doc(hidden)]
-    pub fn covers(&self, cluster: &Cluster, own: &PodTemplate, other: &PodTemplate) -> bool {
-        let own_only = self.namespaces.is_empty() && self.namespace_selector.is_none();
+    pub fn covers(&self, cluster: &Cluster, owner: &PodTemplate, other: &PodTemplate) -> bool {
+        let same_namespace_only = self.namespaces.is_empty() && self.namespace_selector.is_none();
         let by_labels = |selector: &Selector| match cluster.namespace(&other.namespace) {
             Some(labels) => selector.matches(labels),
             None => selector.matches(&Labels::new()),
         };
-        let namespace = (own_only && own.namespace == other.namespace)
+        let namespace_matches = (same_namespace_only && owner.namespace == other.namespace)
             || self.namespaces.contains(&other.namespace)
             || self.namespace_selector.as_ref().is_some_and(by_labels);
-        // A label that the pod with the term does not have asks for nothing.
-        let differs = |key: &String| own.labels.get(key).is_some_and(|value| other.labels.get(key) != Some(value));
-        let same = |key: &String| own.labels.get(key).is_some_and(|value| other.labels.get(key) == Some(value));
-        namespace
+        // Keys that `owner` has no label for are ignored.
+        let differs = |key: &String| owner.labels.get(key).is_some_and(|value| other.labels.get(key) != Some(value));
+        let same = |key: &String| owner.labels.get(key).is_some_and(|value| other.labels.get(key) == Some(value));
+        namespace_matches
             && self.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
             && !self.match_label_keys.iter().any(differs)
             && !self.mismatch_label_keys.iter().any(same)
     }
 }
 
-/// Numbers by domain, for each topology that occurs.
+/// A counter per domain, for each topology in use.
 #[derive(Clone, Debug)]
 struct DomainCounts<'a> {
     by_topology: Vec<(&'a Domains, Vec<i64>)>,
@@ -77,96 +72,99 @@ impl<'a> DomainCounts<'a> {
         Self { by_topology: Vec::new() }
     }
 
-    /// Adds to the domain of `node`; false when the node is in none.
+    /// Adds `amount` to the counter of the node's domain in topology `key`. Returns `false` if the node is in no domain.
     fn add(&mut self, cluster: &'a Cluster, key: &'a str, node: NodeId, amount: i64) -> bool {
-        let place = self.by_topology.iter().position(|(domains, _)| domains.key == key).unwrap_or_else(|| {
+        let index = self.by_topology.iter().position(|(domains, _)| domains.key == key).unwrap_or_else(|| {
             let domains = cluster.domains(key);
             self.by_topology.push((domains, vec![0; domains.len()]));
             self.by_topology.len() - 1
         });
-        let (domains, tally) = &mut self.by_topology[place];
-        domains.of(node).map(|domain| tally[domain] += amount).is_some()
+        let (domains, counts) = &mut self.by_topology[index];
+        domains.of(node).map(|domain| counts[domain] += amount).is_some()
     }
 
-    /// The number of the node's domain, and the domain.
+    /// Returns the counter and name of the node's domain in topology `key`, or `(0, "")` if there is none.
     fn get(&self, key: &str, node: NodeId) -> (i64, &'a str) {
         let found = self.by_topology.iter().find(|(domains, _)| domains.key == key);
-        let at = found.and_then(|(domains, tally)| domains.of(node).map(|at| (tally[at], domains.value(at))));
-        at.unwrap_or((0, ""))
+        let entry = found.and_then(|(domains, counts)| domains.of(node).map(|domain| (counts[domain], domains.value(domain))));
+entry.unwrap_or((0, ""))
     }
 
     fn sum(&self, node: NodeId) -> i64 {
-        self.by_topology.iter().filter_map(|(domains, tally)| Some(tally[domains.of(node)?])).sum()
+        self.by_topology.iter().filter_map(|(domains, counts)| Some(counts[domains.of(node)?])).sum()
     }
 }
 
-/// What pods of one template and the newcomer require of each other.
+/// The required affinity and anti-affinity between the incoming pod and the pods of one template.
 #[derive(Clone, Debug, Default)]
 struct PairAffinity<'a> {
-    /// They meet all terms of affinity of the newcomer.
+    /// Whether the template's pods match all affinity terms of the incoming pod.
     meets_affinity: bool,
-    /// The topologies by which the newcomer refuses them, once for each term.
+    /// The topology key of each anti-affinity term of the incoming pod that matches the template's pods.
     refused_by: Vec<&'a str>,
-    /// The topologies by which they refuse the newcomer, once for each term.
+    /// The topology key of each anti-affinity term of the template's pods that matches the incoming pod.
     refuses: Vec<&'a str>,
 }
 
-/// The filter for one pod.
+/// The inter-pod affinity filter for one incoming pod.
 #[derive(Clone, Debug)]
 pub(super) struct PodFilter<'a> {
     cluster: &'a Cluster,
     pod: &'a PodTemplate,
-    /// For each template of which anything is required, ascending.
+    /// The templates that a required term links to the incoming pod, in ID order.
     pairs: Rc<[(TemplateId, PairAffinity<'a>)]>,
-    met: DomainCounts<'a>,
-    /// How often a pod anywhere met the terms of affinity.
-    met_anywhere: i64,
+    /// Per-domain matches of the incoming pod's affinity terms.
+    /*>>affinity_matches*/ met: DomainCounts<'a>,
+    /// Total number of affinity matches in all domains.
+    /*>>total_affinity_matches*/ met_anywhere: i64,
+    /// Per-domain matches of the incoming pod's anti-affinity terms.
     refused: DomainCounts<'a>,
+    /// Per-domain anti-affinity terms of existing pods that match the incoming pod.
     refusing: DomainCounts<'a>,
 }
 
 impl<'a> PodFilter<'a> {
-    /// `None` when no pod is required anywhere or kept away from anywhere.
+    /// Creates the filter, or returns `None` if no required affinity or anti-affinity applies to the pod.
     pub(super) fn new(cluster: &'a Cluster, template: &'a Template) -> Option<Self> {
         let pod = &*template.pod;
-        let asks = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
-        let of = |other| Some((other, PairAffinity::new(cluster, pod, cluster.pod_template(other))?));
-        let between: Vec<_> = cluster.related_templates(pod).into_iter().filter_map(of).collect();
-        let mut there: Vec<_> = between.iter().filter_map(|(id, _)| Some((cluster.first_pod_of(*id)?, *id))).collect();
-        if !asks && there.is_empty() {
+        let has_required_terms = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
+        let pair_with = |other| Some((other, PairAffinity::new(cluster, pod, cluster.pod_template(other))?));
+        let pairs: Vec<_> = cluster.related_templates(pod).into_iter().filter_map(pair_with).collect();
+        let mut with_bound_pods: Vec<_> = pairs.iter().filter_map(|(id, _)| Some((cluster.first_pod_of(*id)?, *id))).collect();
+        if !has_required_terms && with_bound_pods.is_empty() {
             return None;
         }
-        // Of several topologies by which others refuse the pod, a fault names that of the pod with the lowest id.
-        order::sort_by_key(&mut there, |(first, _)| (0, first.0));
-        let met = DomainCounts::new();
+        // If existing pods exclude this one in several topologies, the rejection names the topology of the pod with the lowest ID.
+        order::sort_by_key(&mut with_bound_pods, |(first, _)| (0, first.0));
+        let affinity_matches = DomainCounts::new();
         let refused = DomainCounts::new();
         let refusing = DomainCounts::new();
-        let mut filter = Self { cluster, pod, pairs: between.into(), met, met_anywhere: 0, refused, refusing };
-        for (_, other) in there {
+        let mut filter = Self { cluster, pod, pairs: pairs.into(), met: affinity_matches, met_anywhere: 0, refused, refusing };
+        for (_, other) in with_bound_pods {
             cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
         }
         Some(filter)
     }
 
-    /// Counts a pod in (1) or out (-1), as if it came to or left its node.
+    /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1) its node.
     pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
-        let Ok(place) = self.pairs.binary_search_by_key(&bound.template, |(id, _)| *id) else { return };
-        let (_, between) = &self.pairs[place];
-        if between.meets_affinity {
+        let Ok(index) = self.pairs.binary_search_by_key(&bound.template, |(id, _)| *id) else { return };
+        let (_, pair) = &self.pairs[index];
+        if pair.meets_affinity {
             for term in &self.pod.affinity {
                 let counted = self.met.add(self.cluster, &term.topology_key, bound.node, sign);
                 self.met_anywhere += if counted { sign } else { 0 };
             }
         }
-        for key in &between.refused_by {
+        for key in &pair.refused_by {
             self.refused.add(self.cluster, key, bound.node, sign);
         }
-        for key in &between.refuses {
+        for key in &pair.refuses {
             self.refusing.add(self.cluster, key, bound.node, sign);
         }
     }
 
-    /// True when there is no [`Self::rejection`], without the cost of its words.
+    /// Returns whether `node` passes the filter. This is cheaper than [`Self::rejection`], which builds strings.
     #[inline]
     pub(super) fn admits(&self, node: NodeId) -> bool {
         let is_met = || self.pod.affinity.iter().all(|term| self.met.get(&term.topology_key, node).0 > 0);
@@ -174,7 +172,7 @@ impl<'a> PodFilter<'a> {
         self.refused.sum(node) == 0 && self.refusing.sum(node) == 0 && (is_met() || is_first())
     }
 
-    /// What keeps the pod away, if anything does.
+    /// Returns the reason why `node` fails the filter, if it does.
     pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
         self.unmet(node).or_else(|| {
             let refused = self.pod.anti_affinity.iter().find_map(|term| {
@@ -182,8 +180,8 @@ impl<'a> PodFilter<'a> {
                 (count > 0).then(|| Reason::Refused { key: term.topology_key.clone(), domain: domain.to_owned() })
             });
             refused.or_else(|| {
-                self.refusing.by_topology.iter().find_map(|(domains, tally)| {
-                    let domain = domains.of(node).filter(|domain| tally[*domain] > 0)?;
+                self.refusing.by_topology.iter().find_map(|(domains, counts)| {
+                    let domain = domains.of(node).filter(|domain| counts[*domain] > 0)?;
                     let domain = domains.value(domain).to_owned();
                     Some(Reason::RefusedByOthers { key: domains.key.clone(), domain })
                 })
@@ -191,7 +189,7 @@ impl<'a> PodFilter<'a> {
         })
     }
 
-    fn unmet(&self, node: NodeId) -> Option<Reason> {
+    /*>>unmet_affinity*/ fn unmet(&self, node: NodeId) -> Option<Reason> {
         let mut first_unmet = None;
         for term in &self.pod.affinity {
             let Some(domain) = self.cluster.existing_node(node).labels.get(&term.topology_key) else {
@@ -208,16 +206,16 @@ impl<'a> PodFilter<'a> {
 }
 
 impl<'a> PairAffinity<'a> {
-    /// `None` when they require nothing.
+    /// Computes the relation between `pod` and `other`, or returns `None` if no required term links them.
     fn new(cluster: &Cluster, pod: &'a PodTemplate, other: &'a PodTemplate) -> Option<Self> {
         let refused_by = pod.anti_affinity.iter().filter(|term| term.covers(cluster, pod, other));
-        let refuse = other.anti_affinity.iter().filter(|term| term.covers(cluster, other, pod));
-        let between = Self {
+        let refuses = other.anti_affinity.iter().filter(|term| term.covers(cluster, other, pod));
+        let pair = Self {
             meets_affinity: !pod.affinity.is_empty() && meets_all_terms(cluster, pod, other),
             refused_by: refused_by.map(|term| term.topology_key.as_str()).collect(),
-            refuses: refuse.map(|term| term.topology_key.as_str()).collect(),
+            refuses: refuses.map(|term| term.topology_key.as_str()).collect(),
         };
-        (between.meets_affinity || !between.refused_by.is_empty() || !between.refuses.is_empty()).then_some(between)
+        (pair.meets_affinity || !pair.refused_by.is_empty() || !pair.refuses.is_empty()).then_some(pair)
     }
 }
 
@@ -225,7 +223,7 @@ fn meets_all_terms(cluster: &Cluster, pod: &PodTemplate, other: &PodTemplate) ->
     pod.affinity.iter().all(|term| term.covers(cluster, pod, other))
 }
 
-/// The raw scores of the nodes that are left; false when no term counts anywhere.
+/// Appends the raw score of each of `nodes` to `scores`. Returns `false` and appends nothing if no term applies anywhere.
 pub(super) fn raw_scores(
     cluster: &Cluster,
     template: &Template,
@@ -234,59 +232,59 @@ pub(super) fn raw_scores(
     scores: &mut Vec<i64>,
 ) -> bool {
     let pod = &*template.pod;
-    let mut tallies = DomainCounts::new();
-    let mut any = false;
+    let mut totals = DomainCounts::new();
+    let mut has_scores = false;
     for other in cluster.related_templates(pod) {
         for (key, weight) in preferences(cluster, profile, pod, cluster.pod_template(other)) {
-            cluster.pods_of(other).for_each(|bound| any |= tallies.add(cluster, key, bound.node, weight));
+            cluster.pods_of(other).for_each(|bound| has_scores |= totals.add(cluster, key, bound.node, weight));
         }
     }
-    if any {
-        scores.extend(nodes.iter().map(|node| tallies.sum(*node)));
+    if has_scores {
+        scores.extend(nodes.iter().map(|node| totals.sum(*node)));
     }
-    any
+    has_scores
 }
 
-/// What a pod of `other` adds to its domain of each topology when `pod` is placed.
+/// Returns the topology keys and weights that each pod of `other` adds to its domains when nodes are scored for `pod`.
 fn preferences<'a>(
     cluster: &Cluster,
     profile: &Profile,
     pod: &'a PodTemplate,
     other: &'a PodTemplate,
 ) -> Vec<(&'a str, i64)> {
-    let covered = |term: &PodTerm, own, other| term.covers(cluster, own, other);
-    let weighted = |terms: &'a [Weighted<PodTerm>], own, other, sign: i64| {
-        let terms = terms.iter().filter(move |preferred| covered(&preferred.term, own, other));
+    let covered = |term: &PodTerm, owner, other| term.covers(cluster, owner, other);
+    let weighted = |terms: &'a [Weighted<PodTerm>], owner, other, sign: i64| {
+        let terms = terms.iter().filter(move |preferred| covered(&preferred.term, owner, other));
         terms.map(move |preferred| (preferred.term.topology_key.as_str(), sign * i64::from(preferred.weight)))
     };
-    let hard = i64::from(profile.hard_pod_affinity_weight);
-    let required = other.affinity.iter().filter(|term| hard > 0 && covered(term, other, pod));
+    let hard_weight = i64::from(profile.hard_pod_affinity_weight);
+    let required = other.affinity.iter().filter(|term| hard_weight > 0 && covered(term, other, pod));
     weighted(&pod.preferred_affinity, pod, other, 1)
         .chain(weighted(&pod.preferred_anti_affinity, pod, other, -1))
-        .chain(required.map(|term| (term.topology_key.as_str(), hard)))
+        .chain(required.map(|term| (term.topology_key.as_str(), hard_weight)))
         .chain(weighted(&other.preferred_affinity, other, pod, 1))
         .chain(weighted(&other.preferred_anti_affinity, other, pod, -1))
         .collect()
 }
 
-/// False when neither the filter nor the score has anything to say about pods of a template.
+/// Returns whether the inter-pod affinity filter or score can affect pods of `template`.
 pub(super) fn is_relevant(cluster: &Cluster, template: &Template, profile: &Profile) -> bool {
     let pod = &*template.pod;
-    let concerned = |id: TemplateId| {
+    let interacts = |id: TemplateId| {
         let other = cluster.pod_template(id);
         cluster.first_pod_of(id).is_some()
             && (PairAffinity::new(cluster, pod, other).is_some()
                 || !preferences(cluster, profile, pod, other).is_empty())
     };
-    pod.has_terms() || cluster.related_templates(pod).into_iter().any(concerned)
+    pod.has_terms() || cluster.related_templates(pod).into_iter().any(interacts)
 }
 
-/// 0 for the least, 100 for the most, 0 for all when they are the same. A double, as upstream has it: 29 of 100 are 28.
+/// Scales `scores` so that the lowest is 0 and the highest is 100. If all are equal, all become 0. Uses doubles as Kubernetes does, so 29 out of 100 truncates to 28.
 pub(super) fn normalize(scores: &mut [i64]) {
-    let least = scores.iter().min().copied().unwrap_or(0);
-    let most = scores.iter().max().copied().unwrap_or(0);
+    let min = scores.iter().min().copied().unwrap_or(0);
+    let max = scores.iter().max().copied().unwrap_or(0);
     for score in scores {
-        let share = if most > least { (*score - least) as f64 / (most - least) as f64 } else { 0.0 };
+        let share = if max > min { (*score - min) as f64 / (max - min) as f64 } else { 0.0 };
         *score = (SCORE_MAX as f64 * share) as i64;
     }
 }

@@ -1,35 +1,34 @@
 //! Labels, and selectors over them.
 //!
-//! A selector is a list of requirements that must all hold. Where upstream allows a selector to be absent, absent
-//! means that it matches nothing, and empty that it matches everything.
+//! A selector is a list of requirements that must all hold. Where Kubernetes makes a selector optional, an absent selector matches nothing and an empty one matches everything.
 
 use super::Invalid;
 use std::collections::BTreeMap;
 use std::fmt;
 use switchyard_base::order::Sort as _;
 
-/// Names with values, of a pod, a node or a namespace.
+/// The key-value labels of a pod, node or namespace.
 pub type Labels = BTreeMap<String, String>;
 
-/// How a requirement compares the value of a label.
+/// The operator with which a requirement tests a label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operator {
-    /// The value is one of some.
+    /// The label's value is in the given list.
     In,
-    /// The value is none of some, or the label is not there.
+    /// The label is absent, or its value is not in the given list.
     NotIn,
-    /// The label is there.
+    /// The label is present.
     Exists,
-    /// The label is not there.
+    /// The label is absent.
     DoesNotExist,
-    /// The value is a whole number above another.
+    /// The label's value is an integer greater than the given one.
     Gt,
-    /// The value is a whole number below another.
+    /// The label's value is an integer less than the given one.
     Lt,
 }
 
 impl Operator {
-    /// All of them, by the names that manifests use.
+    /// All operators, with the names that manifests use.
     pub const ALL: [(&'static str, Self); 6] = [
         ("In", Self::In),
         ("NotIn", Self::NotIn),
@@ -47,7 +46,7 @@ pub struct Requirement {
     test: Test,
 }
 
-/// Invariant: lists of values are sorted.
+/// An operator together with its operands. Invariant: lists of values are sorted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Test {
     In(Vec<String>),
@@ -59,27 +58,27 @@ enum Test {
 }
 
 impl Requirement {
-    /// `In` and `NotIn` want at least one value, `Exists` and `DoesNotExist` none, `Gt` and `Lt` one whole number.
+    /// Creates a requirement. `In` and `NotIn` need at least one value, `Exists` and `DoesNotExist` none, and `Gt` and `Lt` one integer.
     ///
     /// # Errors
     ///
-    /// When the key is empty or the values are not what the operator wants.
+    /// Returns an error if `key` is empty or `values` is not valid for `operator`.
     pub fn new(key: impl Into<String>, operator: Operator, mut values: Vec<String>) -> Result<Self, Invalid> {
         let key = key.into();
         if key.is_empty() {
             return Err(Invalid::new("key", "expected the name of a label, not an empty text"));
         }
         values.order_by(Ord::cmp);
-        let wrong = |expected: &str| Err(Invalid::new("values", format!("expected {expected}, not {}", values.len())));
+        let count_error = |expected: &str| Err(Invalid::new("values", format!("expected {expected}, not {}", values.len())));
         let test = match operator {
-            Operator::In | Operator::NotIn if values.is_empty() => return wrong("at least one value"),
+            Operator::In | Operator::NotIn if values.is_empty() => return count_error("at least one value"),
             Operator::In => Test::In(values),
             Operator::NotIn => Test::NotIn(values),
-            Operator::Exists | Operator::DoesNotExist if !values.is_empty() => return wrong("no values"),
+            Operator::Exists | Operator::DoesNotExist if !values.is_empty() => return count_error("no values"),
             Operator::Exists => Test::Exists,
             Operator::DoesNotExist => Test::DoesNotExist,
             Operator::Gt | Operator::Lt => {
-                let [value] = &values[..] else { return wrong("one whole number") };
+                let [value] = &values[..] else { return count_error("one whole number") };
                 let bound = value
                     .parse()
                     .map_err(|_| Invalid::new("values", format!("expected a whole number, not {value:?}")))?;
@@ -89,12 +88,12 @@ impl Requirement {
         Ok(Self { key, test })
     }
 
-    /// The label `key` has this value.
+    /// Creates a requirement that label `key` equals `value`.
     pub fn equals(key: impl Into<String>, value: impl Into<String>) -> Self {
         Self { key: key.into(), test: Test::In(vec![value.into()]) }
     }
 
-    /// The label `key` has another value, or is not there.
+    /// Creates a requirement that label `key` is absent or differs from `value`.
     pub fn differs(key: impl Into<String>, value: impl Into<String>) -> Self {
         Self { key: key.into(), test: Test::NotIn(vec![value.into()]) }
     }
@@ -118,7 +117,7 @@ impl Requirement {
 pub struct Selector(Vec<Requirement>);
 
 impl Selector {
-    /// Its requirements, each as the arguments of [`Requirement::new`].
+    /// Returns the requirements, each as the arguments of [`Requirement::new`].
     #[doc(hidden)]
     pub fn parts(&self) -> impl Iterator<Item = (&str, Operator, Vec<String>)> {
         self.0.iter().map(|Requirement { key, test }| {
@@ -134,17 +133,17 @@ impl Selector {
         })
     }
 
-    /// True when these labels meet every requirement.
+    /// Returns whether `labels` meets every requirement.
     pub fn matches(&self, labels: &Labels) -> bool {
         self.0.iter().all(|requirement| requirement.matches(labels))
     }
 
-    /// True when it has no requirement.
+    /// Returns whether the selector has no requirements.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Values that all matching labels contain.
+    /// Returns label values that every matching set of labels must contain.
     pub(super) fn required_values(&self) -> impl Iterator<Item = &str> {
         self.0.iter().filter_map(|requirement| match &requirement.test {
             Test::In(values) if values.len() == 1 => Some(values[0].as_str()),
@@ -153,11 +152,11 @@ impl Selector {
     }
 }
 
-/// As `kubectl --selector` takes it: `zone in (a,b),!spot`.
+/// Formats the selector in the syntax of `kubectl --selector`, such as `zone in (a,b),!spot`.
 impl fmt::Display for Selector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, Requirement { key, test }) in self.0.iter().enumerate() {
-            f.write_str(if place == 0 { "" } else { "," })?;
+        for (index, Requirement { key, test }) in self.0.iter().enumerate() {
+            f.write_str(if index == 0 { "" } else { "," })?;
             match test {
                 Test::In(values) if values.len() == 1 => write!(f, "{key}={}", values[0]),
                 Test::In(values) => write!(f, "{key} in ({})", values.join(",")),
@@ -183,7 +182,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_operator_compares_as_its_name_says() {
+    fn each_operator_matches_the_expected_labels() {
         let labels: Labels = [("zone", "a"), ("cores", "8"), ("empty", "")].map(|(k, v)| (k.into(), v.into())).into();
         for (key, operator, values, expected) in [
             ("zone", Operator::In, &["b", "a"][..], true),
@@ -212,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_operator_wants_is_an_error() {
+    fn requirement_rejects_invalid_keys_and_values() {
         for (key, operator, values, message) in [
             ("", Operator::Exists, &[][..], "key: expected the name of a label, not an empty text"),
             ("a", Operator::In, &[], "values: expected at least one value, not 0"),

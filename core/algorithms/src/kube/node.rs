@@ -6,30 +6,30 @@ use super::taint::Taint;
 use super::{Invalid, affinity, demand, taint};
 use std::collections::BTreeMap;
 
-/// Amounts by the name of the resource: `cpu` in millicores, `memory` in bytes, others in pieces.
+/// Amounts by resource name: `cpu` in millicores, `memory` in bytes, and others in units.
 pub type Quantities = BTreeMap<String, i64>;
 
 /// A machine that pods can be bound to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Node {
-    /// Its name, its own in the cluster.
+    /// The node's name, which is unique in the cluster.
     pub name: String,
-    /// What it has for pods. What is not named it has none of.
+    /// The resources available to pods. An unlisted resource has amount 0.
     pub allocatable: Quantities,
-    /// The most pods it takes; `None` for as many as there is room for.
+    /// Maximum number of pods, or `None` if only resources limit it.
     pub pods_max: Option<u32>,
-    /// Its labels.
+    /// The node's labels.
     pub labels: Labels,
-    /// What keeps pods away from it.
+    /// The taints that repel pods from the node.
     pub taints: Vec<Taint>,
-    /// The images it already has, with their sizes in bytes.
+    /// The images already on the node, with their sizes in bytes.
     pub images: BTreeMap<String, i64>,
-    /// True while it takes no new pods.
+    /// Whether the node is cordoned, so that it accepts no new pods.
     pub unschedulable: bool,
 }
 
 impl Node {
-    /// Whether pods belong here by its name, labels and taints, whatever room there is: what a daemon goes by.
+    /// Returns whether the node's name, labels and taints allow `pod`, regardless of free resources. Daemon sets choose their nodes with this check.
     pub fn suits(&self, pod: &PodTemplate) -> bool {
         affinity::admits(pod, self) && taint::untolerated(pod, self).is_none()
     }

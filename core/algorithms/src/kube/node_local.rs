@@ -8,19 +8,19 @@ use super::image::ImageScorer;
 use super::profile::{Plugin, Profile};
 use super::top_nodes::TopNodes;
 
-/// Below every score: the node may not take the pod.
+/// A value below every real score, which marks a node that rejects the pod.
 const INFEASIBLE: i64 = i64::MIN;
 
-/// The plugins that look at nothing but the node, with what they count for.
+/// The score plugins that depend only on the individual node, each with its weight.
 pub(super) struct NodeLocalPlugins<'a> {
     cluster: &'a Cluster,
     template: &'a Template,
     fit: (i64, FitScorer<'a>),
-    /// `None` when it says nothing.
+    /// The balanced allocation scorer, or `None` if the plugin is skipped.
     balanced: Option<(i64, BalanceScorer)>,
-    /// `None` when it gives 0 to every node.
+    /// The image locality scorer, or `None` if it would give every node 0.
     images: Option<(i64, ImageScorer<'a>)>,
-    /// The first two where they are what they mostly are.
+    /// A fast path that replaces `fit` and `balanced` in the common configuration.
     fast: Option<FastScores>,
 }
 
@@ -32,56 +32,55 @@ impl<'a> NodeLocalPlugins<'a> {
         let balanced = BalanceScorer::new(cluster, template, &profile.balanced_resources);
         let balanced = balanced.map(|balanced| (weight(Plugin::NodeResourcesBalancedAllocation), balanced));
         let images = ImageScorer::new(cluster, template).map(|images| (weight(Plugin::ImageLocality), images));
-        let both = balanced.as_ref();
-        let fast = both.and_then(|(weight, balanced)| FastScores::new((fit.0, &fit.1), (*weight, balanced)));
+        let weighted_balance = balanced.as_ref();
+        let fast = weighted_balance.and_then(|(weight, balanced)| FastScores::new((fit.0, &fit.1), (*weight, balanced)));
         Self { cluster, template, fit, balanced, images, fast }
     }
 
-    /// Their weighted sum.
+    /// Returns the weighted sum of the node-local scores of `node`.
     #[inline]
-    pub(super) fn score(&self, node: NodeId, room: &NodeCapacity) -> i64 {
-        let even = self.fast.as_ref().and_then(|even| even.score(room));
+    pub(super) fn score(&self, node: NodeId, capacity: &NodeCapacity) -> i64 {
+        let fast = self.fast.as_ref().and_then(|fast| fast.score(capacity));
         let images = self.images.as_ref().map_or(0, |(weight, images)| weight * images.score(node));
-        even.unwrap_or_else(|| self.resource_score(node, room)) + images
+        fast.unwrap_or_else(|| self.resource_score(node, capacity)) + images
     }
 
-    fn resource_score(&self, node: NodeId, room: &NodeCapacity) -> i64 {
-        let (weight, allocated) = &self.fit;
-        let mut sum = weight * allocated.score(self.cluster, node, room);
+    fn resource_score(&self, node: NodeId, capacity: &NodeCapacity) -> i64 {
+        let (weight, fit) = &self.fit;
+        let mut sum = weight * fit.score(self.cluster, node, capacity);
         if let Some((weight, balanced)) = &self.balanced {
-            sum += weight * balanced.score(self.cluster, node, room);
+            sum += weight * balanced.score(self.cluster, node, capacity);
         }
         sum
     }
 
-    /// The weighted sum; `None` when the node has no room.
+    /// Returns the weighted sum of the node-local scores, or `None` if `node` lacks the resources for the pod.
     pub(super) fn score_if_fits(&self, node: NodeId) -> Option<i32> {
-        let room = self.cluster.capacity_of(node);
-        let share = |resource| self.cluster.usage(resource, node);
-        fit::fits(&self.template.demand, room, share).then(|| self.score(node, room) as i32)
+        let capacity = self.cluster.capacity_of(node);
+        let usage = |resource| self.cluster.usage(resource, node);
+        fit::fits(&self.template.demand, capacity, usage).then(|| self.score(node, capacity) as i32)
     }
 
-    /// Offers every node that may take the pod with its score.
+    /// Offers every feasible node and its score to `top_nodes`.
     ///
-    /// Most pods ask for CPU and memory and mind nothing else, and most nodes have both and are in no way special: for
-    /// those this is a loop of its own, a few comparisons and the arithmetic.
-    pub(super) fn offer_all(&self, attempt: &Attempt, leaders: &mut TopNodes) {
+    /// Most pods request only CPU and memory and have no other constraints, and most nodes have both and are neither tainted nor cordoned. That case takes a fast path with only a few comparisons and the score arithmetic.
+    pub(super) fn offer_all(&self, attempt: &Attempt, top_nodes: &mut TopNodes) {
         let cluster = self.cluster;
         let demand = &self.template.demand;
-        let plain = attempt.needs_only_capacity() && demand.other_requests.is_empty() && self.images.is_none();
-        let even = self.fast.filter(|_| plain);
-        // What is not asked for is never lacking.
-        let [cpu, memory] = demand.requested.map(|asked| if asked == 0 { i64::MIN } else { asked });
-        for (node, mark, room) in cluster.node_rows(0..cluster.node_id_count()) {
-            let quick = even.filter(|_| mark == NodeStatus::Plain).and_then(|even| {
-                if cpu > room.cpu.free() || memory > room.memory.free() || room.pods >= room.pods_max {
+        let is_simple_pod = attempt.needs_only_capacity() && demand.other_requests.is_empty() && self.images.is_none();
+        let fast = self.fast.filter(|_| is_simple_pod);
+        // A resource that is not requested must pass even if the free amount is negative.
+        let [cpu, memory] = demand.requested.map(|requested| if requested == 0 { i64::MIN } else { requested });
+        for (node, status, capacity) in cluster.node_rows(0..cluster.node_id_count()) {
+            let fast_score = fast.filter(|_| status == NodeStatus::Plain).and_then(|fast| {
+                if cpu > capacity.cpu.free() || memory > capacity.memory.free() || capacity.pods >= capacity.pods_max {
                     return Some(INFEASIBLE);
                 }
-                even.score(room)
+                fast.score(capacity)
             });
-            let score = quick.unwrap_or_else(|| if attempt.admits(node) { self.score(node, room) } else { INFEASIBLE });
-            if score >= leaders.score {
-                leaders.offer(node, score);
+            let score = fast_score.unwrap_or_else(|| if attempt.admits(node) { self.score(node, capacity) } else { INFEASIBLE });
+            if score >= top_nodes.score {
+                top_nodes.offer(node, score);
             }
         }
     }

@@ -11,69 +11,69 @@ use super::{Invalid, demand};
 /// One container of a pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Container {
-    /// Its image, as a name with or without a tag.
+    /// The image name, with or without a tag.
     pub image: String,
-    /// What is kept free for it. A resource with a limit and no request is requested up to the limit.
+    /// The resources reserved for the container. If a resource has a limit and no request, the limit is used as the request.
     pub requests: Quantities,
-    /// What it may use at most.
+    /// The maximum amounts that the container may use.
     pub limits: Quantities,
 }
 
 impl Container {
-    /// What it requests of a resource; `None` when it says nothing.
+    /// Returns the request for `resource`, falling back to the limit, or `None` if neither is set.
     pub(super) fn requested(&self, resource: &str) -> Option<i64> {
         self.requests.get(resource).or_else(|| self.limits.get(resource)).copied()
     }
 }
 
-/// Something that is preferred, and how much.
+/// A preferred term and its weight.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Weighted<T> {
-    /// From 1 to 100; 0 counts nothing.
+    /// The weight, from 1 to 100. A weight of 0 has no effect.
     pub weight: i32,
-    /// What is preferred.
+    /// The preferred term.
     pub term: T,
 }
 
-/// What pods of one kind have in common: all that their placement depends on.
+/// The specification that identical pods share, with everything that affects their placement.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PodTemplate {
-    /// The namespace they live in.
+    /// The pod's namespace.
     pub namespace: String,
-    /// Their labels.
+    /// The pod's labels.
     pub labels: Labels,
-    /// What runs in them, together.
+    /// The containers, which run concurrently.
     pub containers: Vec<Container>,
-    /// What runs in them before that, one after the other.
+    /// The init containers, which run one at a time before `containers` start.
     pub init_containers: Vec<Container>,
-    /// What each costs on top of its containers.
+    /// The resources that each pod needs in addition to its containers.
     pub overhead: Quantities,
-    /// Higher goes first and can put out lower.
+    /// Pod priority. A pod with a higher value is scheduled first and may preempt lower ones.
     pub priority: i32,
-    /// True when they never put out others (`preemptionPolicy: Never`).
+    /// Whether the pod never preempts others (`preemptionPolicy: Never`).
     pub never_preempts: bool,
-    /// The only node they may be on, when they name one.
+    /// The name of the only node that the pod may run on, if set.
     pub node_name: Option<String>,
-    /// Labels that their node must have.
+    /// Labels that the pod's node must have.
     pub node_selector: Labels,
-    /// Nodes they need or prefer.
+    /// The pod's required and preferred node affinity.
     pub node_affinity: NodeAffinity,
-    /// Taints they do not mind.
+    /// The taints that the pod tolerates.
     pub tolerations: Vec<Toleration>,
-    /// Pods they must be near to.
+    /// Required affinity: pods with which this pod must share a topology domain.
     pub affinity: Vec<PodTerm>,
-    /// Pods they must not be near to.
+    /// Required anti-affinity: pods with which this pod must not share a topology domain.
     pub anti_affinity: Vec<PodTerm>,
-    /// Pods they would like to be near to.
+    /// Preferred affinity: pods with which this pod prefers to share a topology domain.
     pub preferred_affinity: Vec<Weighted<PodTerm>>,
-    /// Pods they would like to be away from.
+    /// Preferred anti-affinity: pods with which this pod prefers not to share a topology domain.
     pub preferred_anti_affinity: Vec<Weighted<PodTerm>>,
-    /// How evenly they are to be spread.
+    /// The pod's topology spread constraints.
     pub spread: Vec<SpreadConstraint>,
 }
 
 impl PodTemplate {
-    /// True when it says anything of other pods, so that it can count for pods that come later.
+    /// Returns whether the pod has any inter-pod affinity or anti-affinity term. Such terms can also affect pods that are scheduled later.
     pub(super) fn has_terms(&self) -> bool {
         !(self.affinity.is_empty()
             && self.anti_affinity.is_empty()
@@ -81,24 +81,24 @@ impl PodTemplate {
             && self.preferred_anti_affinity.is_empty())
     }
 
-    /// Its terms of affinity and anti-affinity, required and preferred.
+    /// Returns all inter-pod affinity and anti-affinity terms, required and preferred.
     pub(super) fn terms(&self) -> Vec<&PodTerm> {
-        let preferred = self.preferred_affinity.iter().chain(&self.preferred_anti_affinity).map(|it| &it.term);
+        let preferred = self.preferred_affinity.iter().chain(&self.preferred_anti_affinity).map(|weighted| &weighted.term);
         self.affinity.iter().chain(&self.anti_affinity).chain(preferred).collect()
     }
 
-    /// The selectors of its terms, and of the spread constraints that filter.
+    /// Returns the selectors of the `DoNotSchedule` spread constraints and of all inter-pod terms.
     pub(super) fn selectors(&self) -> impl Iterator<Item = &Selector> {
-        let hard = self.spread.iter().filter(|it| it.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
-        hard.map(|it| &it.selector).chain(self.terms().into_iter().map(|it| &it.selector)).flatten()
+        let hard = self.spread.iter().filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+        hard.map(|constraint| &constraint.selector).chain(self.terms().into_iter().map(|term| &term.selector)).flatten()
     }
 
     pub(super) fn check(&self) -> Result<(), Invalid> {
-        for (kind, containers) in [("containers", &self.containers), ("init_containers", &self.init_containers)] {
-            for (place, container) in containers.iter().enumerate() {
-                for (part, quantities) in [("requests", &container.requests), ("limits", &container.limits)] {
-                    demand::check(quantities, part)
-                        .map_err(|invalid| invalid.with_parent(&format!("{kind}[{place}]")))?;
+        for (field, containers) in [("containers", &self.containers), ("init_containers", &self.init_containers)] {
+            for (index, container) in containers.iter().enumerate() {
+                for (subfield, quantities) in [("requests", &container.requests), ("limits", &container.limits)] {
+                    demand::check(quantities, subfield)
+                        .map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
                 }
                 if let Some((resource, limit)) = container
                     .limits
@@ -106,28 +106,28 @@ impl PodTemplate {
                     .find(|(resource, limit)| container.requests.get(*resource).is_some_and(|request| request > limit))
                 {
                     let message = format!("expected at least what is requested, not {limit}");
-                    return Err(Invalid::new(format!("{kind}[{place}].limits.{resource}"), message));
+                    return Err(Invalid::new(format!("{field}[{index}].limits.{resource}"), message));
                 }
             }
         }
         demand::check(&self.overhead, "overhead")?;
         self.node_affinity.check().map_err(|invalid| invalid.with_parent("node_affinity"))?;
-        for (place, constraint) in self.spread.iter().enumerate() {
-            constraint.check().map_err(|invalid| invalid.with_parent(&format!("spread[{place}]")))?;
+        for (index, constraint) in self.spread.iter().enumerate() {
+            constraint.check().map_err(|invalid| invalid.with_parent(&format!("spread[{index}]")))?;
         }
         let preferred = [
             ("preferred_affinity", &self.preferred_affinity),
             ("preferred_anti_affinity", &self.preferred_anti_affinity),
         ];
-        for (kind, terms) in preferred {
-            for (place, Weighted { weight, term }) in terms.iter().enumerate() {
-                check_weight(*weight).map_err(|invalid| invalid.with_parent(&format!("{kind}[{place}]")))?;
-                term.check().map_err(|invalid| invalid.with_parent(&format!("{kind}[{place}]")))?;
+        for (field, terms) in preferred {
+            for (index, Weighted { weight, term }) in terms.iter().enumerate() {
+                check_weight(*weight).map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
+                term.check().map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
             }
         }
-        for (kind, terms) in [("affinity", &self.affinity), ("anti_affinity", &self.anti_affinity)] {
-            for (place, term) in terms.iter().enumerate() {
-                term.check().map_err(|invalid| invalid.with_parent(&format!("{kind}[{place}]")))?;
+        for (field, terms) in [("affinity", &self.affinity), ("anti_affinity", &self.anti_affinity)] {
+            for (index, term) in terms.iter().enumerate() {
+                term.check().map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
             }
         }
         Ok(())

@@ -1,11 +1,15 @@
 //! Preemption: the choice of victims when a pod fits on no node.
 //!
-//! On each node that might take the pod without its pods of lower priority, those are taken off, and then taken back
-//! as long as the pod still fits: first those whose budget allows no more to go, then the others, each from the most
-//! important down. Who could not be taken back is a victim. Of the nodes, the best is the one with 1. fewest victims
-//! whose budget is broken, 2. the lowest of highest priorities, 3. the lowest sum of priorities, each counted from the
-//! lowest there is, 4. fewest victims, 5. the latest start of the earliest started victim of the highest priority,
-//! 6. the first. All nodes are tried; upstream tries a tenth of them, 100 at least, from a random one on.
+//! On each node where preemption might help, all pods of lower priority are removed and then added back one by one, as long as the incoming pod still fits. Pods whose eviction would violate a disruption budget are added back first, and each group goes from the most important pod down. The pods that cannot be added back are the victims. The best node is chosen by these criteria, in order:
+//!
+//! 1. the fewest budget violations,
+//! 2. the lowest maximum victim priority,
+//! 3. the lowest sum of victim priorities, each measured from `i32::MIN`,
+//! 4. the fewest victims,
+//! 5. the latest start time of the oldest victim with the maximum priority,
+//! 6. the lowest node ID.
+//!
+//! All nodes are tried. Kubernetes tries a tenth of them, but at least 100, starting at a random node.
 
 use super::attempt::Attempt;
 use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, PodId, ResourceUsage, TemplateId};
@@ -16,31 +20,30 @@ use super::label::Selector;
 use super::scheduler::Scheduler;
 use switchyard_base::order;
 
-/// How many pods of a kind may go (PodDisruptionBudget, as far as it matters here).
+/// A limit on how many matching pods may be evicted: the parts of a `PodDisruptionBudget` that preemption uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Budget {
     /// The namespace of the pods.
     pub namespace: String,
-    /// Their labels; none, and one that asks for nothing, means no pod.
+    /// Selector for the protected pods. `None` and an empty selector both match no pod.
     pub selector: Option<Selector>,
-    /// How many of them may go now.
+    /// Number of matching pods that may currently be evicted.
     pub allowed: i64,
 }
 
-/// Whom to put out, and where.
+/// A preemption plan: a node, and the pods to evict from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Preemption {
-    /// The node that then takes the pod.
+    /// The node that accepts the pod after the evictions.
     pub node: NodeId,
-    /// The pods to evict, the most important first; empty when the node takes the pod as it is.
+    /// The pods to evict, most important first. Empty if the pod already fits.
     pub victims: Vec<PodId>,
-    /// How many of them go although their budget allows no more to go.
+    /// Number of victims whose eviction violates a disruption budget.
     pub violations: u32,
 }
 
 impl Scheduler {
-    /// Whom to put out so that a pod can be placed, and where. `None` when that helps nowhere, or when these pods never
-    /// put out others.
+    /// Returns the node and victims with which a pod of `template` could be placed. Returns `None` if preemption helps on no node, or if it is needed and the template never preempts.
     pub fn preempt(&self, template: TemplateId, budgets: &[Budget]) -> Option<Preemption> {
         let cluster = self.cluster();
         let attempt = Attempt::new(cluster, template);
@@ -50,10 +53,10 @@ impl Scheduler {
         if cluster.pod_template(template).never_preempts {
             return None;
         }
-        let mut guards = BudgetMatcher { budgets, selecting: vec![None; cluster.templates().len()] };
+        let mut matcher = BudgetMatcher { budgets, selecting: vec![None; cluster.templates().len()] };
         let candidates = cluster.nodes().filter_map(|(node, _)| {
-            let might = funnel::status(&attempt.rejections(node)) == Status::Unschedulable;
-            might.then(|| victims(cluster, &attempt, template, node, &mut guards)).flatten()
+            let is_resolvable = funnel::status(&attempt.rejections(node)) == Status::Unschedulable;
+            is_resolvable.then(|| victims(cluster, &attempt, template, node, &mut matcher)).flatten()
         });
         let keyed = candidates.map(|candidate| (cost(cluster, &candidate), candidate));
         let best = keyed.reduce(|best, next| if next.0 < best.0 { next } else { best });
@@ -61,99 +64,99 @@ impl Scheduler {
     }
 }
 
-/// What decides between candidates: less is better, part by part.
+/// Returns the key by which candidates are compared lexicographically. Lower is better.
 fn cost(cluster: &Cluster, candidate: &Preemption) -> (u32, i32, i64, usize, i64) {
     let bound = |pod: &PodId| cluster.pod(*pod).expect("victims are there");
     let priority = |pod: &PodId| cluster.pod_template(bound(pod).template).priority;
     let highest = candidate.victims.iter().map(priority).max().unwrap_or(i32::MIN);
     let sum = candidate.victims.iter().map(|pod| i64::from(priority(pod)) - i64::from(i32::MIN)).sum();
-    let of_highest = candidate.victims.iter().filter(|pod| priority(pod) == highest);
-    let earliest = of_highest.map(|pod| bound(pod).start).min().unwrap_or(i64::MAX);
-    // The later, the better: the sign turned over.
+    let top_victims = candidate.victims.iter().filter(|pod| priority(pod) == highest);
+    let earliest = top_victims.map(|pod| bound(pod).start).min().unwrap_or(i64::MAX);
+    // A later start is better, so `!` reverses the order.
     (candidate.violations, highest, sum, candidate.victims.len(), !earliest)
 }
 
-/// Who has to go from a node; `None` when the pod does not fit even without all of lower priority.
+/// Returns the victims on `node`, or `None` if the pod does not fit even after all pods of lower priority are removed.
 fn victims(
     cluster: &Cluster,
     attempt: &Attempt,
     template: TemplateId,
     node: NodeId,
-    guards: &mut BudgetMatcher,
+    matcher: &mut BudgetMatcher,
 ) -> Option<Preemption> {
     let priority = |bound: &Bound| cluster.pod_template(bound.template).priority;
-    let own = cluster.pod_template(template).priority;
-    let there = cluster.pods_on(node).iter().filter_map(|pod| Some((*pod, *cluster.pod(*pod)?)));
-    let mut lower: Vec<(PodId, Bound)> = there.filter(|(_, bound)| priority(bound) < own).collect();
-    if lower.is_empty() {
+    let incoming_priority = cluster.pod_template(template).priority;
+    let node_pods = cluster.pods_on(node).iter().filter_map(|pod| Some((*pod, *cluster.pod(*pod)?)));
+    let mut preemptible: Vec<(PodId, Bound)> = node_pods.filter(|(_, bound)| priority(bound) < incoming_priority).collect();
+    if preemptible.is_empty() {
         return None;
     }
-    order::sort_by_key(&mut lower, |(_, bound)| {
-        // The sign turned over, so that what is below 0 comes after what is not.
+    order::sort_by_key(&mut preemptible, |(_, bound)| {
+        // Flipping the sign bit preserves the order as an unsigned key, and `!` puts the highest priority first.
         let importance = !(priority(bound) as u32 ^ 1 << 31);
         let start = order::unsigned_key(bound.start);
         (u64::from(importance) << 32 | start >> 32, start as u32)
     });
     let mut trial = Trial::new(cluster, attempt.clone(), template, node);
-    lower.iter().for_each(|(_, bound)| trial.count(bound, -1));
+    preemptible.iter().for_each(|(_, bound)| trial.count(bound, -1));
     if !trial.fits() {
         return None;
     }
-    let violating = guards.violating(cluster, &lower);
-    let mut is_victim = vec![false; lower.len()];
+    let violating = matcher.violating(cluster, &preemptible);
+    let mut is_victim = vec![false; preemptible.len()];
     let mut violations = 0;
-    for of_budget in [true, false] {
-        for place in (0..lower.len()).filter(|place| violating[*place] == of_budget) {
-            trial.count(&lower[place].1, 1);
+    for violates_budget in [true, false] {
+        for index in (0..preemptible.len()).filter(|index| violating[*index] == violates_budget) {
+            trial.count(&preemptible[index].1, 1);
             if !trial.fits() {
-                trial.count(&lower[place].1, -1);
-                is_victim[place] = true;
-                violations += u32::from(of_budget);
+                trial.count(&preemptible[index].1, -1);
+                is_victim[index] = true;
+                violations += u32::from(violates_budget);
             }
         }
     }
-    let victims = lower.iter().zip(is_victim).filter(|(_, is_victim)| *is_victim).map(|((pod, _), _)| *pod).collect();
+    let victims = preemptible.iter().zip(is_victim).filter(|(_, is_victim)| *is_victim).map(|((pod, _), _)| *pod).collect();
     Some(Preemption { node, victims, violations })
 }
 
-/// The budgets, and those that select each template: matching them anew on every node would cost pods times budgets.
+/// The disruption budgets, with a cache of the budgets that select each template. Matching them again on every node would cost O(pods × budgets).
 struct BudgetMatcher<'a> {
     budgets: &'a [Budget],
-    selecting: Vec<Option<Vec<usize>>>,
+    /*>>budgets_by_template*/ selecting: Vec<Option<Vec<usize>>>,
 }
 
 impl BudgetMatcher<'_> {
-    /// Which pods break a budget when all go, the most important first.
+    /// Returns, for each of `pods`, whether its eviction violates a budget if all are evicted in order, most important first.
     fn violating(&mut self, cluster: &Cluster, pods: &[(PodId, Bound)]) -> Vec<bool> {
         let budgets = self.budgets;
         let mut allowed: Vec<i64> = budgets.iter().map(|budget| budget.allowed).collect();
         let violates = |(_, bound): &(PodId, Bound)| {
             let pod = cluster.pod_template(bound.template);
-            let selects = |place: &usize| {
-                let Budget { namespace, selector, .. } = &budgets[*place];
+            let selects = |index: &usize| {
+                let Budget { namespace, selector, .. } = &budgets[*index];
                 let selector = selector.as_ref().filter(|selector| !selector.is_empty() && !pod.labels.is_empty());
                 *namespace == pod.namespace && selector.is_some_and(|selector| selector.matches(&pod.labels))
             };
-            let known = &mut self.selecting[bound.template.0 as usize];
-            let mut any = false;
-            for place in known.get_or_insert_with(|| (0..budgets.len()).filter(selects).collect()) {
-                allowed[*place] -= 1;
-                any |= allowed[*place] < 0;
+            let cached = &mut self.selecting[bound.template.0 as usize];
+            let mut is_violation = false;
+            for index in cached.get_or_insert_with(|| (0..budgets.len()).filter(selects).collect()) {
+                allowed[*index] -= 1;
+                is_violation |= allowed[*index] < 0;
             }
-            any
+            is_violation
         };
         pods.iter().map(violates).collect()
     }
 }
 
-/// A node from which pods are taken and to which they are given back, for trial.
+/// A scratch copy of one node's state, on which pods are tentatively removed and added back.
 struct Trial<'a> {
     cluster: &'a Cluster,
     attempt: Attempt<'a>,
     template: TemplateId,
     node: NodeId,
     capacity: NodeCapacity,
-    /// Of the other resources that the pod asks for.
+    /// The node's usage of the resources besides CPU and memory that the pod requests.
     other_usage: Vec<(ResourceId, ResourceUsage)>,
 }
 
@@ -164,25 +167,25 @@ impl<'a> Trial<'a> {
         Self { cluster, attempt, template, node, capacity: *cluster.capacity_of(node), other_usage }
     }
 
-    /// Counts a pod in (1) or out (-1).
-    fn count(&mut self, bound: &Bound, sign: i64) {
+    /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod.
+    /*>>update*/ fn count(&mut self, bound: &Bound, sign: i64) {
         let demand = &self.cluster.template(bound.template).demand;
         self.capacity.pods = self.capacity.pods.wrapping_add_signed(sign as i32);
         self.capacity.cpu.requested += sign * demand.requested[CPU];
         self.capacity.memory.requested += sign * demand.requested[MEMORY];
-        for (resource, share) in &mut self.other_usage {
-            share.requested += sign * demand.other_request(*resource);
+        for (resource, usage) in &mut self.other_usage {
+            usage.requested += sign * demand.other_request(*resource);
         }
         self.attempt.update(bound, sign);
     }
 
-    /// Name, labels and taints are not asked again: had they kept the pod away, putting others out would not help.
+    /// Returns whether the incoming pod fits now. Name, labels and taints are not checked again, because a node that fails on them is never a candidate for preemption.
     fn fits(&self) -> bool {
-        let share = |resource: ResourceId| {
-            let found = self.other_usage.iter().find(|(known, _)| *known == resource);
+        let usage = |resource: ResourceId| {
+            let found = self.other_usage.iter().find(|(id, _)| *id == resource);
             &found.expect("every resource that the pod asks for is there").1
         };
-        fit::fits(&self.cluster.template(self.template).demand, &self.capacity, share)
+        fit::fits(&self.cluster.template(self.template).demand, &self.capacity, usage)
             && self.attempt.passes_pod_filters(self.node)
     }
 }

@@ -6,10 +6,10 @@ use super::pod::{Weighted, check_weight};
 use super::{Invalid, NodeAffinity};
 use serde::Serialize;
 
-/// The most that all plugins together can count for.
+/// The largest allowed sum of all plugin weights.
 const WEIGHTS_MAX: i64 = 1_000_000;
 
-/// What can keep a pod away from a node, in the order in which it is asked.
+/// A filter plugin, which can reject a node for a pod. The variants are in evaluation order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Filter {
@@ -19,38 +19,38 @@ pub enum Filter {
     NodeName,
     /// A taint is not tolerated.
     TaintToleration,
-    /// Labels are not those that the pod wants.
+    /// The node's labels do not match the pod's node selector or required node affinity.
     NodeAffinity,
-    /// There is not enough room.
+    /// The node has too few free resources.
     NodeResourcesFit,
     /// Pods would be spread too unevenly.
     PodTopologySpread,
-    /// Other pods are near, or are not.
+    /// A required inter-pod affinity or anti-affinity would be violated.
     InterPodAffinity,
 }
 
-/// What scores nodes.
+/// A score plugin, which ranks the feasible nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Plugin {
-    /// Fewer taints that make a node less welcome.
+    /// A preference for nodes with fewer untolerated `PreferNoSchedule` taints.
     TaintToleration,
-    /// More of the preferred labels.
+    /// A preference for nodes that match more of the pod's preferred node affinity.
     NodeAffinity,
-    /// Fewer pods of the kind in the domain.
+    /// A preference for topology domains with fewer matching pods.
     PodTopologySpread,
-    /// Other pods near or far, as preferred.
+    /// A preference for nodes that satisfy preferred inter-pod affinity and anti-affinity.
     InterPodAffinity,
-    /// Emptier or fuller, by the strategy.
+    /// A preference for emptier or fuller nodes, depending on the scoring strategy.
     NodeResourcesFit,
-    /// Resources that are taken evenly.
+    /// A preference for nodes whose resources would be evenly utilised.
     NodeResourcesBalancedAllocation,
-    /// Images that are there already.
+    /// A preference for nodes that already have the pod's images.
     ImageLocality,
 }
 
 impl Filter {
-    /// All of them, in their order.
+    /// All filters, in evaluation order.
     pub const ALL: [Self; 7] = [
         Self::NodeUnschedulable,
         Self::NodeName,
@@ -63,7 +63,7 @@ impl Filter {
 }
 
 impl Plugin {
-    /// All of them, with upstream's default weights.
+    /// All score plugins, with their default weights in Kubernetes.
     pub const ALL: [(Self, i64); 7] = [
         (Self::TaintToleration, 3),
         (Self::NodeAffinity, 2),
@@ -74,82 +74,84 @@ impl Plugin {
         (Self::ImageLocality, 1),
     ];
 
-    /// True when a node's number depends neither on other nodes nor on their pods.
+    /// Returns whether the plugin's score for a node is independent of other nodes and their pods.
     pub(super) fn is_node_local(self) -> bool {
         matches!(self, Self::NodeResourcesFit | Self::NodeResourcesBalancedAllocation | Self::ImageLocality)
     }
 }
 
-/// How many nodes are looked at for a pod.
+/// The rule for how many nodes are examined for each pod.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Sampling {
-    /// All.
+    /// All nodes.
     #[default]
     All,
-    /// As upstream has it: until so many percent of the nodes can take the pod, 100 of them at least, going on the next
-    /// time where this one ended. 0 percent means 50 less one for every 125 nodes, 5 at least.
+    /// Sampling as in Kubernetes: the scan stops once this percentage of the nodes, but at least 100 nodes, are feasible, and the next scan resumes there. 0 selects an adaptive percentage: 50, minus 1 for every 125 nodes, but at least 5.
     Percentage(u8),
 }
 
 impl Sampling {
-    /// How many of `nodes` have to be able to take a pod before no more are looked at.
+    /// Returns the number of feasible nodes after which a scan stops, in a cluster of `nodes` nodes.
     pub fn enough(self, nodes: usize) -> usize {
         const NODES_MIN: usize = 100;
+const BASE_PERCENT: usize = 50;
+const NODES_PER_PERCENT: usize = 125;
+const PERCENT_MIN: usize = 5;
         match self {
             Self::All => nodes,
             Self::Percentage(percent) if nodes < NODES_MIN || percent >= 100 => nodes,
-            Self::Percentage(0) => (nodes * 50_usize.saturating_sub(nodes / 125).max(5) / 100).max(NODES_MIN),
+            Self::Percentage(0) => (nodes * BASE_PERCENT.saturating_sub(nodes / NODES_PER_PERCENT).max(PERCENT_MIN) / 100).max(NODES_MIN),
             Self::Percentage(percent) => (nodes * usize::from(percent) / 100).max(NODES_MIN),
         }
     }
 }
 
-/// Which of several nodes with the highest score is chosen.
+/// The rule for breaking a tie between nodes with the highest score.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Tie {
-    /// The one that came first.
+    /// The first of the tied nodes.
     #[default]
     First,
-    /// Each with the same chance, as upstream does by reservoir sampling; one draw of a stream with this seed.
+    /// A uniformly random node, chosen with one draw from a seeded stream. Kubernetes gets the same distribution by reservoir sampling.
     Random {
-        /// Of the stream.
+        /// The seed of the random stream.
         seed: u64,
     },
 }
 
-/// How a node is found. The decisions are the same.
+/// The method for finding the best node. Both methods make the same decisions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Search {
-    /// Where a score depends on the node alone, by a tournament of nodes; else by a look at every node.
+    /// A tournament tree of nodes if scores depend only on the individual node, and otherwise a full scan.
     #[default]
     Index,
-    /// By a look at every node.
+    /// A scan of every node.
     Scan,
 }
 
-/// How a scheduler is set up.
+/// The configuration of a scheduler.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Profile {
-    /// What scores count, and how much; a plugin that is not named counts nothing.
+    /// The weight of each score plugin. An unlisted plugin has weight 0.
     pub weights: Vec<(Plugin, i64)>,
-    /// How `NodeResourcesFit` scores.
+    /// The scoring strategy of `NodeResourcesFit`.
     pub strategy: Strategy,
-    /// The resources that it looks at, with weights from 1 to 100.
+    /// The resources that `NodeResourcesFit` scores, with weights from 1 to 100.
     pub fit_resources: Vec<(String, i64)>,
-    /// The resources that `NodeResourcesBalancedAllocation` looks at.
+    /// The resources that `NodeResourcesBalancedAllocation` scores.
     pub balanced_resources: Vec<String>,
-    /// From 0 to 100: what a required term of affinity of a pod that is there is worth to a newcomer that meets it.
+    /// The score weight, from 0 to 100, of an existing pod's required affinity term that the incoming pod matches.
     pub hard_pod_affinity_weight: i32,
-    /// Preferred node affinity of every pod.
+    /// Preferred node affinity that is added to every pod.
     pub added_affinity: Vec<Weighted<NodeTerm>>,
-    /// How many nodes are looked at.
+    /// The rule for how many nodes are examined.
     pub sampling: Sampling,
-    /// What decides a tie.
+    /// The tie-breaking rule.
     pub tie: Tie,
-    /// How a node is found.
+    /// The method for finding the best node.
     pub search: Search,
-    /// How many of the last decisions are remembered, so that they can be explained.
+    /// Number of recent decisions to retain, so that they can be explained.
     pub remembered: usize,
 }
 
@@ -171,27 +173,29 @@ impl Default for Profile {
 }
 
 impl Profile {
-    /// What one plugin counts for.
+    /// Returns the weight of `plugin`.
     pub fn weight(&self, plugin: Plugin) -> i64 {
-        self.weights.iter().filter(|(known, _)| *known == plugin).map(|(_, weight)| *weight).sum()
+        self.weights.iter().filter(|(entry, _)| *entry == plugin).map(|(_, weight)| *weight).sum()
     }
 
+    /// Validates the profile.
+    ///
     /// # Errors
     ///
-    /// When a weight is out of its range.
+    /// Returns an error if a weight is out of range.
     pub(super) fn check(&self) -> Result<(), Invalid> {
         let mut sum = 0;
-        for (place, (_, weight)) in self.weights.iter().enumerate() {
+        for (index, (_, weight)) in self.weights.iter().enumerate() {
             sum += weight;
             if *weight < 0 || sum > WEIGHTS_MAX {
                 let message = format!("expected weights from 0 up, together at most {WEIGHTS_MAX}, not {weight}");
-                return Err(Invalid::new(format!("weights[{place}]"), message));
+                return Err(Invalid::new(format!("weights[{index}]"), message));
             }
         }
-        for (place, (_, weight)) in self.fit_resources.iter().enumerate() {
+        for (index, (_, weight)) in self.fit_resources.iter().enumerate() {
             if !(1..=100).contains(weight) {
                 let message = format!("expected a whole number from 1 to 100, not {weight}");
-                return Err(Invalid::new(format!("fit_resources[{place}]"), message));
+                return Err(Invalid::new(format!("fit_resources[{index}]"), message));
             }
         }
         if check_weight(self.hard_pod_affinity_weight).is_err() {
@@ -208,7 +212,7 @@ mod tests {
     use super::Sampling;
 
     #[test]
-    fn fewer_nodes_are_looked_at_the_more_there_are() {
+    fn sampled_fraction_shrinks_as_the_cluster_grows() {
         // Published with kube-scheduler's tests.
         for (nodes, percent, expected) in
             [(10, 0, 10), (10, 40, 10), (1_000, 0, 420), (1_000, 40, 400), (6_000, 0, 300), (6_000, 40, 2_400)]

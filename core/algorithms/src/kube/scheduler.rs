@@ -1,4 +1,4 @@
-//! The scheduler: a cluster, and decisions about it.
+//! The scheduler, which owns a cluster and chooses nodes for pods.
 
 use super::Invalid;
 use super::attempt::{Attempt, Scorer};
@@ -15,12 +15,12 @@ use super::top_nodes::TopNodes;
 use std::collections::BTreeMap;
 use switchyard_base::rng::Rng;
 
-/// Where a pod goes.
+/// The result of scheduling one pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Decision {
-    /// The node; `None` when no node takes the pod.
+    /// The chosen node, or `None` if no node is feasible.
     pub node: Option<NodeId>,
-    /// Its score: the weighted sum over all plugins.
+    /// The chosen node's score: the weighted sum over all plugins.
     pub score: i64,
 }
 
@@ -28,43 +28,44 @@ impl Decision {
     pub(super) const PENDING: Self = Self { node: None, score: 0 };
 }
 
-/// Room to work in, kept from decision to decision.
+/// Buffers that are reused between decisions.
 #[derive(Clone, Debug, Default)]
 struct Scratch {
     nodes: Vec<NodeId>,
     totals: Vec<i64>,
+    /// One plugin's score for each of `nodes`.
     column: Vec<i64>,
     top_nodes: TopNodes,
 }
 
-/// A cluster, and what decides about it.
+/// A model of the kube-scheduler, together with the cluster that it schedules on.
 #[derive(Clone, Debug)]
 pub struct Scheduler {
     cluster: Cluster,
     profile: Profile,
-    /// `None` when every decision looks at every node.
+    /// The score index, or `None` if every decision scans the nodes.
     index: Option<Index>,
     history: History,
-    /// Draws among ties; `None` when the first wins.
+    /// The random stream for breaking ties, or `None` if the first node wins.
     rng: Option<Rng>,
-    /// Where the next look at the nodes begins.
+    /// Index of the node at which the next scan starts.
     start: usize,
     scratch: Scratch,
 }
 
 impl Default for Scheduler {
-    /// Set up as upstream is by default.
+    /// Creates a scheduler with the default profile of Kubernetes.
     fn default() -> Self {
         Self::new(Profile::default()).expect("the default is sound")
     }
 }
 
 impl Scheduler {
-    /// An empty cluster, and a scheduler that is set up so.
+    /// Creates a scheduler with `profile` and an empty cluster.
     ///
     /// # Errors
     ///
-    /// When a weight is out of its range.
+    /// Returns an error if a weight is out of range.
     pub fn new(profile: Profile) -> Result<Self, Invalid> {
         profile.check()?;
         let rng = match profile.tie {
@@ -78,30 +79,30 @@ impl Scheduler {
         Ok(Self { cluster, profile, index, history, rng, start: 0, scratch })
     }
 
-    /// A scheduler that is set up otherwise, with a copy of this one's cluster.
+    /// Creates a scheduler with `profile` and a copy of this scheduler's cluster.
     ///
     /// # Errors
     ///
-    /// When a weight is out of its range.
+    /// Returns an error if a weight is out of range.
     pub fn with_profile(&self, profile: Profile) -> Result<Self, Invalid> {
         Ok(Self { cluster: self.cluster.clone(), ..Self::new(profile)? })
     }
 
-    /// What there is.
+    /// Returns the cluster state.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// How it is set up.
+    /// Returns the scheduler's configuration.
     pub fn profile(&self) -> &Profile {
         &self.profile
     }
 
-    /// Chooses a node for a pod; it is not bound yet.
+    /// Chooses a node for a pod of `template`, without binding the pod.
     ///
     /// # Panics
     ///
-    /// When the template is another cluster's.
+    /// Panics if `template` belongs to another cluster.
     pub fn schedule(&mut self, template: TemplateId) -> Decision {
         let start = self.start;
         let index = self.index.as_mut();
@@ -111,81 +112,78 @@ impl Scheduler {
         decision
     }
 
-    /// Looks at nodes until enough take the pod, scores those, and chooses.
+    /// Scans the nodes until enough are feasible, scores them, and chooses the best.
     fn find_node(&mut self, template: TemplateId) -> Decision {
         let Scratch { nodes, totals, column, top_nodes } = &mut self.scratch;
         let cluster = &self.cluster;
         let profile = &self.profile;
-        let known = cluster.template(template);
+        let prepared = cluster.template(template);
         let attempt = Attempt::new(cluster, template);
-        let alone = NodeLocalPlugins::new(cluster, known, profile);
-        let scorer = Scorer { cluster, template: known, profile };
+        let local_plugins = NodeLocalPlugins::new(cluster, prepared, profile);
+        let scorer = Scorer { cluster, template: prepared, profile };
         nodes.clear();
         totals.clear();
         top_nodes.clear();
         if profile.sampling == Sampling::All && !scorer.has_relative_scores() {
-            alone.offer_all(&attempt, top_nodes);
+            local_plugins.offer_all(&attempt, top_nodes);
         } else {
-            let looked_at = attempt.for_each_feasible(profile, self.start, |node, room| {
+            let examined = attempt.for_each_feasible(profile, self.start, |node, capacity| {
                 nodes.push(node);
-                totals.push(alone.score(node, room));
+                totals.push(local_plugins.score(node, capacity));
             });
-            self.start = (self.start + looked_at).checked_rem(cluster.node_id_count()).unwrap_or(0);
+            self.start = (self.start + examined).checked_rem(cluster.node_id_count()).unwrap_or(0);
         }
-        let same = scorer.add_relative_scores(nodes, totals, column);
+        let shared_score = scorer.add_relative_scores(nodes, totals, column);
         nodes.iter().zip(&*totals).for_each(|(node, total)| top_nodes.offer(*node, *total));
         let ties = top_nodes.nodes.len() as u64;
         let draw = self.rng.as_mut().filter(|_| ties > 0).map_or(0, |rng| rng.below(ties) as usize);
         let winner = top_nodes.nodes.get(draw).copied();
-        winner.map_or(Decision::PENDING, |node| Decision { node: Some(node), score: top_nodes.score + same })
+        winner.map_or(Decision::PENDING, |node| Decision { node: Some(node), score: top_nodes.score + shared_score })
     }
 
-    /// How many of the last decisions can be explained.
+    /// Returns the number of recent decisions that [`Self::funnel`] can explain.
     pub fn remembered(&self) -> usize {
         self.history.len()
     }
 
-    /// Why a decision fell as it did: 0 is the last, 1 the one before it. `None` for those that are forgotten.
+    /// Explains a past decision. `ago` is 0 for the latest decision and 1 for the one before. Returns `None` if the decision is no longer retained.
     ///
-    /// Everything is worked out again on the cluster as it was then, so this takes as long as a look at every node,
-    /// and a copy of the cluster.
+    /// The explanation is recomputed on the cluster as it was then, which costs a copy of the cluster and a scan of every node.
     pub fn funnel(&self, ago: usize) -> Option<Funnel> {
-        let (then, cluster) = self.history.recall(&self.cluster, ago)?;
-        let Decision { node: winner, score } = then.decision;
-        let nodes = verdicts(&cluster, &self.profile, then.template, then.start);
+        let (past, cluster) = self.history.recall(&self.cluster, ago)?;
+        let Decision { node: winner, score } = past.decision;
+        let nodes = verdicts(&cluster, &self.profile, past.template, past.start);
         let is_tie = |verdict: &&NodeVerdict| verdict.total().is_some_and(|total| total == score);
         let ties = nodes.iter().filter(is_tie).count() as u32;
-        Some(Funnel { template: then.template, nodes, winner, score, ties, tie: self.profile.tie })
+        Some(Funnel { template: past.template, nodes, winner, score, ties, tie: self.profile.tie })
     }
 
-    /// What would become of every node if a pod was to be placed now.
+    /// Returns the outcome for every node if a pod of `template` were scheduled now.
     pub fn verdicts(&self, template: TemplateId) -> Vec<NodeVerdict> {
         verdicts(&self.cluster, &self.profile, template, self.start)
     }
 
-    /// What one plugin gives these nodes, whether or not they take the pod; `None` when it has nothing to say, which
-    /// counts 0 for all.
+    /// Returns the scores that `plugin` gives `nodes`, whether or not they are feasible. Returns `None` if the plugin is skipped, which counts as 0 for every node.
     pub fn scores(&self, template: TemplateId, plugin: Plugin, nodes: &[NodeId]) -> Option<Vec<PluginScore>> {
         let scorer =
             Scorer { cluster: &self.cluster, template: self.cluster.template(template), profile: &self.profile };
         scorer.plugin_scores(plugin, self.profile.weight(plugin), nodes)
     }
 
-    /// Every node with all that keeps a pod away from it.
+    /// Returns every node with all the reasons why it rejects a pod of `template`.
     pub fn filter(&self, template: TemplateId) -> impl Iterator<Item = (NodeId, Vec<Rejection>)> {
         let attempt = Attempt::new(&self.cluster, template);
         self.cluster.nodes().map(move |(node, _)| (node, attempt.rejections(node)))
     }
 
-    /// The nodes that take a pod.
+    /// Returns the nodes that pass all filters for a pod of `template`.
     #[doc(hidden)]
     pub fn feasible_nodes(&self, template: TemplateId) -> impl Iterator<Item = NodeId> {
         let attempt = Attempt::new(&self.cluster, template);
         self.cluster.nodes().map(|(node, _)| node).filter(move |node| attempt.admits(*node))
     }
 
-    /// As [`Self::filter`], but once for nodes that are rejected alike, such as those of a zone. The groups are in the order of
-    /// their first nodes. A node that lacks a resource is alone.
+    /// Returns the result of [`Self::filter`], grouping nodes that are rejected for the same reasons, such as the nodes of a zone. Groups are ordered by their first node. A node that lacks a resource is in a group by itself.
     #[doc(hidden)]
     pub fn filter_grouped(&self, template: TemplateId) -> Vec<(Vec<NodeId>, Vec<Rejection>)> {
         let attempt = Attempt::new(&self.cluster, template);
@@ -203,11 +201,11 @@ impl Scheduler {
         groups
     }
 
-    /// Everything that keeps a pod away from a node that is there, in the order of the filters.
+    /// Returns every reason why `node` rejects a pod of `template`, in filter order.
     ///
     /// # Panics
     ///
-    /// When the node is not there.
+    /// Panics if the node does not exist.
     pub fn rejections(&self, template: TemplateId, node: NodeId) -> Vec<Rejection> {
         Attempt::new(&self.cluster, template).rejections(node)
     }
@@ -215,43 +213,43 @@ impl Scheduler {
 
 fn verdicts(cluster: &Cluster, profile: &Profile, template: TemplateId, start: usize) -> Vec<NodeVerdict> {
     let attempt = Attempt::new(cluster, template);
-    let mut left = Vec::new();
-    let looked_at = attempt.for_each_feasible(profile, start, |node, _| left.push(node));
-    let scores = Scorer { cluster, template: cluster.template(template), profile }.explain(&left);
+    let mut feasible = Vec::new();
+    let examined = attempt.for_each_feasible(profile, start, |node, _| feasible.push(node));
+    let scores = Scorer { cluster, template: cluster.template(template), profile }.explain(&feasible);
     let mut outcomes: Vec<Option<Outcome>> = vec![None; cluster.node_id_count()];
-    for (node, plugins) in left.into_iter().zip(scores) {
+    for (node, plugins) in feasible.into_iter().zip(scores) {
         let total = plugins.iter().map(|plugin| plugin.weighted).sum();
         outcomes[node.index()] = Some(Outcome::Scored { plugins, total });
     }
-    let was_looked_at =
-        |node: NodeId| (node.index() + cluster.node_id_count() - start) % cluster.node_id_count() < looked_at;
+    let was_examined =
+        |node: NodeId| (node.index() + cluster.node_id_count() - start) % cluster.node_id_count() < examined;
     let verdict = |(id, node): (NodeId, &Node)| {
         let outcome = outcomes[id.index()].take().unwrap_or_else(|| {
-            if was_looked_at(id) { Outcome::Rejected(attempt.rejections(id)) } else { Outcome::NotLookedAt }
+            if was_examined(id) { Outcome::Rejected(attempt.rejections(id)) } else { Outcome::NotLookedAt }
         });
         NodeVerdict { node: id, name: node.name.clone(), outcome }
     };
     cluster.nodes().map(verdict).collect()
 }
 
-/// What changes the cluster.
+/// Methods that modify the cluster.
 impl Scheduler {
     /// Adds a node.
     ///
     /// # Errors
     ///
-    /// When another has its name, or a quantity is below 0 or beyond 2⁵³.
+    /// Returns an error if the name is already in use, or a quantity is negative or exceeds 2⁵³.
     pub fn add_node(&mut self, node: Node) -> Result<NodeId, Invalid> {
         let id = self.cluster.add_node(node)?;
         self.node_changed(id, None);
         Ok(id)
     }
 
-    /// Describes a node anew: other labels, taints, room. Its pods stay.
+    /// Replaces the description of node `id`, such as its labels, taints and capacity. The node keeps its pods.
     ///
     /// # Errors
     ///
-    /// When it is not there, another has the new name, or a quantity is below 0 or beyond 2⁵³.
+    /// Returns an error if the node does not exist, another node has the new name, or a quantity is negative or exceeds 2⁵³.
     pub fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), Invalid> {
         let old = self.cluster.node(id).cloned().map(Box::new);
         self.cluster.update_node(id, node)?;
@@ -259,7 +257,7 @@ impl Scheduler {
         Ok(())
     }
 
-    /// Takes a node out, and gives back the pods that were on it; nothing when it is not there.
+    /// Removes a node and returns the pods that were on it. Returns an empty list if the node does not exist.
     pub fn remove_node(&mut self, id: NodeId) -> Vec<Bound> {
         let Some(old) = self.cluster.node(id).cloned() else { return Vec::new() };
         let pods = self.cluster.pods_on(id).to_vec();
@@ -276,34 +274,34 @@ impl Scheduler {
         }
     }
 
-    /// The template with this content; the same id for the same content.
+    /// Registers a pod template and returns its ID. Equal templates get the same ID.
     ///
     /// # Errors
     ///
-    /// When something of it makes no sense, by its path.
+    /// Returns an error with the field's path if a field of `pod` is invalid.
     pub fn template(&mut self, pod: PodTemplate) -> Result<TemplateId, Invalid> {
         self.cluster.add_template(pod)
     }
 
-    /// Puts a pod on a node, whether or not it should be there.
+    /// Binds a pod of `template` to `node` without running the filters.
     ///
     /// # Errors
     ///
-    /// When the node is not there, or more would be taken of it than a number can say.
+    /// Returns an error if the node does not exist, or if its total requests would overflow.
     pub fn bind(&mut self, template: TemplateId, node: NodeId, start: i64) -> Result<PodId, Invalid> {
         let pod = self.cluster.bind(Bound { template, node, start, terminating: false })?;
         self.pods_changed(node, Change::Bound(pod));
         Ok(pod)
     }
 
-    /// Takes a pod off its node; `None` when it is not there.
+    /// Removes `pod` from its node and returns its state, or returns `None` if it does not exist.
     pub fn unbind(&mut self, pod: PodId) -> Option<Bound> {
         let bound = self.cluster.unbind(pod)?;
         self.pods_changed(bound.node, Change::Unbound(bound));
         Some(bound)
     }
 
-    /// Notes that a pod is on its way out.
+    /// Marks `pod` as terminating.
     pub fn terminate(&mut self, pod: PodId) {
         if let Some(bound) = self.cluster.pod(pod).copied().filter(|bound| !bound.terminating) {
             self.cluster.set_terminating(pod, true);
@@ -311,7 +309,7 @@ impl Scheduler {
         }
     }
 
-    /// Notes the labels of a namespace.
+    /// Sets the labels of `namespace`, or removes them if `labels` is `None`.
     pub fn set_namespace(&mut self, namespace: String, labels: Option<Labels>) {
         let old = self.cluster.namespace(&namespace).cloned();
         self.cluster.set_namespace(namespace.clone(), labels);

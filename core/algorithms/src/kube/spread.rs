@@ -1,16 +1,10 @@
-//! Topology spread: pods of a kind evenly over zones, racks or nodes.
+//! Topology spread constraints, which distribute matching pods evenly over domains such as zones, racks or nodes.
 //!
-//! **Filter** (`DoNotSchedule`): in the node's domain, the pods that match, and the newcomer if it matches too, may be
-//! more than those of the emptiest domain by `max_skew` at most. With fewer domains than `min_domains` the emptiest is
-//! taken to have none. Only nodes that have every topology of the pod's constraints make domains, and by default only
-//! those that the pod may go to by its node affinity.
+//! **Filter** (`DoNotSchedule`): the number of matching pods in the node's domain, including the incoming pod if it matches, may exceed that of the emptiest domain by at most `max_skew`. If there are fewer than `min_domains` domains, the emptiest counts as 0. Only nodes that have every topology label of the pod's constraints form domains, and by default only those that the pod's node affinity allows.
 //!
-//! **Score** (`ScheduleAnyway`): the fewer pods match in the node's domains, the better. A domain's pods weigh
-//! ln(domains + 2), so that many small domains count as much as a few large ones; `max_skew` - 1 is added to make
-//! little of small differences. By hostname, pods are counted node by node.
+//! **Score** (`ScheduleAnyway`): the fewer pods match in the node's domains, the better. Each pod has the weight ln(domains + 2), so that many small domains count as much as a few large ones. `max_skew` - 1 is added to dampen small differences. For the hostname topology, pods are counted per node.
 //!
-//! A constraint without a selector matches nothing; one whose selector asks for nothing counts no pods, as upstream
-//! has it.
+//! A constraint without a selector matches nothing. As in Kubernetes, a constraint with an empty selector counts no pods.
 
 use super::cluster::{Bound, Cluster, NodeId, Template, TemplateId};
 use super::funnel::Reason;
@@ -20,46 +14,45 @@ use super::topology::{Domains, HOSTNAME};
 use super::{Invalid, SCORE_MAX, affinity, taint};
 use std::rc::Rc;
 
-/// What to do when a constraint cannot be met.
+/// The effect of a spread constraint on a node that would violate it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum WhenUnsatisfiable {
-    /// The node is not for the pod.
+    /// The node is rejected.
     #[default]
     DoNotSchedule,
-    /// The node is less welcome.
+    /// The node gets a lower score.
     ScheduleAnyway,
 }
 
-/// Whether nodes that a pod may not go to for another reason make domains.
+/// Whether nodes that the pod cannot use for another reason still count when the skew is computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum NodePolicy {
-    /// They do not.
+    /// Nodes that the pod cannot use are excluded.
     Honor,
-    /// They do.
+    /// Nodes that the pod cannot use are included.
     Ignore,
 }
 
-/// How evenly some pods are to be spread over the domains of a topology.
+/// A constraint on how evenly matching pods are spread over the domains of a topology.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SpreadConstraint {
-    /// By how many pods a domain may exceed the emptiest; at least 1.
+    /// The number of pods by which a domain may exceed the emptiest domain; at least 1.
     pub max_skew: u32,
-    /// The label of nodes that makes domains.
+    /// The node label whose values define the topology domains.
     pub topology_key: String,
-    /// What happens when it cannot be met.
+    /// The effect on a node that would violate the constraint.
     pub when_unsatisfiable: WhenUnsatisfiable,
-    /// The pods that are counted, of the same namespace; `None` for none.
+    /// Selector for the pods to count, within the pod's namespace. `None` matches no pod.
     pub selector: Option<Selector>,
-    /// With fewer domains the emptiest is taken to have no pods; at least 1, 1 when `None`.
+    /// The number of domains below which the emptiest counts as having no pods. It must be at least 1, and `None` means 1.
     pub min_domains: Option<u32>,
-    /// Nodes that the pod's node affinity rules out; upstream honours it by default.
+    /// The treatment of nodes that the pod's node affinity rules out. Kubernetes defaults to `Honor`.
     pub node_affinity_policy: NodePolicy,
-    /// Nodes whose taints the pod does not tolerate; upstream ignores them by default.
+    /// The treatment of nodes whose taints the pod does not tolerate. Kubernetes defaults to `Ignore`.
     pub node_taints_policy: NodePolicy,
-    /// Labels whose values have to be the newcomer's own.
+    /// Labels on which a counted pod must have the same value as the incoming pod.
     pub match_label_keys: Vec<String>,
-    /// Nodes without the label are scored by the other constraints: upstream's way with its default constraints. Only
-    /// for scores.
+    /// Whether nodes without the topology label are still scored by the other constraints, as with the default constraints of Kubernetes. This only affects scoring.
     pub optional: bool,
 }
 
@@ -94,22 +87,23 @@ impl SpreadConstraint {
         }
     }
 
-    /// Whether pods of `other` are those that newcomers like `own` are spread among.
-    fn matches(&self, own: &PodTemplate, other: &PodTemplate) -> bool {
-        own.namespace == other.namespace
+    /// Returns whether this constraint of the `incoming` pod matches pods of `other`.
+    fn matches(&self, incoming: &PodTemplate, other: &PodTemplate) -> bool {
+        incoming.namespace == other.namespace
             && self.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
-            && self.kept_keys(own).all(|key| own.labels.get(key) == other.labels.get(key))
+            && self.kept_keys(incoming).all(|key| incoming.labels.get(key) == other.labels.get(key))
     }
 
-    fn kept_keys<'a>(&'a self, own: &'a PodTemplate) -> impl Iterator<Item = &'a String> {
-        self.match_label_keys.iter().filter(|key| own.labels.contains_key(*key))
+    /*>>present_label_keys*/ fn kept_keys<'a>(&'a self, incoming: &'a PodTemplate) -> impl Iterator<Item = &'a String> {
+        self.match_label_keys.iter().filter(|key| incoming.labels.contains_key(*key))
     }
 
-    /// False for a selector that asks for nothing, whose pods upstream does not count.
-    fn counts(&self, own: &PodTemplate) -> bool {
-        self.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || self.kept_keys(own).next().is_some()
+    /// Returns whether the constraint counts any pods. Kubernetes counts none if the selector is empty, even after adding `match_label_keys`.
+    /*>>counts_pods*/ fn counts(&self, incoming: &PodTemplate) -> bool {
+        self.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || self.kept_keys(incoming).next().is_some()
     }
 
+    /// Returns whether the node affinity and taint policies let `node` count towards its domain.
     fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
         let pod = &*template.pod;
         let node = || cluster.existing_node(node);
@@ -120,7 +114,7 @@ impl SpreadConstraint {
     }
 }
 
-/// One constraint of a pod, with what it needs to know of the cluster.
+/// One spread constraint of a pod, with the cluster data needed to evaluate it.
 #[derive(Clone, Debug)]
 struct Spread<'a> {
     constraint: &'a SpreadConstraint,
@@ -141,7 +135,7 @@ impl<'a> Spread<'a> {
         constraints.map(spread).collect()
     }
 
-    /// True when a node without its topology is scored all the same.
+    /// Returns whether a node that lacks the topology label is still scored.
     fn is_topology_optional(&self) -> bool {
         self.constraint.optional && self.constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
     }
@@ -150,13 +144,13 @@ impl<'a> Spread<'a> {
         !bound.terminating && self.counted.binary_search(&bound.template).is_ok()
     }
 
-    /// The node of each pod that is counted.
+    /// Returns the node of each counted pod.
     fn hosts(&self, cluster: &Cluster) -> impl Iterator<Item = NodeId> {
         let pods = self.counted.iter().flat_map(|template| cluster.pods_of(*template));
         pods.filter(|bound| !bound.terminating).map(|bound| bound.node)
     }
 
-    /// The pods in each domain that one of `nodes` is in; `None` for other domains. Only pods on eligible nodes count.
+    /// Returns the pod count of each domain that contains one of `nodes`, and `None` for other domains. Only pods on eligible nodes count.
     fn tally(
         &self,
         cluster: &Cluster,
@@ -178,19 +172,19 @@ impl<'a> Spread<'a> {
     }
 }
 
-/// True when the node has every topology.
+/// Returns whether `node` has every non-optional topology label of `spreads`.
 fn has_all_topologies(spreads: &[Spread], node: NodeId) -> bool {
     spreads.iter().all(|spread| spread.is_topology_optional() || spread.domains.of(node).is_some())
 }
 
-/// What the filter knows of one constraint.
+/// The filter state of one `DoNotSchedule` constraint.
 #[derive(Clone, Debug)]
 struct HardConstraint<'a> {
     spread: Spread<'a>,
-    /// Of each domain, how many pods match; `None` when no node that counts is in it.
+    /// Number of matching pods in each domain, or `None` if the domain has no eligible node.
     counts: Vec<Option<i64>>,
-    /// 1 when the newcomer matches, else 0.
-    own: i64,
+    /// The incoming pod's contribution: 1 if it matches the selector itself, otherwise 0.
+    /*>>self_match*/ own: i64,
     min_count: i64,
 }
 
@@ -203,12 +197,12 @@ impl HardConstraint<'_> {
 
     fn find_min(&mut self) {
         let counts = self.counts.iter().flatten();
-        let enough = counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
-        self.min_count = counts.min().filter(|_| enough).copied().unwrap_or(0);
+        let has_min_domains = counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
+        self.min_count = counts.min().filter(|_| has_min_domains).copied().unwrap_or(0);
     }
 }
 
-/// The filter for one pod.
+/// The topology spread filter for one incoming pod.
 #[derive(Clone, Debug)]
 pub(super) struct SpreadFilter<'a> {
     template: &'a Template,
@@ -216,7 +210,7 @@ pub(super) struct SpreadFilter<'a> {
 }
 
 impl<'a> SpreadFilter<'a> {
-    /// `None` when nothing keeps the pod away.
+    /// Creates the filter, or returns `None` if the pod has no `DoNotSchedule` constraint.
     pub(super) fn new(cluster: &'a Cluster, template: &'a Template) -> Option<Self> {
         let pod = &*template.pod;
         let spreads = Spread::all(cluster, pod, WhenUnsatisfiable::DoNotSchedule);
@@ -228,15 +222,15 @@ impl<'a> SpreadFilter<'a> {
                 |node| has_all_topologies(&spreads, node) && spread.constraint.includes(cluster, template, node);
             let mut eligible = cluster.nodes().map(|(id, _)| id).filter(|id| is_eligible(*id));
             let counts = spread.tally(cluster, &mut eligible, &is_eligible);
-            let own = i64::from(spread.constraint.matches(pod, pod));
-            let mut hard = HardConstraint { spread: spread.clone(), counts, own, min_count: 0 };
+            let self_match = i64::from(spread.constraint.matches(pod, pod));
+            let mut hard = HardConstraint { spread: spread.clone(), counts, own: self_match, min_count: 0 };
             hard.find_min();
             hard
         };
         Some(Self { template, constraints: spreads.iter().map(hard).collect() })
     }
 
-    /// Counts a pod in (1) or out (-1), as if it came to or left its node.
+    /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1) its node.
     pub(super) fn update(&mut self, cluster: &Cluster, bound: &Bound, sign: i64) {
         let has_all = self.constraints.iter().all(|hard| hard.spread.domains.of(bound.node).is_some());
         for hard in self.constraints.iter_mut().filter(|_| has_all) {
@@ -248,19 +242,19 @@ impl<'a> SpreadFilter<'a> {
         }
     }
 
-    /// True when the node breaks no constraint.
+    /// Returns whether `node` satisfies every constraint.
     #[inline]
     pub(super) fn admits(&self, node: NodeId) -> bool {
         self.constraints.iter().all(|hard| hard.admits(node))
     }
 
-    /// The index of the first constraint that the node breaks, with the node's domain in its topology.
-    pub(super) fn first_broken(&self, node: NodeId) -> Option<(usize, Option<usize>)> {
+    /// Returns the index of the first constraint that `node` violates, and the node's domain in that topology.
+    /*>>first_violation*/ pub(super) fn first_broken(&self, node: NodeId) -> Option<(usize, Option<usize>)> {
         let index = self.constraints.iter().position(|hard| !hard.admits(node))?;
         Some((index, self.constraints[index].spread.domains.of(node)))
     }
 
-    /// The same in words.
+    /// Returns the rejection reason for the first constraint that `node` violates.
     pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
         let (index, domain) = self.first_broken(node)?;
         let hard = &self.constraints[index];
@@ -278,10 +272,10 @@ impl<'a> SpreadFilter<'a> {
     }
 }
 
-/// The raw score of nodes that lack a topology; normalised, 0.
+/// The raw score of a node that lacks a topology label. It normalises to 0.
 pub(super) const NO_TOPOLOGY: i64 = -1;
 
-/// The raw scores of the nodes that are left; false when there is nothing to score by.
+/// Appends the raw score of each of `nodes` to `scores`. Returns `false` and appends nothing if the pod has no `ScheduleAnyway` constraint.
 pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId], scores: &mut Vec<i64>) -> bool {
     let pod = &*template.pod;
     let spreads = Spread::all(cluster, pod, WhenUnsatisfiable::ScheduleAnyway);
@@ -296,19 +290,19 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
     for spread in &spreads {
         let Spread { constraint, domains, .. } = spread;
         let by_node = domains.key == HOSTNAME;
-        let (counts, size) = if by_node {
+        let (counts, domain_count) = if by_node {
             let mut counts = vec![0; cluster.node_id_count()];
             spread.hosts(cluster).for_each(|node| counts[node.index()] += 1);
             (counts, candidates.len())
         } else {
             let is_eligible = |node| has_all_topologies(&spreads, node) && constraint.includes(cluster, template, node);
             let counts = spread.tally(cluster, &mut candidates.iter().copied(), &is_eligible);
-            // Those without the label make one domain more.
-            let lacks = candidates.iter().any(|node| domains.of(*node).is_none());
-            let size = counts.iter().flatten().count() + usize::from(lacks);
-            (counts.iter().map(|count| count.unwrap_or(0)).collect(), size)
+            // Nodes without the label form one additional domain.
+            let has_unlabelled = candidates.iter().any(|node| domains.of(*node).is_none());
+            let domain_count = counts.iter().flatten().count() + usize::from(has_unlabelled);
+            (counts.iter().map(|count| count.unwrap_or(0)).collect(), domain_count)
         };
-        let weight = libm::log((size + 2) as f64);
+        let weight = libm::log((domain_count + 2) as f64);
         for (sum, node) in sums.iter_mut().zip(&candidates) {
             if let Some(domain) = domains.of(*node) {
                 let count = counts[if by_node { node.index() } else { domain }];
@@ -325,22 +319,22 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
     true
 }
 
-/// [`f64::round`] for a number from 0 up, without its call of the C library.
+/// Rounds a non-negative number like [`f64::round`], without calling the C library.
 fn rounded(number: f64) -> i64 {
-    let whole = number as i64;
-    whole + i64::from(number - whole as f64 >= 0.5)
+    let truncated = number as i64;
+    truncated + i64::from(number - truncated as f64 >= 0.5)
 }
 
-/// 100 for the emptiest, less in proportion for others.
+/// Normalises `scores` so that the lowest raw score becomes 100, and higher ones get proportionally less.
 pub(super) fn normalize(scores: &mut [i64]) {
-    let there = || scores.iter().copied().filter(|score| *score != NO_TOPOLOGY);
-    let least = there().min().unwrap_or(0);
-    let most = there().max().unwrap_or(0);
+    let valid_scores = || scores.iter().copied().filter(|score| *score != NO_TOPOLOGY);
+    let min = valid_scores().min().unwrap_or(0);
+    let max = valid_scores().max().unwrap_or(0);
     for score in scores {
         *score = match *score {
             NO_TOPOLOGY => 0,
-            _ if most == 0 => SCORE_MAX,
-            score => SCORE_MAX * (most + least - score) / most,
+            _ if max == 0 => SCORE_MAX,
+            score => SCORE_MAX * (max + min - score) / max,
         };
     }
 }
@@ -350,7 +344,7 @@ mod tests {
     use super::rounded;
 
     #[test]
-    fn halves_are_rounded_up_and_nothing_below_them() {
+    fn rounded_rounds_half_up() {
         assert_eq!([0.0, 0.5_f64.next_down(), 0.5, 2.5_f64.next_down(), 2.5, 7.0].map(rounded), [0, 0, 1, 2, 3, 7]);
     }
 }

@@ -1,31 +1,29 @@
 //! Taints of nodes, and tolerations of pods.
 //!
-//! **Filter**: every `NoSchedule` and `NoExecute` taint of the node must be tolerated; a node that is marked
-//! unschedulable counts as tainted so. **Score**: the fewer `PreferNoSchedule` taints are not tolerated, the better;
-//! only tolerations of that effect, or of any, count.
+//! **Filter**: the pod must tolerate every `NoSchedule` and `NoExecute` taint of the node. An unschedulable node counts as having a `NoSchedule` taint. **Score**: the fewer untolerated `PreferNoSchedule` taints, the better. Only tolerations for that effect or for all effects count.
 
 use super::funnel::Reason;
 use super::node::Node;
 use super::pod::PodTemplate;
 use serde::Serialize;
 
-/// The taint that a node marked unschedulable is taken to have.
+/// The key of the implicit taint on an unschedulable node.
 const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 
-/// What a taint does to pods that do not tolerate it.
+/// The effect of a taint on pods that do not tolerate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Effect {
     /// Containers that do not tolerate the taint are not placed on the node.
     NoSchedule,
-    /// They are placed on the node only when no other is better.
+    /// Containers that do not tolerate the taint are placed on the node only when no other is better.
     PreferNoSchedule,
-    /// They are not placed on the node, and those on it are evicted when the taint is added.
+    /// Containers that do not tolerate the taint are not placed on the node, and those on it are evicted when the taint is added.
     NoExecute,
 }
 
 impl Effect {
-    /// All of them, by the names that manifests use.
+    /// All effects, with the names that manifests use.
     pub const ALL: [(&'static str, Self); 3] = [
         ("NoSchedule", Self::NoSchedule),
         ("PreferNoSchedule", Self::PreferNoSchedule),
@@ -36,15 +34,15 @@ impl Effect {
 /// A mark on a node that keeps pods away.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Taint {
-    /// Its name.
+    /// The taint's key.
     pub key: String,
-    /// Its value; may be empty.
+    /// The taint's value, which may be empty.
     pub value: String,
-    /// What it does.
+    /// The effect on pods that do not tolerate the taint.
     pub effect: Effect,
 }
 
-/// How a toleration compares the value of a taint.
+/// The operator with which a toleration tests the value of a taint.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TolerationOperator {
     /// The values are the same.
@@ -58,21 +56,21 @@ pub enum TolerationOperator {
     Gt,
 }
 
-/// A taint, or a family of taints, that a pod does not mind.
+/// A pattern for the taints that a pod tolerates.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Toleration {
-    /// The taint's name; empty means any, with `Exists`.
+    /// The taint key to match. An empty key, used with `Exists`, matches every key.
     pub key: String,
-    /// How values are compared.
+    /// The operator that compares the values.
     pub operator: TolerationOperator,
-    /// What the taint's value is compared with.
+    /// The value to compare with the taint's value.
     pub value: String,
-    /// The taint's effect; none means any.
+    /// The taint effect to match. `None` matches every effect.
     pub effect: Option<Effect>,
 }
 
 impl Toleration {
-    /// True when this tolerates that taint.
+    /// Returns whether this toleration matches `taint`.
     pub fn tolerates(&self, taint: &Taint) -> bool {
         if self.effect.is_some_and(|effect| effect != taint.effect) || !(self.key.is_empty() || self.key == taint.key) {
             return false;
@@ -87,7 +85,7 @@ impl Toleration {
     }
 }
 
-/// True when the pod keeps away from nodes that are marked unschedulable.
+/// Returns whether `pod` lacks a toleration for unschedulable nodes.
 pub(super) fn avoids_unschedulable(pod: &PodTemplate) -> bool {
     !is_tolerated(
         &pod.tolerations,
@@ -95,13 +93,13 @@ pub(super) fn avoids_unschedulable(pod: &PodTemplate) -> bool {
     )
 }
 
-/// The first taint that keeps the pod away.
+/// Returns the first `NoSchedule` or `NoExecute` taint of `node` that `pod` does not tolerate.
 pub(super) fn untolerated<'a>(pod: &PodTemplate, node: &'a Node) -> Option<&'a Taint> {
     let mut hard = node.taints.iter().filter(|taint| taint.effect != Effect::PreferNoSchedule);
     hard.find(|taint| !is_tolerated(&pod.tolerations, taint))
 }
 
-/// How many taints that only make a node less welcome the pod does not tolerate.
+/// Returns the number of `PreferNoSchedule` taints of `node` that `pod` does not tolerate.
 pub(super) fn raw_score(pod: &PodTemplate, node: &Node) -> i64 {
     let soft = node.taints.iter().filter(|taint| taint.effect == Effect::PreferNoSchedule);
     soft.filter(|taint| !is_tolerated(&pod.tolerations, taint)).count() as i64
@@ -126,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_toleration_covers_what_it_names() {
+    fn toleration_matches_by_key_value_and_effect() {
         use TolerationOperator::{Equal, Exists, Gt, Lt};
         for (key, operator, value, effect, expected) in [
             ("class", Equal, "5", Some(Effect::NoSchedule), true),

@@ -13,12 +13,12 @@ fn pod(cpu: i64) -> PodTemplate {
     PodTemplate { containers: vec![container], ..PodTemplate::default() }
 }
 
-fn labels(of: &[(&str, &str)]) -> Labels {
-    of.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect()
+fn labels(pairs: &[(&str, &str)]) -> Labels {
+    pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect()
 }
 
 #[test]
-fn a_pod_without_a_node_waits_and_says_why() {
+fn pending_pod_has_an_explanation() {
     let mut scheduler = Scheduler::default();
     let template = scheduler.template(pod(100)).unwrap();
     assert_eq!(scheduler.schedule(template), Decision { node: None, score: 0 });
@@ -32,8 +32,8 @@ fn a_pod_without_a_node_waits_and_says_why() {
     let funnel = scheduler.funnel(0).unwrap();
     assert_eq!(funnel.pending().unwrap(), "0/3 nodes are available: 1 TaintToleration, 2 NodeResourcesFit");
     let Outcome::Rejected(rejections) = &funnel.nodes[0].outcome else { panic!("{funnel:?}") };
-    let shown: Vec<String> = rejections.iter().map(|rejection| rejection.reason.to_string()).collect();
-    assert_eq!(shown, ["untolerated taint gpu=yes", "insufficient cpu: 100 asked, 50 free"]);
+    let messages: Vec<String> = rejections.iter().map(|rejection| rejection.reason.to_string()).collect();
+    assert_eq!(messages, ["untolerated taint gpu=yes", "insufficient cpu: 100 asked, 50 free"]);
     assert_eq!(scheduler.preempt(template, &[]), None);
 }
 
@@ -41,15 +41,15 @@ fn a_pod_without_a_node_waits_and_says_why() {
 fn a_node_that_has_nothing_takes_only_pods_that_ask_for_nothing() {
     let mut scheduler = Scheduler::default();
     let empty = scheduler.add_node(Node { name: "empty".into(), ..Node::default() }).unwrap();
-    let some = scheduler.template(pod(1)).unwrap();
-    assert_eq!(scheduler.schedule(some).node, None);
-    let none = scheduler.template(PodTemplate::default()).unwrap();
-    // Nothing counts but the taints it does not have.
-    assert_eq!(scheduler.schedule(none), Decision { node: Some(empty), score: 300 });
+    let with_requests = scheduler.template(pod(1)).unwrap();
+    assert_eq!(scheduler.schedule(with_requests).node, None);
+    let without_requests = scheduler.template(PodTemplate::default()).unwrap();
+    // Only `TaintToleration` contributes: the node has no taints, so it scores 100 with weight 3.
+    assert_eq!(scheduler.schedule(without_requests), Decision { node: Some(empty), score: 300 });
 }
 
 #[test]
-fn what_makes_no_sense_is_refused_by_its_path() {
+fn invalid_fields_are_reported_with_their_path() {
     let mut scheduler = Scheduler::default();
     scheduler.add_node(node("a", 100)).unwrap();
     assert_eq!(scheduler.add_node(node("a", 100)).unwrap_err().to_string(), r#"name: there is a node "a" already"#);
@@ -73,7 +73,7 @@ fn what_makes_no_sense_is_refused_by_its_path() {
 }
 
 #[test]
-fn a_node_that_goes_gives_its_pods_back() {
+fn remove_node_returns_its_pods() {
     let mut scheduler = Scheduler::default();
     let a = scheduler.add_node(node("a", 100)).unwrap();
     let b = scheduler.add_node(node("b", 100)).unwrap();
@@ -89,13 +89,13 @@ fn a_node_that_goes_gives_its_pods_back() {
     scheduler.update_node(b, node("b", 120)).unwrap();
     assert_eq!(scheduler.schedule(template).node, Some(b));
     assert_eq!(scheduler.cluster().requested(b, "cpu"), 60);
-    // What was decided before all that is still known.
+    // A decision from before these changes can still be explained.
     assert_eq!(scheduler.funnel(4).unwrap().winner, Some(a));
     assert_eq!(scheduler.funnel(4).unwrap().nodes.len(), 2);
 }
 
 #[test]
-fn ties_go_to_the_first_or_to_each_alike() {
+fn ties_go_to_the_first_node_or_are_uniformly_random() {
     let mut random = Scheduler::new(Profile { tie: Tie::Random { seed: 1 }, ..Profile::default() }).unwrap();
     let mut first = Scheduler::default();
     for name in ["a", "b", "c"] {
@@ -114,41 +114,41 @@ fn ties_go_to_the_first_or_to_each_alike() {
 }
 
 #[test]
-fn a_sample_goes_on_where_the_last_one_ended() {
+fn sampling_resumes_where_the_last_scan_ended() {
     let mut scheduler = Scheduler::new(Profile { sampling: Sampling::Percentage(50), ..Profile::default() }).unwrap();
-    for place in 0..300 {
-        scheduler.add_node(node(&format!("n{place}"), 100)).unwrap();
+    for index in 0..300 {
+        scheduler.add_node(node(&format!("n{index}"), 100)).unwrap();
     }
     let template = scheduler.template(pod(1)).unwrap();
     let winners: Vec<_> = (0..3).map(|_| scheduler.schedule(template).node.unwrap().0).collect();
     assert_eq!(winners, [0, 150, 0]);
-    let looked_at = |funnel: &Funnel| funnel.nodes.iter().filter(|node| node.outcome != Outcome::NotLookedAt).count();
-    assert_eq!(looked_at(&scheduler.funnel(1).unwrap()), 150);
+    let examined = |funnel: &Funnel| funnel.nodes.iter().filter(|node| node.outcome != Outcome::NotLookedAt).count();
+    assert_eq!(examined(&scheduler.funnel(1).unwrap()), 150);
     assert_eq!(scheduler.funnel(1).unwrap().nodes[0].outcome, Outcome::NotLookedAt);
 }
 
 #[test]
-fn an_image_draws_pods_the_more_the_more_nodes_have_it() {
+fn image_score_scales_with_size_and_fraction_of_nodes() {
     let mut scheduler = Scheduler::default();
     let images = |size: i64| [("web".to_owned(), size << 20)].into();
-    let all: Vec<NodeId> = [("a", 500), ("b", 250), ("c", 0)]
+    let nodes: Vec<NodeId> = [("a", 500), ("b", 250), ("c", 0)]
         .map(|(name, size)| {
             let images = if size > 0 { images(size) } else { Default::default() };
             scheduler.add_node(Node { images, ..node(name, 100) }).unwrap()
         })
         .to_vec();
-    let mut wanted = pod(1);
-    wanted.containers[0].image = "web:latest".into();
-    let template = scheduler.template(wanted).unwrap();
-    // Two of three nodes have it: 333 MiB and 166 MiB of 1,000, less the first 23.
-    let scores = scheduler.scores(template, Plugin::ImageLocality, &all).unwrap();
+    let mut web_pod = pod(1);
+    web_pod.containers[0].image = "web:latest".into();
+    let template = scheduler.template(web_pod).unwrap();
+    // Two of three nodes have the image, so it counts as 333 MiB and 166 MiB on a scale from 23 to 1,000 MiB.
+    let scores = scheduler.scores(template, Plugin::ImageLocality, &nodes).unwrap();
     assert_eq!(scores.iter().map(|score| score.normalized).collect::<Vec<_>>(), [31, 14, 0]);
 }
 
 #[test]
 fn images_that_are_too_small_alone_count_together() {
     let mut scheduler = Scheduler::default();
-    // On 1 node of 2 each counts for 20 MiB, and 23 MiB are worth 0.
+    // Each image is on one of two nodes, so it counts as 20 MiB. Up to 23 MiB scores 0.
     let images = ["a:1", "b:1", "c:1"].map(str::to_owned);
     scheduler.add_node(node("empty", 1_000)).unwrap();
     let holder = Node { images: images.clone().map(|image| (image, 40 << 20)).into(), ..node("holder", 1_000) };
@@ -163,37 +163,37 @@ fn images_that_are_too_small_alone_count_together() {
 }
 
 #[test]
-fn budgets_decide_who_stays() {
+fn disruption_budgets_affect_the_choice_of_victims() {
     let mut scheduler = Scheduler::default();
     let selector = |app: &str| Some([Requirement::equals("app", app)].into_iter().collect::<Selector>());
-    let with = |cpu, app: &str| PodTemplate { labels: labels(&[("app", app)]), priority: 1, ..pod(cpu) };
-    let kept = scheduler.template(with(50, "kept")).unwrap();
-    let free = scheduler.template(with(50, "free")).unwrap();
+    let app_pod = |cpu, app: &str| PodTemplate { labels: labels(&[("app", app)]), priority: 1, ..pod(cpu) };
+    let protected = scheduler.template(app_pod(50, "kept")).unwrap();
+    let unprotected = scheduler.template(app_pod(50, "free")).unwrap();
     let node = scheduler.add_node(node("a", 100)).unwrap();
-    let first = scheduler.bind(free, node, 0).unwrap();
-    let second = scheduler.bind(kept, node, 9).unwrap();
+    let first = scheduler.bind(unprotected, node, 0).unwrap();
+    let second = scheduler.bind(protected, node, 9).unwrap();
     let urgent = scheduler.template(PodTemplate { priority: 10, ..pod(50) }).unwrap();
     let victims = |scheduler: &Scheduler, budgets: &[Budget]| scheduler.preempt(urgent, budgets).unwrap();
-    // Who started later goes, unless that one's budget is used up.
+    // The pod that started later is evicted, unless its budget is used up.
     assert_eq!(victims(&scheduler, &[]), Preemption { node, victims: vec![second], violations: 0 });
     let budget = |app: &str| Budget { selector: selector(app), ..Budget::default() };
     assert_eq!(victims(&scheduler, &[budget("kept")]), Preemption { node, victims: vec![first], violations: 0 });
     let both = [budget("kept"), budget("free")];
     assert_eq!(victims(&scheduler, &both), Preemption { node, victims: vec![second], violations: 1 });
-    let all = scheduler.template(PodTemplate { priority: 10, ..pod(100) }).unwrap();
-    assert_eq!(scheduler.preempt(all, &both).unwrap().violations, 2);
-    let meek = scheduler.template(PodTemplate { priority: 10, never_preempts: true, ..pod(50) }).unwrap();
-    assert_eq!(scheduler.preempt(meek, &[]), None);
+    let fills_node = scheduler.template(PodTemplate { priority: 10, ..pod(100) }).unwrap();
+    assert_eq!(scheduler.preempt(fills_node, &both).unwrap().violations, 2);
+    let non_preempting = scheduler.template(PodTemplate { priority: 10, never_preempts: true, ..pod(50) }).unwrap();
+    assert_eq!(scheduler.preempt(non_preempting, &[]), None);
 }
 
 #[test]
-fn thousands_of_labels_are_no_trouble() {
+fn scheduler_handles_thousands_of_labels() {
     let mut scheduler = Scheduler::default();
-    let many: Labels = (0..5_000).map(|place| (format!("key-{place}"), format!("value-{place}"))).collect();
-    for place in 0..20 {
-        scheduler.add_node(Node { labels: many.clone(), ..node(&format!("n{place}"), 100) }).unwrap();
+    let many_labels: Labels = (0..5_000).map(|index| (format!("key-{index}"), format!("value-{index}"))).collect();
+    for index in 0..20 {
+        scheduler.add_node(Node { labels: many_labels.clone(), ..node(&format!("n{index}"), 100) }).unwrap();
     }
-    let template = scheduler.template(PodTemplate { node_selector: many.clone(), labels: many, ..pod(1) }).unwrap();
+    let template = scheduler.template(PodTemplate { node_selector: many_labels.clone(), labels: many_labels, ..pod(1) }).unwrap();
     assert_eq!(scheduler.schedule(template).node, Some(NodeId(0)));
     assert_eq!(scheduler.funnel(0).unwrap().ties, 20);
 }

@@ -2,7 +2,7 @@
 
 use super::cluster::NodeId;
 
-/// Those with the highest score of all that were offered.
+/// The nodes that are tied for the highest score among those passed to `offer`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct TopNodes {
     pub(super) score: i64,
@@ -10,7 +10,7 @@ pub(super) struct TopNodes {
 }
 
 impl TopNodes {
-    /// Empties the set; a score has to be above `i64::MIN`.
+    /// Empties the set. Afterwards, `offer` only accepts scores above `i64::MIN`.
     pub(super) fn clear(&mut self) {
         self.score = i64::MIN + 1;
         self.nodes.clear();

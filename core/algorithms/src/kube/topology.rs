@@ -3,7 +3,7 @@
 use super::cluster::{Cluster, NodeId};
 use std::collections::BTreeMap;
 
-/// The label by which each node is a domain of its own.
+/// The topology label that puts each node in a separate domain.
 pub const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The domains of one topology, numbered in the order of the nodes.
@@ -21,10 +21,10 @@ impl Domains {
     pub(super) fn new(cluster: &Cluster, key: &str) -> Self {
         let mut by_node = vec![NONE; cluster.node_id_count()];
         let mut values = Vec::new();
-        let mut known = BTreeMap::new();
+        let mut domain_by_value = BTreeMap::new();
         for (id, node) in cluster.nodes() {
             if let Some(value) = node.labels.get(key) {
-                by_node[id.index()] = *known.entry(value.as_str()).or_insert_with(|| {
+                by_node[id.index()] = *domain_by_value.entry(value.as_str()).or_insert_with(|| {
                     values.push(value.clone());
                     values.len() as u32 - 1
                 });
@@ -33,19 +33,19 @@ impl Domains {
         Self { key: key.to_owned(), by_node, values }
     }
 
-    /// The domain that a node is in.
+    /// Returns the index of the domain of `node`, or `None` if the node lacks the label.
     #[inline]
-    pub(super) fn of(&self, node: NodeId) -> Option<usize> {
+    /*>>domain_of*/ pub(super) fn of(&self, node: NodeId) -> Option<usize> {
         let domain = self.by_node[node.index()];
         (domain != NONE).then_some(domain as usize)
     }
 
-    /// How many there are.
+    /// Returns the number of domains.
     pub(super) fn len(&self) -> usize {
         self.values.len()
     }
 
-    /// What the nodes of a domain have in common.
+    /// Returns the label value that the nodes of `domain` share.
     pub(super) fn value(&self, domain: usize) -> &str {
         &self.values[domain]
     }

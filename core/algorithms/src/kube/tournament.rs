@@ -1,22 +1,21 @@
-//! A tournament: places with scores, the best of which is known at once, and which takes a match for each of log₂ of
-//! the places when one score changes.
+//! A tournament tree, which finds the best of n scores in constant time and updates one score in log₂ n comparisons.
 
-/// Places with scores from 0 up; a place without a score is out.
+/// A tournament tree over slots with non-negative scores. A slot without a score cannot win.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Tournament {
-    /// A heap of winners: that of the final at 1, the places from `half` on.
+    /// The tree in heap layout: the root is at index 1, and the leaves start at `first_leaf`.
     winners: Vec<Key>,
-    half: usize,
+    /*>>first_leaf*/ half: usize,
 }
 
-/// A score and a place in one number, so that the larger one wins: by score, then by coming first. 0 if empty.
+/// A score and a slot index, packed so that a larger key means a higher score or, on a tie, a lower index. An empty slot has key 0.
 type Key = u64;
 
 fn key(index: usize, score: Option<i32>) -> Key {
     score.map_or(0, |score| (score as u64 + 1) << 32 | u64::from(u32::MAX - index as u32))
 }
 
-/// A score and who has it.
+/// Returns the score and slot index in `key`, or `None` for an empty slot.
 fn unpack_key(key: Key) -> Option<(i32, usize)> {
     let score = (key >> 32).checked_sub(1)?;
     Some((score as i32, (u32::MAX - key as u32) as usize))
@@ -24,47 +23,47 @@ fn unpack_key(key: Key) -> Option<(i32, usize)> {
 
 impl Tournament {
     pub(super) fn new(scores: impl ExactSizeIterator<Item = Option<i32>>) -> Self {
-        let half = scores.len().max(1).next_power_of_two();
-        let mut winners = vec![0; 2 * half];
+        let first_leaf = scores.len().max(1).next_power_of_two();
+        let mut winners = vec![0; 2 * first_leaf];
         for (index, score) in scores.enumerate() {
-            winners[half + index] = key(index, score);
+            winners[first_leaf + index] = key(index, score);
         }
-        for at in (1..half).rev() {
-            winners[at] = winners[2 * at].max(winners[2 * at + 1]);
+        for position in (1..first_leaf).rev() {
+            winners[position] = winners[2 * position].max(winners[2 * position + 1]);
         }
-        Self { winners, half }
+        Self { winners, half: first_leaf }
     }
 
     pub(super) fn set(&mut self, index: usize, score: Option<i32>) {
-        let mut at = self.half + index;
-        let mut new = key(index, score);
-        while self.winners[at] != new {
-            self.winners[at] = new;
-            if at == 1 {
+        let mut position = self.half + index;
+        let mut winner = key(index, score);
+        while self.winners[position] != winner {
+            self.winners[position] = winner;
+            if position == 1 {
                 break;
             }
-            new = new.max(self.winners[at ^ 1]);
-            at /= 2;
+            winner = winner.max(self.winners[position ^ 1]);
+            position /= 2;
         }
     }
 
-    /// The best score, and the first place that has it; `None` when every place is out.
+    /// Returns the best score and the first slot that has it, or `None` if no slot has a score.
     pub(super) fn best(&self) -> Option<(i32, usize)> {
         unpack_key(self.winners[1])
     }
 
-    /// The places that have the best score, in order.
+    /// Returns the indices of all slots with the best score, in ascending order.
     pub(super) fn ties(&self) -> impl Iterator<Item = usize> {
         let best = self.winners[1] >> 32;
-        let mut open = if best == 0 { Vec::new() } else { vec![1] };
+        let mut stack = if best == 0 { Vec::new() } else { vec![1] };
         std::iter::from_fn(move || {
             loop {
-                let at = open.pop()?;
-                if self.winners[at] >> 32 == best {
-                    if at >= self.half {
-                        return Some(at - self.half);
+                let position = stack.pop()?;
+                if self.winners[position] >> 32 == best {
+                    if position >= self.half {
+                        return Some(position - self.half);
                     }
-                    open.extend([2 * at + 1, 2 * at]);
+                    stack.extend([2 * position + 1, 2 * position]);
                 }
             }
         })
@@ -77,15 +76,15 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     #[test]
-    fn it_knows_what_a_look_at_every_place_finds() {
+    fn tournament_agrees_with_a_linear_scan() {
         let mut rng = Rng::stream(1, "tournament");
         for slots in [0_usize, 1, 2, 3, 5, 8, 13] {
             let mut scores: Vec<Option<i32>> = vec![None; slots];
             let mut tournament = Tournament::new(scores.iter().copied());
             for _ in 0..200 {
-                let most = scores.iter().flatten().max().copied();
-                let ties: Vec<usize> = (0..slots).filter(|index| most.is_some() && scores[*index] == most).collect();
-                assert_eq!(tournament.best(), most.map(|score| (score, ties[0])));
+                let max = scores.iter().flatten().max().copied();
+                let ties: Vec<usize> = (0..slots).filter(|index| max.is_some() && scores[*index] == max).collect();
+                assert_eq!(tournament.best(), max.map(|score| (score, ties[0])));
                 assert!(tournament.ties().eq(ties));
                 if slots > 0 {
                     let index = rng.below(slots as u64) as usize;
@@ -93,8 +92,8 @@ mod tests {
                     tournament.set(index, scores[index]);
                 }
             }
-            let anew = Tournament::new(scores.iter().copied());
-            assert_eq!(anew, tournament);
+            let rebuilt = Tournament::new(scores.iter().copied());
+            assert_eq!(rebuilt, tournament);
         }
     }
 }

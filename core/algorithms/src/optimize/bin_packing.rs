@@ -1,9 +1,6 @@
-//! Bin packing: items into the fewest bins of one capacity.
+//! Bin packing: pack items into the fewest bins of equal capacity.
 //!
-//! Rules of thumb give a packing, Martello and Toth's L2 a bound. Where they differ, column generation gives the bound of
-//! the linear program over all ways to fill a bin, which is nearly always the optimum, and packings by rounding its
-//! solution step by step (`columns`). What is still open then is searched bin by bin (`completion`). Items of the
-//! same size are one kind, of which there are several.
+//! Fit heuristics give an initial packing, and Martello and Toth's L2 gives a lower bound. If they differ, column generation (`columns`) solves the linear relaxation over all bin patterns. Its bound is nearly always the optimum, and rounding its solution step by step yields packings. Any remaining gap is closed by a bin-by-bin search (`completion`). Items of equal size are grouped into one *kind* with a count.
 
 mod bounds;
 mod columns;
@@ -14,21 +11,21 @@ use super::{Best, Budget, Search, StepMeter, greatest_common_divisor};
 
 pub use bounds::{area_bound, martello_toth_bound};
 
-/// Items by kind, largest first. None is of no size, and each fits a bin.
+/// The items grouped by size, largest first. Every size is positive and fits in a bin.
 #[derive(Clone, Debug)]
 struct ItemKinds {
     capacity: i64,
     size: Vec<i64>,
     count: Vec<u32>,
-    /// What sizes and capacity were divided by.
+    /// The common divisor by which the sizes and the capacity were scaled down.
     unit: u64,
 }
 
-/// How many of each kind are in one bin.
+/// The contents of one bin: the number of items of each kind.
 type Pattern = Vec<u32>;
 
 impl ItemKinds {
-    /// The kinds of the items that have a size.
+    /// Groups `items` by size, ignoring those of size 0.
     fn new(capacity: u64, items: &[u64]) -> Self {
         let unit = items.iter().fold(0, |unit, &item| greatest_common_divisor(unit, item.into())).max(1) as u64;
         let mut sorted: Vec<u64> = items.iter().copied().filter(|&item| item > 0).collect();
@@ -45,53 +42,52 @@ impl ItemKinds {
         kinds
     }
 
-    /// The size of all items together.
+    /// Returns the total size of all items.
     fn total(&self) -> i128 {
         self.size.iter().zip(&self.count).map(|(&size, &count)| i128::from(size) * i128::from(count)).sum()
     }
 
-    /// Takes out what a bin holds.
+    /// Removes the items in `pattern` from the counts.
     fn take(&mut self, pattern: &Pattern) {
-        for (count, held) in self.count.iter_mut().zip(pattern) {
-            *count -= held;
+        for (count, in_bin) in self.count.iter_mut().zip(pattern) {
+            *count -= in_bin;
         }
     }
 
-    /// Each item to the first bin with room, largest first.
+    /// Packs the items, largest first, each into the first bin where it fits.
     fn first_fit_decreasing(&self) -> Vec<Pattern> {
         let mut bins: Vec<(i64, Pattern)> = Vec::new();
         for (kind, (&size, &count)) in self.size.iter().zip(&self.count).enumerate() {
             for _ in 0..count {
-                let place = bins.iter().position(|(room, _)| *room >= size).unwrap_or_else(|| {
+                let bin = bins.iter().position(|(free, _)| *free >= size).unwrap_or_else(|| {
                     bins.push((self.capacity, vec![0; self.size.len()]));
                     bins.len() - 1
                 });
-                bins[place].0 -= size;
-                bins[place].1[kind] += 1;
+                bins[bin].0 -= size;
+                bins[bin].1[kind] += 1;
             }
         }
         bins.into_iter().map(|(_, pattern)| pattern).collect()
     }
 
-    /// The bin of each item, when the bins are filled like this. What has no size goes to the first bin.
+    /// Returns the bin of each of `items` when the bins are filled with `patterns`. Items of size 0 go to the first bin.
     fn bin_indices(&self, patterns: &[Pattern], items: &[u64]) -> Vec<usize> {
-        let mut free: Vec<Vec<usize>> = vec![Vec::new(); self.size.len()];
+        let mut slots_by_kind: Vec<Vec<usize>> = vec![Vec::new(); self.size.len()];
         for (bin, pattern) in patterns.iter().enumerate().rev() {
-            for (free, &held) in free.iter_mut().zip(pattern) {
-                free.extend(std::iter::repeat_n(bin, held as usize));
+            for (slots, &in_bin) in slots_by_kind.iter_mut().zip(pattern) {
+                slots.extend(std::iter::repeat_n(bin, in_bin as usize));
             }
         }
-        let place = |&item: &u64| {
+        let bin_of = |&item: &u64| {
             let size = (item / self.unit) as i64;
             let kind = self.size.binary_search_by(|other| size.cmp(other));
-            kind.map_or(0, |kind| free[kind].pop().expect("every item is in a pattern"))
+            kind.map_or(0, |kind| slots_by_kind[kind].pop().expect("every item is in a pattern"))
         };
-        items.iter().map(place).collect()
+        items.iter().map(bin_of).collect()
     }
 }
 
-/// Packs items into the fewest bins: the bin of each item. An item of no size takes a bin only when there is no other.
-/// All sizes together fit 62 bits.
+/// Packs `items` into the fewest bins. The solution lists the bin of each item. An item of size 0 opens a bin only if there is no other bin. The sum of all sizes must fit in 62 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -103,21 +99,21 @@ impl ItemKinds {
 ///
 /// # Errors
 ///
-/// The first item that is larger than a bin.
+/// Returns the index of the first item that is larger than a bin, if there is one.
 pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec<usize>>, usize> {
-    if let Some(large) = items.iter().position(|&item| item > capacity) {
-        return Err(large);
+    if let Some(oversized) = items.iter().position(|&item| item > capacity) {
+        return Err(oversized);
     }
     let mut meter = StepMeter::new(budget);
     let vectors: Vec<Vec<u64>> = items.iter().map(|&item| vec![item]).collect();
-    let rules = [(Fit::First, Order::DecreasingSum), (Fit::Best, Order::DecreasingSum), (Fit::First, Order::Given)];
-    let packings = rules.map(|(fit, order)| pack(&vectors, &[capacity], fit, order).expect("every item fits a bin"));
+    let heuristics = [(Fit::First, Order::DecreasingSum), (Fit::Best, Order::DecreasingSum), (Fit::First, Order::Given)];
+    let packings = heuristics.map(|(fit, order)| pack(&vectors, &[capacity], fit, order).expect("every item fits a bin"));
     let mut best = packings.into_iter().min_by_key(|packing| bins(packing)).expect("there are rules");
     let mut bound = martello_toth_bound(capacity, items);
     if bound < bins(&best) {
         let kinds = ItemKinds::new(capacity, items);
-        let (patterns, raised) = minimise_bins(&kinds, bins(&best), bound, &mut meter);
-        bound = raised;
+        let (patterns, improved_bound) = minimise_bins(&kinds, bins(&best), bound, &mut meter);
+        bound = improved_bound;
         if let Some(patterns) = patterns {
             best = kinds.bin_indices(&patterns, items);
         }
@@ -127,8 +123,7 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
     Ok(Search { best: Some(Best { value, answer: best }), bound, proved: value == bound, steps: meter.steps })
 }
 
-/// Whether items, each of which fits a bin, fit into so many bins: `Some` when that is known, with the bin of each
-/// item when they do.
+/// Decides whether `items`, each of which fits in a bin, fit in `bins` bins. Returns `Some(Some(_))` with the bin of each item if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
 pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
     if martello_toth_bound(capacity, items) > bins {
         return Some(None);
@@ -144,16 +139,16 @@ pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut StepMe
     }
 }
 
-/// A packing into less than `known` bins, if one was found, and the bound that no packing beats.
+/// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the number of bins.
 fn minimise_bins(
     kinds: &ItemKinds,
-    known: usize,
+    best_bins: usize,
     bound: usize,
     meter: &mut StepMeter,
 ) -> (Option<Vec<Pattern>>, usize) {
-    let (mut better, mut bound) = columns::round(kinds, known, bound, meter);
-    // From below: the first number of bins that is not refuted is the optimum.
-    while bound < better.as_ref().map_or(known, Vec::len) {
+    let (mut better, mut bound) = columns::round(kinds, best_bins, bound, meter);
+    // Count up from the lower bound: the first feasible number of bins is the optimum.
+    while bound < better.as_ref().map_or(best_bins, Vec::len) {
         match completion::complete(kinds, bound, meter) {
             Some(Some(patterns)) => better = Some(patterns),
             Some(None) => bound += 1,

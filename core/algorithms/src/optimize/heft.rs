@@ -1,75 +1,67 @@
 //! HEFT and CPOP: list scheduling of task graphs on heterogeneous machines.
 //!
-//! Topcuoglu, Hariri and Wu, *Performance-Effective and Low-Complexity Task Scheduling for Heterogeneous Computing*
-//! (2002). The upward rank of a task is its mean time plus the longest way from it to an end, data on the way
-//! included; the downward rank is the longest way to it from a start. HEFT takes tasks by falling upward rank and gives
-//! each to the processor that finishes it first, in an idle gap where one is long enough. CPOP takes, of the tasks
-//! that may run, the one with the largest sum of both ranks, and keeps the longest way of all, the critical path, on
-//! the one processor that runs it fastest. Data takes its time between two processors and none within one.
+//! Topcuoglu, Hariri and Wu, *Performance-Effective and Low-Complexity Task Scheduling for Heterogeneous Computing* (2002). A task's upward rank is its mean execution time plus the longest path from it to an exit task, including data transfers. Its downward rank is the longest path to it from an entry task. HEFT takes tasks by decreasing upward rank and assigns each to the processor that finishes it first, using an idle gap if one is long enough. CPOP takes the ready task with the largest sum of both ranks, and keeps the critical path on the one processor that runs it fastest. A transfer takes time only between different processors.
 //!
-//! Ties go to the lowest index. Ranks are doubles, each the mean plus the maximum of its ways: two that are equal on
-//! paper may differ in the last bit, and then that bit decides, as it does in the published order (task 4 of
-//! figure 2 before task 3).
+//! Ties go to the lowest index. Upward ranks are doubles, computed as the mean plus the maximum over the outgoing paths. Two mathematically equal ranks may differ in the last bit, which then decides the order, as it does in the paper (task 4 of figure 2 comes before task 3).
 
 use super::start_order::{Cycle, start_order};
 
-/// Tasks, what they need of each other, and processors.
+/// A task graph, with each task's execution time on each processor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dag {
     time: Vec<Vec<u64>>,
-    /// Who follows each task, and how long the data takes there.
-    next: Vec<Vec<(usize, u64)>>,
-    /// Who precedes each task, and how long the data takes from there.
-    previous: Vec<Vec<(usize, u64)>>,
-    /// Every task after all those that it needs.
+    /// The successors of each task, with the data transfer time to each.
+    /*>>successors*/ next: Vec<Vec<(usize, u64)>>,
+    /// The predecessors of each task, with the data transfer time from each.
+    /*>>predecessors*/ previous: Vec<Vec<(usize, u64)>>,
+    /// The tasks in topological order.
     order: Vec<usize>,
 }
 
-/// When and where a task runs.
+/// The time interval and processor assigned to a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Slot {
-    /// Its start.
+    /// The task's start time.
     pub start: u64,
-    /// Its end.
+    /// The task's finish time.
     pub finish: u64,
-    /// Its processor.
+    /// Index of the processor that runs the task.
     pub processor: usize,
 }
 
 /// A schedule of all tasks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Schedule {
-    /// The tasks in the order in which they were given a place.
+    /// The tasks in the order in which they were scheduled.
     pub order: Vec<usize>,
-    /// The place of each task.
+    /// The slot of each task.
     pub slots: Vec<Slot>,
 }
 
 impl Schedule {
-    /// When the last task is done.
+    /// Returns the finish time of the last task.
     pub fn makespan(&self) -> u64 {
         self.slots.iter().map(|slot| slot.finish).max().unwrap_or(0)
     }
 }
 
 impl Dag {
-    /// Tasks that take `time[task][processor]`, with edges `(from, to, data)`: `to` needs what `from` sends. Every task
-    /// has a time for every processor, there is at least one processor, and all times together fit 64 bits.
+    /// Creates a graph of tasks that take `time[task][processor]`. Each edge `(from, to, transfer)` makes `to` depend on data from `from` that takes `transfer` to send. Every task needs a time for every processor, there must be at least one processor, and the sum of all times must fit in 64 bits.
     ///
     /// # Errors
     ///
-    /// Tasks that need each other.
+    /// Returns an error if the dependencies form a cycle.
     pub fn new(time: Vec<Vec<u64>>, edges: &[(usize, usize, u64)]) -> Result<Self, Cycle> {
-        let mut next = vec![Vec::new(); time.len()];
-        let mut previous = vec![Vec::new(); time.len()];
-        for &(from, to, data) in edges {
-            next[from].push((to, data));
-            previous[to].push((from, data));
+        let mut successors = vec![Vec::new(); time.len()];
+        let mut predecessors = vec![Vec::new(); time.len()];
+        for &(from, to, transfer) in edges {
+            successors[from].push((to, transfer));
+            predecessors[to].push((from, transfer));
         }
-        let needs: Vec<Vec<usize>> =
-            previous.iter().map(|from: &Vec<(usize, u64)>| from.iter().map(|&(task, _)| task).collect()).collect();
-        let order = start_order(&needs)?.order;
-        Ok(Self { time, next, previous, order })
+        let dependencies: Vec<Vec<usize>> =
+            predecessors.iter().map(|from: &Vec<(usize, u64)>| from.iter().map(|&(task, _)| task).collect()).collect();
+        let order = start_order(&dependencies)?.order;
+        Ok(Self { time, next: successors, previous: predecessors, order })
     }
 
     fn processors(&self) -> usize {
@@ -80,104 +72,103 @@ impl Dag {
         self.time[task].iter().sum::<u64>() as f64 / self.time[task].len() as f64
     }
 
-    /// The upward rank of each task.
+    /// Returns the upward rank of each task.
     pub fn upward_ranks(&self) -> Vec<f64> {
         let mut ranks = vec![0.0; self.time.len()];
         for &task in self.order.iter().rev() {
-            let ways = self.next[task].iter().map(|&(next, data)| data as f64 + ranks[next]);
-            ranks[task] = self.mean(task) + ways.fold(0.0, f64::max);
+            let lengths = self.next[task].iter().map(|&(next, transfer)| transfer as f64 + ranks[next]);
+            ranks[task] = self.mean(task) + lengths.fold(0.0, f64::max);
         }
         ranks
     }
 
-    /// HEFT: the task with the largest upward rank first.
+    /// Schedules the graph with HEFT, which takes the task with the largest upward rank first.
     pub fn heft(&self) -> Schedule {
         let ranks = self.upward_ranks();
         self.schedule(|a, b| ranks[a].total_cmp(&ranks[b]), |_| None)
     }
 
-    /// CPOP: the task with the longest way through it first, the critical path on one processor.
+    /// Schedules the graph with CPOP, which takes the task on the longest path first and keeps the critical path on one processor.
     pub fn cpop(&self) -> Schedule {
-        let through = self.path_lengths();
-        let path = self.critical_path(&through);
-        let on_path = |processor: usize| path.iter().map(|&task| self.time[task][processor]).sum::<u64>();
-        let fastest = (0..self.processors()).min_by_key(|&processor| on_path(processor)).unwrap_or(0);
-        self.schedule(|a, b| through[a].cmp(&through[b]), |task| path.contains(&task).then_some(fastest))
+        let path_lengths = self.path_lengths();
+        let path = self.critical_path(&path_lengths);
+        let path_time = |processor: usize| path.iter().map(|&task| self.time[task][processor]).sum::<u64>();
+        let fastest = (0..self.processors()).min_by_key(|&processor| path_time(processor)).unwrap_or(0);
+        self.schedule(|a, b| path_lengths[a].cmp(&path_lengths[b]), |task| path.contains(&task).then_some(fastest))
     }
 
-    /// The longest way through each task, times the number of processors, which makes the means whole.
+    /// Returns the length of the longest path through each task, multiplied by the number of processors so that mean times are integers.
     fn path_lengths(&self) -> Vec<u128> {
-        let times = self.processors() as u128;
+        let scale = self.processors() as u128;
         let total = |task: usize| u128::from(self.time[task].iter().sum::<u64>());
-        let mut up = vec![0; self.time.len()];
+        let mut upward = vec![0; self.time.len()];
         for &task in self.order.iter().rev() {
-            let ways = self.next[task].iter().map(|&(next, data)| u128::from(data) * times + up[next]);
-            up[task] = total(task) + ways.max().unwrap_or(0);
+            let lengths = self.next[task].iter().map(|&(next, transfer)| u128::from(transfer) * scale + upward[next]);
+            upward[task] = total(task) + lengths.max().unwrap_or(0);
         }
-        let mut down = vec![0; self.time.len()];
+        let mut downward = vec![0; self.time.len()];
         for &task in &self.order {
-            let ways = self.previous[task].iter();
-            let ways = ways.map(|&(previous, data)| down[previous] + total(previous) + u128::from(data) * times);
-            down[task] = ways.max().unwrap_or(0);
+            let lengths = self.previous[task].iter();
+            let lengths = lengths.map(|&(previous, transfer)| downward[previous] + total(previous) + u128::from(transfer) * scale);
+            downward[task] = lengths.max().unwrap_or(0);
         }
-        up.into_iter().zip(down).map(|(up, down)| up + down).collect()
+        upward.into_iter().zip(downward).map(|(upward, downward)| upward + downward).collect()
     }
 
-    /// The longest path through the graph, from a task without predecessors.
-    fn critical_path(&self, through: &[u128]) -> Vec<usize> {
-        let longest = through.iter().max();
-        let on_it = |task: &usize| Some(&through[*task]) == longest;
+    /// Returns the longest path through the graph, starting at a task without predecessors.
+    fn critical_path(&self, path_lengths: &[u128]) -> Vec<usize> {
+        let longest = path_lengths.iter().max();
+        let is_critical = |task: &usize| Some(&path_lengths[*task]) == longest;
         let mut path: Vec<usize> = Vec::new();
-        let start = (0..self.time.len()).filter(|&task| self.previous[task].is_empty()).find(on_it);
-        let mut at = start;
-        while let Some(task) = at {
+        let start = (0..self.time.len()).filter(|&task| self.previous[task].is_empty()).find(is_critical);
+        let mut current = start;
+        while let Some(task) = current {
             path.push(task);
-            at = self.next[task].iter().map(|&(next, _)| next).filter(on_it).min();
+            current = self.next[task].iter().map(|&(next, _)| next).filter(is_critical).min();
         }
         path
     }
 
-    /// Gives places to tasks: of those whose needs have theirs, the largest, on the processor that `pinned` says or
-    /// where it finishes first.
+    /// Schedules all tasks by repeatedly taking the ready task that is greatest by `compare`. It goes to the processor that `pinned` returns, or else to the one that finishes it first.
     fn schedule(
         &self,
         compare: impl Fn(usize, usize) -> std::cmp::Ordering,
         pinned: impl Fn(usize) -> Option<usize>,
     ) -> Schedule {
-        let mut waits: Vec<usize> = self.previous.iter().map(Vec::len).collect();
-        let mut may_run: Vec<usize> = (0..self.time.len()).filter(|&task| waits[task] == 0).collect();
+        let mut in_degree: Vec<usize> = self.previous.iter().map(Vec::len).collect();
+        let mut ready: Vec<usize> = (0..self.time.len()).filter(|&task| in_degree[task] == 0).collect();
         let mut busy: Vec<Vec<Slot>> = vec![Vec::new(); self.processors()];
         let mut slots = vec![Slot { start: 0, finish: 0, processor: 0 }; self.time.len()];
         let mut order = Vec::with_capacity(self.time.len());
-        while let Some(place) =
-            (0..may_run.len()).max_by(|&a, &b| compare(may_run[a], may_run[b]).then(may_run[b].cmp(&may_run[a])))
+        while let Some(index) =
+            (0..ready.len()).max_by(|&a, &b| compare(ready[a], ready[b]).then(ready[b].cmp(&ready[a])))
         {
-            let task = may_run.swap_remove(place);
-            let offers = |processor: usize| self.earliest_slot(task, processor, &slots, &busy[processor]);
+            let task = ready.swap_remove(index);
+            let slot_on = |processor: usize| self.earliest_slot(task, processor, &slots, &busy[processor]);
             let slot = match pinned(task) {
-                Some(processor) => offers(processor),
-                None => (0..busy.len()).map(offers).min_by_key(|slot| slot.finish).expect("there is a processor"),
+                Some(processor) => slot_on(processor),
+                None => (0..busy.len()).map(slot_on).min_by_key(|slot| slot.finish).expect("there is a processor"),
             };
             slots[task] = slot;
-            let after =
+            let insert_at =
                 busy[slot.processor].partition_point(|other| (other.start, other.finish) <= (slot.start, slot.finish));
-            busy[slot.processor].insert(after, slot);
+            busy[slot.processor].insert(insert_at, slot);
             order.push(task);
             for &(next, _) in &self.next[task] {
-                waits[next] -= 1;
-                if waits[next] == 0 {
-                    may_run.push(next);
+                in_degree[next] -= 1;
+                if in_degree[next] == 0 {
+                    ready.push(next);
                 }
             }
         }
         Schedule { order, slots }
     }
 
-    /// The first time that a processor has for a task, in a gap between what it does already or behind it.
+    /// Returns the earliest slot for `task` on `processor`, either in a gap between the `busy` slots or after them.
     fn earliest_slot(&self, task: usize, processor: usize, slots: &[Slot], busy: &[Slot]) -> Slot {
-        let arrivals = self.previous[task].iter().map(|&(previous, data)| {
+        let arrivals = self.previous[task].iter().map(|&(previous, transfer)| {
             let from = slots[previous];
-            from.finish + if from.processor == processor { 0 } else { data }
+            from.finish + if from.processor == processor { 0 } else { transfer }
         });
         let mut start = arrivals.max().unwrap_or(0);
         let length = self.time[task][processor];

@@ -1,10 +1,6 @@
 //! Job shop scheduling: the minimum makespan of jobs whose operations each need one machine, in a given order.
 //!
-//! Two parts help each other. `Tabu` walks from schedule to schedule and finds good ones fast. `Windows` supposes
-//! that all is done by a horizon just below the best, derives from when and until when each operation can run, and
-//! branches over the order of two operations on a machine until a schedule is found or the horizon is refuted. When
-//! it is refuted, the best schedule is optimal. They take turns of growing length, so neither wastes what the other
-//! would find at once. Left out: release and due dates, set-up times, machines to choose from.
+//! Two methods cooperate. `Tabu` is a local search that finds good schedules quickly. `Windows` assumes a deadline (the horizon) just below the best makespan, and derives the time window of each operation. `Branch` then branches on the order of two operations on a machine, until it finds a schedule or proves the horizon infeasible, in which case the best schedule is optimal. The methods alternate in turns of growing length, so that neither spends long on what the other would find at once. Release dates, due dates, set-up times and alternative machines are not modelled.
 
 mod schedule;
 mod tabu;
@@ -18,16 +14,21 @@ use schedule::Sequence;
 use tabu::Tabu;
 use windows::Windows;
 
-/// The steps of the tabu search's first turn; the branching gets six times as many. Every next turn is three times as
-/// long.
-const FIRST_TURN: u64 = 2_000_000;
+/// The step budget of the tabu search's first turn.
+/*>>FIRST_TURN_STEPS*/ const FIRST_TURN: u64 = 2_000_000;
+
+/// The ratio of branching steps to tabu search steps in each turn.
+const BRANCH_STEPS_FACTOR: u64 = 6;
+
+/// The factor by which the step budget grows after an undecided turn.
+const TURN_GROWTH: u64 = 3;
 
 /// One step of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// The machine that it needs.
+    /// Index of the machine that the operation needs.
     pub machine: usize,
-    /// For how long. An operation that takes no time needs no machine.
+    /// The processing time. An operation with time 0 does not occupy its machine.
     pub time: u64,
 }
 
@@ -35,10 +36,11 @@ pub struct Operation {
 struct Shop {
     time: Vec<i64>,
     machine: Vec<usize>,
-    /// Whether it is the first and whether it is the last of its job.
+    /// Whether each operation is the first of its job.
     is_first: Vec<bool>,
+    /// Whether each operation is the last of its job.
     is_last: Vec<bool>,
-    /// The operations that each machine has to do, those of no time left out.
+    /// The operations of each machine, excluding those with time 0.
     by_machine: Vec<Vec<usize>>,
 }
 
@@ -53,9 +55,9 @@ impl Shop {
         };
         for job in jobs {
             for (step, operation) in job.iter().enumerate() {
-                let number = shop.len();
+                let index = shop.len();
                 if operation.time > 0 {
-                    shop.by_machine[operation.machine].push(number);
+                    shop.by_machine[operation.machine].push(index);
                 }
                 shop.time.push(operation.time as i64);
                 shop.machine.push(operation.machine);
@@ -70,21 +72,20 @@ impl Shop {
         self.time.len()
     }
 
-    /// What its job does next.
+    /// Returns the next operation of the same job.
     #[inline]
     fn job_successor(&self, operation: usize) -> Option<usize> {
         (!self.is_last[operation]).then_some(operation + 1)
     }
 
-    /// What its job does before.
+    /// Returns the previous operation of the same job.
     #[inline]
     fn job_predecessor(&self, operation: usize) -> Option<usize> {
         (!self.is_first[operation]).then(|| operation - 1)
     }
 }
 
-/// The start of every operation, by job, for the earliest end of all. The machines count from 0 up to `machines`, and
-/// all times together fit 60 bits.
+/// Minimises the makespan. The solution lists the start time of every operation, by job. Machine indices must be below `machines`, and the sum of all times must fit in 60 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -115,11 +116,11 @@ impl Schedule {
     }
 }
 
-/// The best schedule found, and the bound that none beats.
+/// Returns the best schedule found, and a lower bound on the makespan.
 fn search(shop: &Shop, meter: &mut StepMeter) -> (Schedule, i64) {
     let mut best = Sequence::dispatched(shop, &mut |ready| ready.most_work_left()).schedule();
     let Some(mut windows) = Windows::new(shop) else {
-        // More operations on one machine than the windows can tell apart.
+        // Some machine has more operations than `Windows` supports, so only the tabu search runs.
         let bound = windows::trivial_bound(shop);
         Tabu::new(shop).improve(&mut best, bound, meter, meter.budget / 2);
         return (best, bound);
@@ -127,17 +128,17 @@ fn search(shop: &Shop, meter: &mut StepMeter) -> (Schedule, i64) {
     let bound = windows.bound(best.makespan(shop), meter);
     let mut tabu = Tabu::new(shop);
     let mut branch = Branch::new(shop);
-    let mut turn = FIRST_TURN;
+    let mut turn_steps = FIRST_TURN;
     loop {
-        tabu.improve(&mut best, bound, meter, turn);
+        tabu.improve(&mut best, bound, meter, turn_steps);
         let makespan = best.makespan(shop);
         if makespan == bound || !meter.has_left() {
             return (best, bound);
         }
-        match branch.search(&mut windows, &best, meter, 6 * turn) {
+        match branch.search(&mut windows, &best, meter, BRANCH_STEPS_FACTOR * turn_steps) {
             Verdict::Refuted => return (best, makespan),
             Verdict::Found(better) => best = better,
-            Verdict::Undecided => turn *= 3,
+            Verdict::Undecided => turn_steps *= TURN_GROWTH,
         }
     }
 }

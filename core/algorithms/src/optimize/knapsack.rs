@@ -1,20 +1,14 @@
 //! The 0/1 knapsack problem: maximum profit in one bin.
 //!
-//! Pisinger, *A Minimal Algorithm for the 0-1 Knapsack Problem* (1997). Items are sorted by profit per weight, and as
-//! many are taken as fit. An optimum differs from that only near the first item that did not fit, so dynamic
-//! programming goes from there both ways, item by item: what comes later may be added, what came earlier given back.
-//! Of all states, heavier ones with no more profit are dropped, and so are those that even fractions of the next
-//! items cannot lift above the best. The table is a list of states, not an array over the capacity: a capacity of
-//! 10¹⁵ costs no more than one of 10³.
+//! Pisinger, *A Minimal Algorithm for the 0-1 Knapsack Problem* (1997). The greedy solution sorts the items by profit per weight and takes them until one does not fit. An optimum differs from it only in a range around that item, called the core. Dynamic programming widens the core in both directions, one item at a time: later items may be added, and earlier ones removed. A state is dropped if a lighter one has at least its profit, or if even fractional items cannot lift it above the best. The table is a list of states rather than an array over the capacity, so a capacity of 10¹⁵ costs no more than one of 10³.
 
 use super::{Best, Budget, Search, StepMeter};
 use switchyard_base::order::Sort as _;
 
-/// The most selections that are remembered.
+/// Maximum number of entries in `Core::nodes`.
 const NODES_MAX: usize = 1 << 23;
 
-/// Which items to take, by item, for the most profit in `capacity`. All weights together fit 63 bits, and so do all
-/// profits.
+/// Selects the items with the highest total profit within `capacity`. The solution has one flag per item. The sum of the weights and the sum of the profits must each fit in 63 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -26,30 +20,30 @@ const NODES_MAX: usize = 1 << 23;
 pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget) -> Search<Vec<bool>> {
     let mut taken = vec![false; weights.len()];
     let mut items = Vec::new();
-    let mut sure = 0;
+    let mut weightless_profit = 0;
     for (position, (&weight, &profit)) in weights.iter().zip(profits).enumerate() {
         if profit == 0 || weight > capacity {
             continue;
         }
         if weight == 0 {
             taken[position] = true;
-            sure += profit as i64;
+            weightless_profit += profit as i64;
         } else {
             items.push(Item { position, weight: weight as i64, profit: profit as i64 });
         }
     }
     items.order_by(|a, b| b.scaled_profit(a).cmp(&a.scaled_profit(b)).then(a.position.cmp(&b.position)));
-    // More than everything is as good as everything.
-    let all = items.iter().map(|item| item.weight).sum::<i64>();
-    let capacity = i64::try_from(capacity).map_or(all, |capacity| capacity.min(all));
+    // Capacity beyond the total weight makes no difference.
+    let total_weight = items.iter().map(|item| item.weight).sum::<i64>();
+    let capacity = i64::try_from(capacity).map_or(total_weight, |capacity| capacity.min(total_weight));
 
     let mut core = Core::new(&items, capacity, budget);
     let proved = core.expand();
     for (item, taken_item) in items.iter().zip(core.selection()) {
         taken[item.position] = taken_item;
     }
-    let value = sure + core.best.profit;
-    let bound = if proved { value } else { sure + core.bound() };
+    let value = weightless_profit + core.best.profit;
+    let bound = if proved { value } else { weightless_profit + core.bound() };
     Search {
         best: Some(Best { value, answer: taken }),
         bound,
@@ -65,22 +59,22 @@ struct Item {
 }
 
 impl Item {
-    /// Its profit if it weighed the product of both weights.
+    /// Returns the profit times the weight of `other`, for comparing profit per weight without division.
     fn scaled_profit(&self, other: &Self) -> i128 {
         i128::from(self.profit) * i128::from(other.weight)
     }
 }
 
-/// A set of items that differs from the first guess only in the core.
+/// A set of items that differs from the greedy solution only in the core.
 #[derive(Clone, Copy)]
 struct State {
     weight: i64,
     profit: i64,
-    /// How it differs; 0 for not at all.
+    /// Index in `Core::nodes` of the last difference from the greedy solution, or 0 if there is none.
     node: u32,
 }
 
-/// One item taken or given back, after what `parent` says.
+/// An entry in a linked list of differences from the greedy solution: `item` is toggled after the changes in `parent`.
 struct Node {
     parent: u32,
     item: u32,
@@ -89,12 +83,12 @@ struct Node {
 struct Core<'a> {
     items: &'a [Item],
     capacity: i64,
-    /// The first item that did not fit any more.
+    /// Index of the first item that the greedy solution could not fit.
     split: usize,
-    /// Items from here on, up to `right`, are in the core.
+    /// Start of the core, which is the item range `left..right`.
     left: usize,
     right: usize,
-    /// Invariant: weight and profit both rise strictly.
+    /// The undominated states. Invariant: weight and profit are both strictly increasing.
     states: Vec<State>,
     nodes: Vec<Node>,
     best: State,
@@ -111,13 +105,13 @@ impl<'a> Core<'a> {
             profit += item.profit;
             split += 1;
         }
-        let guess = State { weight, profit, node: 0 };
+        let greedy = State { weight, profit, node: 0 };
         let nodes = vec![Node { parent: 0, item: 0 }];
         let meter = StepMeter::new(budget);
-        Self { items, capacity, split, left: split, right: split, states: vec![guess], nodes, best: guess, meter }
+        Self { items, capacity, split, left: split, right: split, states: vec![greedy], nodes, best: greedy, meter }
     }
 
-    /// Widens the core until nothing is left to gain; false when the budget ends before.
+    /// Widens the core until no state can beat the best. Returns `false` if the step or memory limit is reached first.
     fn expand(&mut self) -> bool {
         self.keep_promising();
         while !self.states.is_empty() && (self.left > 0 || self.right < self.items.len()) {
@@ -138,11 +132,11 @@ impl<'a> Core<'a> {
         true
     }
 
-    /// Every state with and without this item changed. False, and nothing is changed, when that is too much.
+    /// Merges the states with copies in which `item` is added (`sign` is 1) or removed (`sign` is -1). Returns `false` and leaves the states unchanged if that would exceed the step or memory limit.
     fn branch(&mut self, item: usize, sign: i64) -> bool {
         let count = self.states.len();
         if !self.meter.spend(8 * count as u64 + 1) || self.nodes.len() + count > NODES_MAX {
-            // The item is outside of the core again.
+            // Undo the caller's widening of the core.
             if sign > 0 {
                 self.right -= 1
             } else {
@@ -154,25 +148,25 @@ impl<'a> Core<'a> {
         let profit = sign * self.items[item].profit;
         let old = std::mem::take(&mut self.states);
         let mut merged: Vec<State> = Vec::with_capacity(2 * count);
-        let mut same = 0;
-        let mut changed = 0;
-        while same < count || changed < count {
-            let as_it_is = old.get(same);
-            let other = old.get(changed).map(|state| (state.weight + weight, state.profit + profit, state.node));
-            let take_same = match (as_it_is, other) {
-                (Some(state), Some(other)) => (state.weight, -state.profit) <= (other.0, -other.1),
+        let mut unchanged_index = 0;
+        let mut changed_index = 0;
+        while unchanged_index < count || changed_index < count {
+            let unchanged = old.get(unchanged_index);
+            let toggled = old.get(changed_index).map(|state| (state.weight + weight, state.profit + profit, state.node));
+            let take_unchanged = match (unchanged, toggled) {
+                (Some(state), Some(toggled)) => (state.weight, -state.profit) <= (toggled.0, -toggled.1),
                 (state, _) => state.is_some(),
             };
-            let beats = |profit: i64| merged.last().is_none_or(|last| last.profit < profit);
-            if take_same {
-                let state = old[same];
-                same += 1;
-                if beats(state.profit) {
+            let is_undominated = |profit: i64| merged.last().is_none_or(|last| last.profit < profit);
+            if take_unchanged {
+                let state = old[unchanged_index];
+                unchanged_index += 1;
+                if is_undominated(state.profit) {
                     merged.push(state);
                 }
-            } else if let Some((weight, profit, parent)) = other {
-                changed += 1;
-                if beats(profit) {
+            } else if let Some((weight, profit, parent)) = toggled {
+                changed_index += 1;
+                if is_undominated(profit) {
                     self.nodes.push(Node { parent, item: item as u32 });
                     merged.push(State { weight, profit, node: (self.nodes.len() - 1) as u32 });
                 }
@@ -183,7 +177,7 @@ impl<'a> Core<'a> {
         true
     }
 
-    /// Notes the best state that fits and drops those that cannot get better than it.
+    /// Records the best feasible state, and drops the states that cannot beat it.
     fn keep_promising(&mut self) {
         for state in self.states.iter().filter(|state| state.weight <= self.capacity) {
             if state.profit > self.best.profit {
@@ -195,25 +189,25 @@ impl<'a> Core<'a> {
         self.states = states;
     }
 
-    /// The profit of a state if fractions of items could be added or given back; `None` when it cannot come to fit.
+    /// Returns the profit of `state` if fractions of items could be added or removed, or `None` if it can never become feasible.
     fn upper_bound(&self, state: &State) -> Option<i64> {
-        let room = i128::from(self.capacity - state.weight);
-        let next = if room >= 0 { self.items.get(self.right) } else { self.items[..self.left].last() };
+        let free = i128::from(self.capacity - state.weight);
+        let next = if free >= 0 { self.items.get(self.right) } else { self.items[..self.left].last() };
         match next {
             Some(item) => {
-                let change = (room * i128::from(item.profit)).div_euclid(i128::from(item.weight));
+                let change = (free * i128::from(item.profit)).div_euclid(i128::from(item.weight));
                 i64::try_from(i128::from(state.profit) + change).ok()
             }
-            None => (room >= 0).then_some(state.profit),
+            None => (free >= 0).then_some(state.profit),
         }
     }
 
-    /// No selection has more profit.
+    /// Returns an upper bound on the profit of any selection.
     fn bound(&self) -> i64 {
         self.states.iter().filter_map(|state| self.upper_bound(state)).fold(self.best.profit, i64::max)
     }
 
-    /// Which items the best state takes.
+    /// Returns, for each item, whether the best state includes it.
     fn selection(&self) -> Vec<bool> {
         let mut taken: Vec<bool> = (0..self.items.len()).map(|position| position < self.split).collect();
         let mut node = self.best.node;

@@ -1,73 +1,71 @@
-//! Linear programs, by the simplex method of a library.
+//! Linear programming, using the simplex method of the `microlp` library.
 //!
-//! What it answers is a vertex: where several are optimal, one of them. Numbers are doubles, and an answer that misses
-//! a constraint by more than rounding explains is none. Whole numbers are left out: the exact searches beside this
-//! have their own bounds, and are faster.
+//! The solution is a vertex; if several are optimal, any one of them. Numbers are doubles, and a solution that violates a constraint by more than a rounding error is rejected. Integer variables are not supported, because the exact solvers in the sibling modules have their own bounds and are faster.
 
 use good_lp::{Expression, ProblemVariables, ResolutionError, Solution, SolverModel, Variable, microlp, variable};
 
-/// How far an answer may miss a constraint, as a part of the sizes in it.
+/// The allowed violation of a constraint, relative to the magnitude of its terms.
 const TOLERANCE: f64 = 1e-6;
 
-/// Whether a program asks for the most or the least.
+/// Whether the objective is minimised or maximised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sense {
-    /// The least.
+    /// Minimisation of the objective.
     Minimise,
-    /// The most.
+    /// Maximisation of the objective.
     Maximise,
 }
 
-/// How a row compares with its right-hand side.
+/// The relation between the two sides of a constraint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
-    /// At most.
+    /// The left-hand side is at most the limit.
     AtMost,
-    /// Equal.
+    /// The left-hand side equals the limit.
     Equal,
 }
 
 /// One constraint: coefficients by variable, the relation, the right-hand side.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// One for each variable.
+    /// The coefficient of each variable.
     pub coefficients: Vec<f64>,
-    /// How the sum compares with the limit.
+    /// The relation between the weighted sum and `limit`.
     pub relation: Relation,
     /// The right-hand side.
     pub limit: f64,
 }
 
-/// The most or the least of a sum over variables within constraints.
+/// A linear program: a linear objective and linear constraints.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Program {
-    /// What is asked for.
+    /// Whether the objective is minimised or maximised.
     pub sense: Sense,
     /// The coefficients of the objective, one for each variable.
     pub objective: Vec<f64>,
     /// The constraints.
     pub rows: Vec<Row>,
-    /// The least and the most that each variable may be; infinities are no bound.
+    /// The lower and upper bound of each variable. An infinite value means no bound.
     pub bounds: Vec<(f64, f64)>,
 }
 
-/// What a linear program has for an answer.
+/// The outcome of solving a linear program.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
     /// An optimal vertex.
     Optimal {
-        /// The objective there.
+        /// The objective value at the optimum.
         value: f64,
-        /// The variables there.
+        /// The values of the variables at the optimum.
         x: Vec<f64>,
     },
-    /// Better without end.
+    /// The objective can be improved without limit.
     Unbounded,
-    /// Nothing meets all constraints.
+    /// No point satisfies all constraints.
     Infeasible,
 }
 
-/// The numbers of a program are so unlike that rounding swallowed its answer.
+/// The error for a program whose numbers differ so much in magnitude that rounding makes the solution unreliable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Illconditioned;
 
@@ -88,16 +86,16 @@ pub struct Illconditioned;
 ///
 /// # Errors
 ///
-/// Numbers that doubles cannot keep apart.
+/// Returns an error if the program is too ill-conditioned to solve with doubles.
 pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
     if program.bounds.iter().any(|(low, high)| low > high) {
         return Ok(Answer::Infeasible);
     }
     let mut variables = ProblemVariables::new();
     let bounded = program.bounds.iter().map(|&(low, high)| variable().min(low).max(high));
-    let variables_of: Vec<Variable> = bounded.map(|definition| variables.add(definition)).collect();
+    let handles: Vec<Variable> = bounded.map(|definition| variables.add(definition)).collect();
     let sum = |coefficients: &[f64]| -> Expression {
-        variables_of.iter().zip(coefficients).map(|(variable, coefficient)| *coefficient * *variable).sum()
+        handles.iter().zip(coefficients).map(|(variable, coefficient)| *coefficient * *variable).sum()
     };
     let objective = sum(&program.objective);
     let mut model = match program.sense {
@@ -114,7 +112,7 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
     }
     match model.solve() {
         Ok(solution) => {
-            let x: Vec<f64> = variables_of.iter().map(|&variable| solution.value(variable)).collect();
+            let x: Vec<f64> = handles.iter().map(|&variable| solution.value(variable)).collect();
             let value = program.objective.iter().zip(&x).map(|(coefficient, x)| coefficient * x).sum();
             if program.is_met(&x) { Ok(Answer::Optimal { value, x }) } else { Err(Illconditioned) }
         }
@@ -125,20 +123,20 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
 }
 
 impl Program {
-    /// Whether every constraint holds, up to rounding.
+    /// Returns whether `x` satisfies every constraint, up to rounding.
     fn is_met(&self, x: &[f64]) -> bool {
-        let within = |low: f64, value: f64, high: f64, size: f64| {
-            let slip = TOLERANCE * (1.0 + size);
-            low - slip <= value && value <= high + slip
+        let within = |low: f64, value: f64, high: f64, magnitude: f64| {
+            let margin = TOLERANCE * (1.0 + magnitude);
+            low - margin <= value && value <= high + margin
         };
-        let rows = self.rows.iter().all(|row| {
+        let rows_hold = self.rows.iter().all(|row| {
             let terms = row.coefficients.iter().zip(x).map(|(coefficient, x)| coefficient * x);
-            let (value, size) = terms.fold((0.0, row.limit.abs()), |(sum, size), term| (sum + term, size + term.abs()));
+            let (value, magnitude) = terms.fold((0.0, row.limit.abs()), |(sum, magnitude), term| (sum + term, magnitude + term.abs()));
             match row.relation {
-                Relation::AtMost => within(f64::NEG_INFINITY, value, row.limit, size),
-                Relation::Equal => within(row.limit, value, row.limit, size),
+                Relation::AtMost => within(f64::NEG_INFINITY, value, row.limit, magnitude),
+                Relation::Equal => within(row.limit, value, row.limit, magnitude),
             }
         });
-        rows && self.bounds.iter().zip(x).all(|(&(low, high), &x)| x.is_finite() && within(low, x, high, x.abs()))
+        rows_hold && self.bounds.iter().zip(x).all(|(&(low, high), &x)| x.is_finite() && within(low, x, high, x.abs()))
     }
 }

@@ -1,16 +1,13 @@
 //! Makespan minimisation on identical machines.
 //!
-//! The longest job first is within 4/3 − 1/(3m) of the optimum (Graham, 1969). Then the jobs of the machine that is done
-//! last and of one other are divided anew, as evenly as a knapsack can, as long as that helps. What is left is packing:
-//! jobs are done by some time if they fit into as many bins of that capacity as there are machines. The time is halved
-//! between what is known to be too short and the best schedule.
+//! The search starts with longest job first, which is within 4/3 − 1/(3m) of the optimum (Graham, 1969). It then uses a knapsack to rebalance the most loaded machine with another, as long as that helps. The rest is bin packing: a makespan is achievable if the jobs fit in one bin of that capacity per machine. The search bisects between the lower bound and the best schedule.
 
 use super::bin_packing::fits;
 use super::knapsack::knapsack;
 use super::{Best, Budget, Search, StepMeter};
 use switchyard_base::order::Sort as _;
 
-/// The machine of each job, for the least makespan. There is a machine; all lengths together fit 62 bits.
+/// Minimises the makespan. The solution lists the machine of each job. There must be at least one machine, and the sum of `lengths` must fit in 62 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -24,19 +21,19 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
     longest_first.order_by_key(|&job| std::cmp::Reverse(lengths[job]));
     let mut best = longest_first_schedule(machines, lengths, &longest_first);
     let mean = lengths.iter().sum::<u64>().div_ceil(machines as u64);
-    // Of the machines + 1 longest jobs, two share a machine.
-    let length = |place: usize| longest_first.get(place).map_or(0, |&job| lengths[job]);
-    let pair = if length(machines) > 0 { length(machines - 1) + length(machines) } else { 0 };
-    // Nothing below `bound` is possible; nothing below `low` is looked at any more.
-    let mut bound = mean.max(length(0)).max(pair);
+    // Two of the `machines + 1` longest jobs must share a machine.
+    let length = |rank: usize| longest_first.get(rank).map_or(0, |&job| lengths[job]);
+    let pair_bound = if length(machines) > 0 { length(machines - 1) + length(machines) } else { 0 };
+    // `bound` is the proven lower bound. `low` also moves past values on which the search gave up.
+    let mut bound = mean.max(length(0)).max(pair_bound);
     let mut low = bound;
     even_out(machines, lengths, &mut best, bound, &mut meter);
     while low < makespan(machines, lengths, &best) {
         let high = makespan(machines, lengths, &best);
         let middle = low + (high - low) / 2;
-        let mut part = StepMeter::new(Budget(meter.budget.saturating_sub(meter.steps) / 2));
-        let found = fits(middle, lengths, machines, &mut part);
-        meter.spend(part.steps);
+        let mut sub_meter = StepMeter::new(Budget(meter.budget.saturating_sub(meter.steps) / 2));
+        let found = fits(middle, lengths, machines, &mut sub_meter);
+        meter.spend(sub_meter.steps);
         match found {
             Some(Some(machine_of)) => best = machine_of,
             Some(None) => {
@@ -51,37 +48,37 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
     Search { best: Some(best), bound: bound as i64, proved: bound == value, steps: meter.steps }
 }
 
-/// Divides the jobs of the most loaded machine and of another anew, as long as that is sooner.
+/// Redistributes the jobs of the most loaded machine and one other machine, as long as that lowers the higher load.
 fn even_out(machines: usize, lengths: &[u64], machine_of: &mut [usize], bound: u64, meter: &mut StepMeter) {
     let mut load = loads(machines, lengths, machine_of);
-    let division = Budget(meter.budget / (10 * machines as u64));
-    'sooner: while let Some((longest, last)) =
+    let knapsack_budget = Budget(meter.budget / (10 * machines as u64));
+    'improve: while let Some((longest, busiest)) =
         load.iter().copied().zip(0..).max().filter(|(longest, _)| *longest > bound)
     {
-        let mut others: Vec<usize> = (0..machines).filter(|&other| other != last).collect();
+        let mut others: Vec<usize> = (0..machines).filter(|&other| other != busiest).collect();
         others.order_by_key(|&other| load[other]);
         for other in others {
             let jobs: Vec<usize> =
-                (0..lengths.len()).filter(|&job| machine_of[job] == last || machine_of[job] == other).collect();
-            let shared: Vec<u64> = jobs.iter().map(|&job| lengths[job]).collect();
-            let total = load[last] + load[other];
-            let found = knapsack(total / 2, &shared, &shared, division);
+                (0..lengths.len()).filter(|&job| machine_of[job] == busiest || machine_of[job] == other).collect();
+            let pooled_lengths: Vec<u64> = jobs.iter().map(|&job| lengths[job]).collect();
+            let total = load[busiest] + load[other];
+            let found = knapsack(total / 2, &pooled_lengths, &pooled_lengths, knapsack_budget);
             if !meter.spend(found.steps + 100) {
                 return;
             }
             let Some(half) = found.best.filter(|half| total - (half.value as u64) < longest) else { continue };
             for (&job, is_first) in jobs.iter().zip(half.answer) {
-                machine_of[job] = if is_first { last } else { other };
+                machine_of[job] = if is_first { busiest } else { other };
             }
-            load[last] = half.value as u64;
+            load[busiest] = half.value as u64;
             load[other] = total - half.value as u64;
-            continue 'sooner;
+            continue 'improve;
         }
         return;
     }
 }
 
-/// Each job in this order to the machine with the least load, ties to the lowest index.
+/// Assigns each job in `order` to the least loaded machine, and returns the machine of each job. Ties go to the lowest index.
 fn longest_first_schedule(machines: usize, lengths: &[u64], order: &[usize]) -> Vec<usize> {
     let mut loads = vec![0; machines];
     let mut machine_of = vec![0; lengths.len()];

@@ -1,10 +1,6 @@
 //! Minimum-cost packing: items onto heterogeneous nodes, each of which has a price if it is used.
 //!
-//! Sets of nodes are met in the order of what they must cost at least: their own cost, and what the cheapest parts of
-//! other nodes cost that hold what they have no room for. The first set that all items can be packed into is the
-//! cheapest. Whether they can is searched node by node (`packing`). What a node has of one resource counts only as far as
-//! items can take it with what it has of another, by a knapsack. Two items may have to be apart. Costs that grow with
-//! what is used are left out.
+//! Sets of nodes are explored best-first by a lower bound: the set's cost, plus the cheapest fractions of other nodes that cover its missing capacity. The first set into which all items can be packed is the cheapest. The `packing` module checks that node by node. Beforehand, a knapsack reduces each node's capacity to what the items can use, given its other resources. Pairs of items may be required to be on different nodes. Usage-dependent costs are not modelled.
 
 mod packing;
 
@@ -15,40 +11,39 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use switchyard_base::order::Sort as _;
 
-/// The most nodes that sets are made of.
+/// Maximum number of nodes that [`search`] supports.
 pub const NODES_MAX: usize = 128;
 
-/// The most items that are placed.
+/// Maximum number of items that [`search`] supports.
 pub const ITEMS_MAX: usize = 128;
 
-/// The most resources.
+/// Maximum number of resources that [`search`] supports.
 pub const RESOURCES_MAX: usize = 4;
 
-/// The most sets that wait for their turn.
+/// Maximum number of node sets in the priority queue.
 const WAITING_MAX: usize = 1 << 20;
 
-/// The steps that a first answer may take at each node that it tries to do without.
+/// The step budget for each packing attempt while building the initial solution.
 const FIRST_ANSWER_STEPS: u64 = 1_000_000;
 
-/// The steps that it may take to find out how much of a resource items can take on a node.
+/// The step budget for each knapsack that tightens a node's capacity.
 const KNAPSACK_BUDGET: Budget = Budget(10_000);
 
 /// A node that may be used.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// What it has, by resource.
+    /// The node's capacity for each resource.
     pub capacity: Vec<u64>,
-    /// What it costs to use it.
+    /// The fixed cost of using the node.
     pub cost: u64,
 }
 
-/// A set of nodes.
+/// A bit set of node indices.
 type Set = u128;
 
-/// Places all items: the node of each, for the least cost of the nodes used. `apart` has pairs of items that may not
-/// share a node. `best` is `None` when nothing was found; when that is proved, it cannot be done. What all nodes have
-/// of a resource, what all items take of it and all costs fit 62 bits each. With more nodes, items or
-/// resources than the limits above nothing is looked for.
+/// Places all items so that the total cost of the used nodes is minimal. The solution lists the node of each item. `conflicts` lists pairs of items that must not share a node. `best` is `None` if no solution was found; if `proved` is also set, none exists.
+///
+/// The total capacity and total demand of each resource, and the total cost, must each fit in 62 bits. No search is made if the input exceeds [`NODES_MAX`], [`ITEMS_MAX`] or [`RESOURCES_MAX`].
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -59,7 +54,7 @@ type Set = u128;
 /// assert_eq!(search(&nodes, &items, &[(0, 1)], Budget::SECONDS).optimum().unwrap().value, 55);
 /// assert_eq!(search(&nodes[..1], &items, &[], Budget::SECONDS).best, None);
 /// ```
-pub fn search(nodes: &[Node], items: &[Vec<u64>], apart: &[(usize, usize)], budget: Budget) -> Search<Vec<usize>> {
+pub fn search(nodes: &[Node], items: &[Vec<u64>], conflicts: &[(usize, usize)], budget: Budget) -> Search<Vec<usize>> {
     let mut meter = StepMeter::new(budget);
     let resources = nodes.first().map_or(0, |node| node.capacity.len());
     if nodes.len() > NODES_MAX || items.len() > ITEMS_MAX || resources > RESOURCES_MAX {
@@ -67,48 +62,48 @@ pub fn search(nodes: &[Node], items: &[Vec<u64>], apart: &[(usize, usize)], budg
     }
     let nodes: Vec<Node> = nodes.iter().map(|node| tightened(node, items, &mut meter)).collect();
     let mut sets = Sets::new(&nodes, items);
-    let packing = Packing::new(&nodes, items, apart);
+    let packing = Packing::new(&nodes, items, conflicts);
     let best = sets.first_answer(&packing, &mut meter);
     let (best, bound, proved) = sets.cheapest(&packing, best, &mut meter);
     Search { best, bound, proved, steps: meter.steps }
 }
 
-/// The node with no more of each resource than items can take there: with little of one, much of another is no use.
+/// Returns `node` with each capacity reduced to the amount that `items` can use on it. A scarce resource limits the use of the others.
 fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
     let mut node = node.clone();
     let fitting: Vec<&Vec<u64>> =
         items.iter().filter(|item| item.iter().zip(&node.capacity).all(|(item, capacity)| item <= capacity)).collect();
     let amounts = |resource: usize| fitting.iter().map(|item| item[resource]).collect::<Vec<_>>();
     let resources = node.capacity.len();
-    for (taken, within) in (0..resources).flat_map(|a| (0..resources).map(move |b| (a, b))) {
-        let found = knapsack(node.capacity[within], &amounts(within), &amounts(taken), KNAPSACK_BUDGET);
+    for (target, limiting) in (0..resources).flat_map(|a| (0..resources).map(move |b| (a, b))) {
+        let found = knapsack(node.capacity[limiting], &amounts(limiting), &amounts(target), KNAPSACK_BUDGET);
         meter.spend(found.steps);
-        node.capacity[taken] = node.capacity[taken].min(found.bound as u64);
+        node.capacity[target] = node.capacity[target].min(found.bound as u64);
     }
     node
 }
 
-struct Sets<'a> {
+/*>>NodeSetSearch*/ struct Sets<'a> {
     nodes: &'a [Node],
-    /// The nodes that cost nothing: they are part of every set.
+    /// The nodes that cost nothing, which are part of every set.
     free: Set,
-    /// The others in the order in which sets are made of them: by falling cost.
+    /// The nodes with a cost, in the order in which they are added to sets: by decreasing cost.
     order: Vec<usize>,
-    /// For each resource, the places of that order by rising cost for what the node has of it.
+    /// Indices into `order` for each resource, sorted by increasing cost per unit of that resource.
     by_price: Vec<Vec<usize>>,
-    /// What all items take.
+    /// The total demand of all items for each resource.
     total: Vec<u64>,
     waiting: BinaryHeap<Reverse<Waiting>>,
-    /// The nodes by what they have: the number of each shape in a set is all that matters for packing.
+    /// The shape of each node: the index of the first node with equal capacity. Packing depends only on how many nodes of each shape a set has.
     shape: Vec<usize>,
-    /// Numbers of each shape that did not suffice. Less of each does not either.
+    /// Node counts per shape that proved insufficient. Any set with no more of each shape is also insufficient.
     refuted: Vec<Vec<u8>>,
 }
 
-/// A set that may still grow by nodes from one place of the order on.
+/// A candidate set of nodes, which may still be extended with nodes from index `from` of `order`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Waiting {
-    /// What it costs at least when it can hold all.
+/*>>Candidate*/ struct Waiting {
+    /// A lower bound on the cost of any extension that holds all items.
     bound: u64,
     cost: u64,
     set: Set,
@@ -121,11 +116,11 @@ impl<'a> Sets<'a> {
         let (free, mut order): (Vec<usize>, Vec<usize>) = (0..nodes.len()).partition(|&node| nodes[node].cost == 0);
         order.order_by_key(|&node| (Reverse(nodes[node].cost), node));
         let by_price = |resource: usize| {
-            let node = |place: usize| &nodes[order[place]];
-            let mut places: Vec<usize> = (0..order.len()).filter(|&place| node(place).capacity[resource] > 0).collect();
+            let node = |index: usize| &nodes[order[index]];
+            let mut indices: Vec<usize> = (0..order.len()).filter(|&index| node(index).capacity[resource] > 0).collect();
             let price = |a: usize, b: usize| u128::from(node(a).cost) * u128::from(node(b).capacity[resource]);
-            places.order_by(|&a, &b| price(a, b).cmp(&price(b, a)));
-            places
+            indices.order_by(|&a, &b| price(a, b).cmp(&price(b, a)));
+            indices
         };
         let shape = |node: &Node| nodes.iter().position(|other| other.capacity == node.capacity).unwrap_or(0);
         let total = |resource: usize| items.iter().map(|item| item[resource]).sum();
@@ -141,7 +136,7 @@ impl<'a> Sets<'a> {
         }
     }
 
-    /// A placement on all nodes, done without one after the other of the dearest, as far as that goes at once.
+    /// Finds an initial solution: packs onto all nodes, then drops each node, most expensive first, if a packing without it is found quickly.
     fn first_answer(&mut self, packing: &Packing, meter: &mut StepMeter) -> Option<Best<Vec<usize>>> {
         let mut set = (0..self.nodes.len()).map(|node| 1 << node).sum::<Set>();
         let mut answer = self.pack(set, packing, FIRST_ANSWER_STEPS, meter)??;
@@ -154,20 +149,20 @@ impl<'a> Sets<'a> {
         Some(self.with_cost(answer))
     }
 
-    /// Packs into a set, unless it is known that it does not suffice.
+    /// Packs the items onto the nodes in `set`, unless the set is already known to be insufficient. Returns `Some(None)` if they do not fit, and `None` if the search gave up.
     fn pack(&mut self, set: Set, packing: &Packing, steps: u64, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut shapes = vec![0; self.nodes.len()];
         for node in (0..self.nodes.len()).filter(|node| set >> node & 1 == 1) {
             shapes[self.shape[node]] += 1;
         }
-        let is_less = |refuted: &Vec<u8>| shapes.iter().zip(refuted).all(|(number, refuted)| number <= refuted);
+        let is_subset_of = |refuted: &Vec<u8>| shapes.iter().zip(refuted).all(|(number, refuted)| number <= refuted);
         meter.spend((self.refuted.len() * shapes.len()) as u64 / 4);
-        if self.refuted.iter().any(is_less) {
+        if self.refuted.iter().any(is_subset_of) {
             return Some(None);
         }
-        let mut part = StepMeter::new(Budget(steps.min(meter.budget.saturating_sub(meter.steps))));
-        let packed = packing.pack(set, &mut part);
-        meter.spend(part.steps);
+        let mut sub_meter = StepMeter::new(Budget(steps.min(meter.budget.saturating_sub(meter.steps))));
+        let packed = packing.pack(set, &mut sub_meter);
+        meter.spend(sub_meter.steps);
         if packed == Some(None) {
             self.refuted.push(shapes);
         }
@@ -180,7 +175,7 @@ impl<'a> Sets<'a> {
         Best { value, answer }
     }
 
-    /// The cheapest placement, the bound that none beats, and whether that is proved.
+    /// Returns the cheapest placement found, a lower bound on the cost, and whether the result is proved optimal.
     fn cheapest(
         &mut self,
         packing: &Packing,
@@ -209,14 +204,14 @@ impl<'a> Sets<'a> {
         (best, bound, true)
     }
 
-    /// Every set with one more node; of nodes that are alike, the first.
-    fn grow(&mut self, from: Waiting, meter: &mut StepMeter) {
-        for place in from.from..self.order.len() {
-            let node = self.order[place];
-            let is_new = !self.order[from.from..place].iter().any(|&other| self.nodes[other] == self.nodes[node]);
+    /// Enqueues every extension of `parent` by one node. Among identical nodes, only the first is used.
+    fn grow(&mut self, parent: Waiting, meter: &mut StepMeter) {
+        for index in parent.from..self.order.len() {
+            let node = self.order[index];
+            let is_new = !self.order[parent.from..index].iter().any(|&other| self.nodes[other] == self.nodes[node]);
             if is_new {
                 meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
-                self.enqueue(from.set | 1 << node, from.cost + self.nodes[node].cost, place + 1);
+                self.enqueue(parent.set | 1 << node, parent.cost + self.nodes[node].cost, index + 1);
             }
         }
     }
@@ -236,24 +231,23 @@ impl<'a> Sets<'a> {
         self.total.iter().enumerate().all(|(resource, total)| self.capacity(set, resource) >= *total)
     }
 
-    /// What nodes from this place of the order on cost at least that hold what the set has no room for; `None` when
-    /// there are not enough.
+    /// Returns a lower bound on the cost of covering the capacity that `set` lacks with nodes from index `from` of `order`. Returns `None` if they cannot cover it.
     fn price_of_rest(&self, set: Set, from: usize) -> Option<u64> {
         let price = |(resource, by_price): (usize, &Vec<usize>)| {
             let mut missing = self.total[resource].saturating_sub(self.capacity(set, resource));
             let mut price = 0;
-            for &place in by_price.iter().filter(|&&place| place >= from) {
+            for &index in by_price.iter().filter(|&&index| index >= from) {
                 if missing == 0 {
                     break;
                 }
-                let Node { capacity, cost } = &self.nodes[self.order[place]];
+                let Node { capacity, cost } = &self.nodes[self.order[index]];
                 let taken = missing.min(capacity[resource]);
-                let part = u128::from(*cost) * u128::from(taken);
-                price += part.div_ceil(u128::from(capacity[resource])) as u64;
+                let scaled_cost = u128::from(*cost) * u128::from(taken);
+                price += scaled_cost.div_ceil(u128::from(capacity[resource])) as u64;
                 missing -= taken;
             }
             (missing == 0).then_some(price)
         };
-        self.by_price.iter().enumerate().map(price).try_fold(0, |most, price| Some(most.max(price?)))
+        self.by_price.iter().enumerate().map(price).try_fold(0, |max, price| Some(max.max(price?)))
     }
 }

@@ -1,27 +1,24 @@
-//! Start order: the start times that follow from dependencies.
+//! Start order: a topological sort of items by their dependencies.
 //!
-//! Kahn, *Topological Sorting of Large Networks* (1962). A wave is everything whose needs were all met by the waves
-//! before; the order takes, again and again, the lowest index that may start. Number things in the order of their
-//! names and both come out sorted by name. Stopping is the reverse. What it takes to be met, such as a health check,
-//! is for the one who starts things.
+//! Kahn, *Topological Sorting of Large Networks* (1962). A wave consists of the items whose dependencies are all in earlier waves. The total order repeatedly takes the lowest index that may start. If items are numbered in name order, both results are sorted by name. The stop order is the reverse. The caller decides when a dependency counts as met, for example after a health check.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// An order in which everything may start.
+/// An order in which every item starts after its dependencies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StartOrder {
-    /// Things that may start together, one wave after the other, each sorted.
+    /// Successive groups of items that may start together. Each group is sorted.
     pub waves: Vec<Vec<usize>>,
-    /// The lexicographically first order of all.
+    /// The lexicographically smallest topological order.
     pub order: Vec<usize>,
 }
 
-/// Things that need each other: each needs the next, and the last one the first.
+/// A dependency cycle: each item depends on the next, and the last depends on the first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cycle(pub Vec<usize>);
 
-/// The order of things of which each needs `needs[thing]` first. Needing something twice is needing it once.
+/// Returns the start order of items, where `dependencies[item]` lists the items that must start first. Duplicate dependencies have no effect.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -33,49 +30,49 @@ pub struct Cycle(pub Vec<usize>);
 ///
 /// # Errors
 ///
-/// A cycle, from its lowest index on: of those that the lowest things on or behind a cycle lead to.
-pub fn start_order(needs: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
-    let mut waits: Vec<usize> = needs.iter().map(Vec::len).collect();
-    let mut needed_by = vec![Vec::new(); needs.len()];
-    for (thing, needs) in needs.iter().enumerate() {
-        for &needed in needs {
-            needed_by[needed].push(thing);
+/// Returns an error if the dependencies form a cycle. The reported cycle is the one reached from the lowest blocked item, and it starts at its lowest index.
+pub fn start_order(dependencies: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
+    let mut in_degree: Vec<usize> = dependencies.iter().map(Vec::len).collect();
+    let mut dependents = vec![Vec::new(); dependencies.len()];
+    for (item, dependencies) in dependencies.iter().enumerate() {
+        for &dependency in dependencies {
+            dependents[dependency].push(item);
         }
     }
-    let mut wave_of = vec![0; needs.len()];
-    let mut order = Vec::with_capacity(needs.len());
-    let mut may_start: BinaryHeap<_> = (0..needs.len()).filter(|&thing| waits[thing] == 0).map(Reverse).collect();
-    while let Some(Reverse(thing)) = may_start.pop() {
-        order.push(thing);
-        for &next in &needed_by[thing] {
-            wave_of[next] = wave_of[next].max(wave_of[thing] + 1);
-            waits[next] -= 1;
-            if waits[next] == 0 {
-                may_start.push(Reverse(next));
+    let mut wave_of = vec![0; dependencies.len()];
+    let mut order = Vec::with_capacity(dependencies.len());
+    let mut ready: BinaryHeap<_> = (0..dependencies.len()).filter(|&item| in_degree[item] == 0).map(Reverse).collect();
+    while let Some(Reverse(item)) = ready.pop() {
+        order.push(item);
+        for &next in &dependents[item] {
+            wave_of[next] = wave_of[next].max(wave_of[item] + 1);
+            in_degree[next] -= 1;
+            if in_degree[next] == 0 {
+                ready.push(Reverse(next));
             }
         }
     }
-    if order.len() < needs.len() {
-        return Err(find_cycle(needs, &waits));
+    if order.len() < dependencies.len() {
+        return Err(find_cycle(dependencies, &in_degree));
     }
     let mut waves = vec![Vec::new(); wave_of.iter().max().map_or(0, |last| last + 1)];
-    for (thing, &wave) in wave_of.iter().enumerate() {
-        waves[wave].push(thing);
+    for (item, &wave) in wave_of.iter().enumerate() {
+        waves[wave].push(item);
     }
     Ok(StartOrder { waves, order })
 }
 
-/// Everything that still waits needs something that still waits: follow the lowest until one comes again.
-fn find_cycle(needs: &[Vec<usize>], waits: &[usize]) -> Cycle {
-    let waiting = |thing: &usize| waits[*thing] > 0;
-    let mut path = vec![(0..needs.len()).find(waiting).expect("something waits")];
+/// Returns a cycle among the blocked items. Each of them depends on another blocked item, so following the lowest such dependency must repeat an item.
+fn find_cycle(dependencies: &[Vec<usize>], in_degree: &[usize]) -> Cycle {
+    let is_blocked = |item: &usize| in_degree[*item] > 0;
+    let mut path = vec![(0..dependencies.len()).find(is_blocked).expect("something waits")];
     loop {
         let last = path[path.len() - 1];
         let next =
-            needs[last].iter().copied().filter(waiting).min().expect("something that waits is what it waits for");
-        if let Some(start) = path.iter().position(|&thing| thing == next) {
+            dependencies[last].iter().copied().filter(is_blocked).min().expect("something that waits is what it waits for");
+        if let Some(start) = path.iter().position(|&item| item == next) {
             path.drain(..start);
-            let lowest = (0..path.len()).min_by_key(|&place| path[place]).expect("a cycle is not empty");
+            let lowest = (0..path.len()).min_by_key(|&index| path[index]).expect("a cycle is not empty");
             path.rotate_left(lowest);
             return Cycle(path);
         }
@@ -88,7 +85,7 @@ mod tests {
     use super::{Cycle, start_order};
 
     #[test]
-    fn a_wave_waits_for_the_longest_way_and_the_order_only_for_its_needs() {
+    fn waves_follow_the_longest_path_and_order_takes_the_lowest_ready_index() {
         // 0 needs 4; 1 and 4 need nothing; 2 needs 1; 3 needs 0 and 1.
         let found = start_order(&[vec![4], vec![], vec![1], vec![0, 1, 1], vec![]]).unwrap();
         assert_eq!(found.waves, [vec![1, 4], vec![0, 2], vec![3]]);
@@ -97,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cycle_is_named_without_what_leads_to_it() {
+    fn cycle_excludes_the_items_that_lead_into_it() {
         assert_eq!(start_order(&[vec![0]]), Err(Cycle(vec![0])));
         assert_eq!(start_order(&[vec![3], vec![], vec![3, 1], vec![4], vec![2]]), Err(Cycle(vec![2, 3, 4])));
     }

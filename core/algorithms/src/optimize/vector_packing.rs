@@ -1,10 +1,6 @@
 //! Vector bin packing: items with several resources into the fewest bins of one capacity.
 //!
-//! As for one resource: the largest item that is left opens a bin, and every way to fill the bin is tried, fullest
-//! first, that wastes of no resource more than all bins together may (Korf, 2003). A way is left out when an item that
-//! is left could come in, alone or for one that takes no more of anything. What has failed once is remembered. The
-//! number of bins grows from a bound until the items fit: each resource's own bound, and items that are pairwise too
-//! large for one bin.
+//! Uses bin completion (Korf, 2003). The largest remaining item opens a bin. The search tries every filling of that bin, fullest first, that stays within the total waste allowed for each resource. A filling is skipped if a remaining item could be added, or could replace an item that is no larger in any resource. Failed states are memoised. The number of bins increases from a lower bound until the items fit. That bound combines the bound for each single resource with a set of items of which no two fit in one bin.
 
 use super::bin_packing::martello_toth_bound;
 use super::fit::{Fit, Order, Shares, bins, pack};
@@ -13,17 +9,16 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use switchyard_base::order::Sort as _;
 
-/// The most items that are searched for; for more, the best rule of thumb has to do.
+/// Maximum number of items for the exact search. Larger inputs get the best heuristic packing.
 pub const ITEMS_MAX: usize = 128;
 
-/// The most ways to fill one bin that are looked at. Beyond that, nothing is refuted any more.
+/// Maximum number of fillings tried for one bin. If it is exceeded, the search can no longer prove infeasibility.
 const FILLINGS_MAX: usize = 50_000;
 
-/// The most failures that are remembered.
+/// Maximum number of memoised failures.
 const FAILURES_MAX: usize = 500_000;
 
-/// Packs items into the fewest bins: the bin of each item. Every item has as many numbers as the capacity; what all
-/// take of a resource fits 62 bits.
+/// Packs `items` into the fewest bins. The solution lists the bin of each item. Every item must have as many resources as `capacity`, and the total demand for each resource must fit in 62 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -35,7 +30,7 @@ const FAILURES_MAX: usize = 500_000;
 ///
 /// # Errors
 ///
-/// The first item that is larger than a bin.
+/// Returns the index of the first item that is larger than a bin, if there is one.
 pub fn search(capacity: &[u64], items: &[Vec<u64>], budget: Budget) -> Result<Search<Vec<usize>>, usize> {
     let fits = [Fit::First, Fit::Best, Fit::DotProduct];
     let orders = [Order::DecreasingSum, Order::DecreasingDominant, Order::Given];
@@ -65,36 +60,37 @@ pub fn search(capacity: &[u64], items: &[Vec<u64>], budget: Budget) -> Result<Se
     Ok(Search { best: Some(Best { value, answer: best }), bound, proved: value == bound, steps: meter.steps })
 }
 
-/// So many bins are needed at least. Every item fits a bin.
+/// Returns a lower bound on the number of bins. Every item must fit in a bin.
 pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
-    let alone = |(resource, &capacity): (usize, &u64)| {
+    let resource_bound = |(resource, &capacity): (usize, &u64)| {
         let sizes: Vec<u64> = items.iter().map(|item| item[resource]).collect();
         martello_toth_bound(capacity, &sizes)
     };
-    let together = |a: &[u64], b: &[u64]| a.iter().zip(b).zip(capacity).all(|((a, b), capacity)| a + b <= *capacity);
+    let fit_together = |a: &[u64], b: &[u64]| a.iter().zip(b).zip(capacity).all(|((a, b), capacity)| a + b <= *capacity);
     let shares = Shares::new(capacity.iter().copied());
-    let mut large: Vec<&Vec<u64>> = items.iter().collect();
-    large.order_by_key(|item| Reverse(shares.dominant(item, capacity)));
-    let mut apart: Vec<&Vec<u64>> = Vec::new();
-    for item in large {
-        if !apart.iter().any(|other| together(item, other)) {
-            apart.push(item);
+    let mut largest_first: Vec<&Vec<u64>> = items.iter().collect();
+    largest_first.order_by_key(|item| Reverse(shares.dominant(item, capacity)));
+    let mut incompatible: Vec<&Vec<u64>> = Vec::new();
+    for item in largest_first {
+        if !incompatible.iter().any(|other| fit_together(item, other)) {
+            incompatible.push(item);
         }
     }
-    capacity.iter().enumerate().map(alone).max().unwrap_or(0).max(apart.len()).max(usize::from(!items.is_empty()))
+    capacity.iter().enumerate().map(resource_bound).max().unwrap_or(0).max(incompatible.len()).max(usize::from(!items.is_empty()))
 }
 
-/// A set of items.
+/// A bit set of indices into `Completion::items`.
 type Set = u128;
 
 struct Completion {
     capacity: Vec<u64>,
-    /// The items, largest first, and which of the given ones each is.
+    /// The demand of each item, largest first.
     items: Vec<Vec<u64>>,
+    /// The index of each of `items` in the caller's input.
     input_index: Vec<usize>,
-    /// Their shares of a bin, in all.
+    /// Each item's share of a bin, summed over the resources.
     share: Vec<u128>,
-    /// The items that take at least as much of everything as each; of those that are alike, the later ones.
+    /// The items that need at least as much of every resource as each item. Among identical items, the earlier ones dominate the later ones.
     dominators: Vec<Set>,
     bins: Vec<Set>,
     failures: BTreeSet<(usize, Set)>,
@@ -109,9 +105,9 @@ impl Completion {
         input_index.order_by_key(|item| (Reverse(share(item)), *item));
         let share = input_index.iter().map(share).collect();
         let items: Vec<Vec<u64>> = input_index.iter().map(|&item| items[item].clone()).collect();
-        let is_above =
+        let dominates =
             |a: usize, b: usize| items[a].iter().zip(&items[b]).all(|(a, b)| a >= b) && (items[a] != items[b] || a < b);
-        let dominators = |b: usize| (0..items.len()).filter(|&a| a != b && is_above(a, b)).map(|a| 1 << a).sum();
+        let dominators = |b: usize| (0..items.len()).filter(|&a| a != b && dominates(a, b)).map(|a| 1 << a).sum();
         let dominators = (0..items.len()).map(dominators).collect();
         let failures = BTreeSet::new();
         Self {
@@ -126,18 +122,18 @@ impl Completion {
         }
     }
 
-    /// Whether all fit into so many bins: `Some` when that is known, with the bin of each given item when they do.
+    /// Decides whether the items fit in `bins` bins. Returns `Some(Some(_))` with the bin of each input item if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
     fn complete(&mut self, bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let total = |resource: usize| self.items.iter().map(|item| u128::from(item[resource])).sum::<u128>();
-        let spare = |(resource, &capacity): (usize, &u64)| {
-            (u128::from(capacity) * bins as u128).checked_sub(total(resource)).map(|spare| spare as u64)
+        let allowed_waste = |(resource, &capacity): (usize, &u64)| {
+            (u128::from(capacity) * bins as u128).checked_sub(total(resource)).map(|allowed_waste| allowed_waste as u64)
         };
-        let Some(spare) = self.capacity.iter().enumerate().map(spare).collect::<Option<Vec<u64>>>() else {
+        let Some(allowed_waste) = self.capacity.iter().enumerate().map(allowed_waste).collect::<Option<Vec<u64>>>() else {
             return Some(None);
         };
         self.bins.clear();
-        let all = (0..self.items.len()).map(|item| 1 << item).sum();
-        if !self.fill(all, bins, &spare, meter) {
+        let all_items = (0..self.items.len()).map(|item| 1 << item).sum();
+        if !self.fill(all_items, bins, &allowed_waste, meter) {
             return self.is_complete.then_some(None);
         }
         let mut packing = vec![0; self.items.len()];
@@ -147,32 +143,32 @@ impl Completion {
         Some(Some(packing))
     }
 
-    /// Fills what is left into so many bins that may waste so much of each resource together.
-    fn fill(&mut self, left: Set, bins_left: usize, spare: &[u64], meter: &mut StepMeter) -> bool {
-        if left == 0 {
+    /// Tries to pack `remaining` into `bins_left` bins with at most `allowed_waste` of each resource unused in total. Returns whether it succeeded.
+    fn fill(&mut self, remaining: Set, bins_left: usize, allowed_waste: &[u64], meter: &mut StepMeter) -> bool {
+        if remaining == 0 {
             return true;
         }
-        if !meter.spend(20 * u64::from(left.count_ones())) {
+        if !meter.spend(20 * u64::from(remaining.count_ones())) {
             self.is_complete = false;
             return false;
         }
-        if bins_left == 0 || self.failures.contains(&(bins_left, left)) {
+        if bins_left == 0 || self.failures.contains(&(bins_left, remaining)) {
             return false;
         }
-        let largest = left.trailing_zeros() as usize;
-        let mut filling = OpenBin { search: self, left: left & !(1 << largest), spare, fillings: Vec::new() };
-        let room = filling.without(&self.capacity, largest);
-        filling.extend(1 << largest, largest + 1, room, meter);
-        let mut ways = filling.fillings;
-        self.is_complete &= ways.len() <= FILLINGS_MAX;
-        ways.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
-        for (_, set) in ways {
-            let held = |resource: usize| set_bits(set).map(|item| self.items[item][resource]).sum::<u64>();
-            let spare = spare.iter().zip(&self.capacity).enumerate();
-            let spare: Vec<u64> =
-                spare.map(|(resource, (spare, capacity))| spare - (capacity - held(resource))).collect();
+        let largest = remaining.trailing_zeros() as usize;
+        let mut bin = OpenBin { search: self, left: remaining & !(1 << largest), spare: allowed_waste, fillings: Vec::new() };
+        let available = bin.without(&self.capacity, largest);
+        bin.extend(1 << largest, largest + 1, available, meter);
+        let mut fillings = bin.fillings;
+        self.is_complete &= fillings.len() <= FILLINGS_MAX;
+        fillings.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
+        for (_, set) in fillings {
+            let used = |resource: usize| set_bits(set).map(|item| self.items[item][resource]).sum::<u64>();
+            let allowed_waste = allowed_waste.iter().zip(&self.capacity).enumerate();
+            let allowed_waste: Vec<u64> =
+                allowed_waste.map(|(resource, (allowed_waste, capacity))| allowed_waste - (capacity - used(resource))).collect();
             self.bins.push(set);
-            if self.fill(left & !set, bins_left - 1, &spare, meter) {
+            if self.fill(remaining & !set, bins_left - 1, &allowed_waste, meter) {
                 return true;
             }
             self.bins.pop();
@@ -182,7 +178,7 @@ impl Completion {
             }
         }
         if self.is_complete && self.failures.len() < FAILURES_MAX {
-            self.failures.insert((bins_left, left));
+            self.failures.insert((bins_left, remaining));
         }
         false
     }
@@ -191,60 +187,60 @@ impl Completion {
 /// One bin that is being filled.
 struct OpenBin<'a> {
     search: &'a Completion,
-    /// What may come in besides the item that opened it.
-    left: Set,
-    spare: &'a [u64],
-    /// Ways to fill it, with the share of the bin that they take.
+    /// The items that may join the one that opened the bin.
+    /*>>remaining*/ left: Set,
+    /*>>allowed_waste*/ spare: &'a [u64],
+    /// The fillings found so far, each with its total share of the bin.
     fillings: Vec<(u128, Set)>,
 }
 
 impl OpenBin<'_> {
-    /// Adds items from this one on.
-    fn extend(&mut self, held: Set, from: usize, room: Vec<u64>, meter: &mut StepMeter) {
+    /// Enumerates the fillings that add items from index `from` on to `contents`.
+    fn extend(&mut self, contents: Set, from: usize, available: Vec<u64>, meter: &mut StepMeter) {
         if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
             return;
         }
         let candidates = self.left & u128::MAX.checked_shl(from as u32).unwrap_or(0);
-        let fitting = set_bits(candidates).filter(|&item| self.fits(item, &room));
+        let fitting = set_bits(candidates).filter(|&item| self.fits(item, &available));
         let Some(next) = fitting.clone().next() else {
-            let wastes_little = room.iter().zip(self.spare).all(|(room, spare)| room <= spare);
-            if wastes_little && !self.is_dominated(held, &room) {
-                let share = set_bits(held).map(|item| self.search.share[item]).sum();
-                self.fillings.push((share, held));
+            let wastes_little = available.iter().zip(self.spare).all(|(available, allowed_waste)| available <= allowed_waste);
+            if wastes_little && !self.is_dominated(contents, &available) {
+                let share = set_bits(contents).map(|item| self.search.share[item]).sum();
+                self.fillings.push((share, contents));
             }
             return;
         };
-        // Even with all that fits alone, too much would be wasted.
-        let all = |resource: usize| fitting.clone().map(|item| self.search.items[item][resource]).sum::<u64>();
-        let mut capacities = room.iter().zip(self.spare).enumerate();
-        if capacities.any(|(resource, (room, spare))| room.saturating_sub(all(resource)) > *spare) {
+        // Prune if the waste is too high even with every item that fits individually.
+        let fitting_total = |resource: usize| fitting.clone().map(|item| self.search.items[item][resource]).sum::<u64>();
+        let mut capacities = available.iter().zip(self.spare).enumerate();
+        if capacities.any(|(resource, (available, allowed_waste))| available.saturating_sub(fitting_total(resource)) > *allowed_waste) {
             return;
         }
-        let with_next = self.without(&room, next);
-        self.extend(held | 1 << next, next + 1, with_next, meter);
-        // Without this one, without those like it too: which of them come in makes no difference.
-        let alike = |&item: &usize| self.search.items[item] == self.search.items[next];
-        let after = (next + 1..self.search.items.len()).find(|item| !alike(item)).unwrap_or(self.search.items.len());
-        self.extend(held, after, room, meter);
+        let with_next = self.without(&available, next);
+        self.extend(contents | 1 << next, next + 1, with_next, meter);
+        // Skip identical items too, since choosing one of them instead would be symmetric.
+        let is_identical = |&item: &usize| self.search.items[item] == self.search.items[next];
+        let after = (next + 1..self.search.items.len()).find(|item| !is_identical(item)).unwrap_or(self.search.items.len());
+        self.extend(contents, after, available, meter);
     }
 
-    fn fits(&self, item: usize, room: &[u64]) -> bool {
-        self.search.items[item].iter().zip(room).all(|(demand, room)| demand <= room)
+    fn fits(&self, item: usize, available: &[u64]) -> bool {
+        self.search.items[item].iter().zip(available).all(|(demand, available)| demand <= available)
     }
 
-    fn without(&self, room: &[u64], item: usize) -> Vec<u64> {
-        room.iter().zip(&self.search.items[item]).map(|(room, demand)| room - demand).collect()
+    /*>>subtract_item*/ fn without(&self, available: &[u64], item: usize) -> Vec<u64> {
+        available.iter().zip(&self.search.items[item]).map(|(available, demand)| available - demand).collect()
     }
 
-    /// Whether something that is left could come in, alone or for one that is nowhere larger.
-    fn is_dominated(&self, held: Set, room: &[u64]) -> bool {
-        let free = self.left & !held;
-        set_bits(free).any(|item| self.fits(item, room))
-            || set_bits(held).any(|out| {
-                set_bits(free & self.search.dominators[out]).any(|larger| {
+    /// Returns whether a remaining item could be added, or could replace a different item that is no larger in any resource.
+    fn is_dominated(&self, contents: Set, available: &[u64]) -> bool {
+        let unpacked = self.left & !contents;
+        set_bits(unpacked).any(|item| self.fits(item, available))
+            || set_bits(contents).any(|removed| {
+                set_bits(unpacked & self.search.dominators[removed]).any(|larger| {
                     let larger = &self.search.items[larger];
-                    let out = &self.search.items[out];
-                    larger != out && larger.iter().zip(out).zip(room).all(|((larger, out), room)| larger - out <= *room)
+                    let removed = &self.search.items[removed];
+                    larger != removed && larger.iter().zip(removed).zip(available).all(|((larger, removed), available)| larger - removed <= *available)
                 })
             })
     }
@@ -255,25 +251,25 @@ mod tests {
     use super::{Budget, Completion, StepMeter};
     use switchyard_base::rng::Rng;
 
-    /// Whether each item can go to some bin, tried in every way.
-    fn fits(items: &[Vec<u64>], room: &mut [Vec<u64>]) -> bool {
+    /// Returns whether `items` fit in bins with `available` capacity, by brute force.
+    fn fits(items: &[Vec<u64>], available: &mut [Vec<u64>]) -> bool {
         let Some((item, rest)) = items.split_first() else { return true };
-        (0..room.len()).any(|bin| {
-            let before = room[bin].clone();
-            item.iter().zip(&before).all(|(demand, room)| demand <= room) && {
-                room[bin].iter_mut().zip(item).for_each(|(room, demand)| *room -= demand);
-                let fits = fits(rest, room);
-                room[bin] = before;
+        (0..available.len()).any(|bin| {
+            let before = available[bin].clone();
+            item.iter().zip(&before).all(|(demand, available)| demand <= available) && {
+                available[bin].iter_mut().zip(item).for_each(|(available, demand)| *available -= demand);
+                let fits = fits(rest, available);
+                available[bin] = before;
                 fits
             }
         })
     }
 
-    /// Without the rules of thumb and the bounds, which decide most small cases.
+    /// Calls `complete` directly, because the heuristics and bounds would decide most small cases.
     #[test]
-    fn what_does_not_fit_is_refuted_and_what_fits_is_packed() {
+    fn completion_agrees_with_brute_force() {
         let mut rng = Rng::stream(1, "vector packing");
-        let mut seen = [0; 2];
+        let mut outcome_counts = [0; 2];
         for _ in 0..300 {
             let capacity: Vec<u64> = (0..1 + rng.below(3)).map(|_| 5 + rng.below(15)).collect();
             let mut item = || capacity.iter().map(|&capacity| rng.below(capacity / 2 + 3).min(capacity)).collect();
@@ -284,9 +280,9 @@ mod tests {
                 let packing = found.expect("small cases are decided");
                 let expected = fits(&items, &mut vec![capacity.clone(); bins]);
                 assert_eq!(packing.is_some(), expected, "{capacity:?} {items:?} {bins}");
-                seen[usize::from(expected)] += 1;
+                outcome_counts[usize::from(expected)] += 1;
             }
         }
-        assert!(seen.iter().all(|&seen| seen > 200), "{seen:?}");
+        assert!(outcome_counts.iter().all(|&count| count > 200), "{outcome_counts:?}");
     }
 }

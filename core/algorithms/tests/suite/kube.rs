@@ -1,6 +1,4 @@
-//! What the scheduler promises, tried on random clusters: by its tournament it decides as by a look at every node, what
-//! it remembers of a decision is what was, its filters let through what a naive reading of the rules lets through, and
-//! preemption evicts no pod that could stay.
+//! Property tests of the scheduler on random clusters. The score index decides like a full scan, past decisions keep their explanations, the filters agree with a naive implementation, and preemption evicts no pod that could stay.
 //!
 //! A failure names the seed of the cluster and the step.
 
@@ -29,27 +27,27 @@ proptest! {
     #![proptest_config(config(100))]
 
     #[test]
-    fn the_tournament_decides_as_a_look_at_every_node_does(
+    fn index_and_full_scan_make_the_same_decisions(
         seed in any::<u64>(),
         shape in proptest::sample::select(vec![Shape::Resources, Shape::Nodes, Shape::All]),
         tie in proptest::sample::select(vec![Tie::First, Tie::Random { seed: 7 }]),
     ) {
-        let mut world = World::new(seed, shape);
+        let mut generator = World::new(seed, shape);
         let mut by_index = scheduler(Search::Index, tie, Sampling::All);
         let mut by_scan = scheduler(Search::Scan, tie, Sampling::All);
         for step in 0..200 {
-            let action = world.step();
-            let (one, other) = (action.apply(&mut by_index), action.apply(&mut by_scan));
-            prop_assert_eq!(one, other, "step {}: {:?}", step, action);
+            let action = generator.step();
+            let (indexed, scanned) = (action.apply(&mut by_index), action.apply(&mut by_scan));
+            prop_assert_eq!(indexed, scanned, "step {}: {:?}", step, action);
         }
     }
 
     #[test]
     fn filling_places_pods_as_a_series_of_decisions_does(seed in any::<u64>()) {
-        let mut world = World::new(seed, Shape::All);
+        let mut generator = World::new(seed, Shape::All);
         let mut scheduler = scheduler(Search::Scan, Tie::First, Sampling::All);
         for step in 0..60 {
-            let action = world.step();
+            let action = generator.step();
             if let random::Action::Place(pod, _) = &action {
                 let template = scheduler.template(PodTemplate::clone(pod)).expect("it is sound");
                 let (mut filled, mut decided) = (scheduler.clone(), scheduler.clone());
@@ -64,15 +62,16 @@ proptest! {
     }
 
     #[test]
-    fn every_decision_is_that_of_its_reasons_and_stays_so_in_memory(seed in any::<u64>(), percent in 0..120_u8) {
+    fn funnel_matches_its_decision_and_survives_later_changes(seed in any::<u64>(), percent in 0..120_u8) {
         let sampling = if percent > 100 { Sampling::All } else { Sampling::Percentage(percent) };
-        let mut world = World::new(seed, Shape::All);
+        let mut generator = World::new(seed, Shape::All);
         let mut scheduler = scheduler(Search::Index, Tie::First, sampling);
         let mut funnels = Vec::new();
         for _ in 0..120 {
-            let Some(decision) = world.step().apply(&mut scheduler) else { continue };
+            let Some(decision) = generator.step().apply(&mut scheduler) else { continue };
             let funnel = scheduler.funnel(0).expect("it was just decided");
-            prop_assert_eq!((funnel.winner, funnel.score), (decision.node, decision.score));
+            prop_assert_eq!(funnel.winner, decision.node);
+            prop_assert_eq!(funnel.score, decision.score);
             let totals: Vec<_> = funnel.nodes.iter().filter_map(NodeVerdict::total).collect();
             prop_assert_eq!(totals.iter().max().copied().unwrap_or(0), decision.score);
             prop_assert_eq!(totals.iter().filter(|total| **total == decision.score).count() as u32, funnel.ties);
@@ -96,25 +95,25 @@ proptest! {
     }
 
     #[test]
-    fn filters_let_through_what_the_rules_let_through(seed in any::<u64>()) {
-        let mut world = World::new(seed, Shape::All);
+    fn filters_agree_with_the_naive_implementation(seed in any::<u64>()) {
+        let mut generator = World::new(seed, Shape::All);
         let mut scheduler = scheduler(Search::Index, Tie::First, Sampling::All);
         for step in 0..120 {
-            let action = world.step();
+            let action = generator.step();
             if let random::Action::Place(pod, _) = &action {
                 let template = scheduler.template(PodTemplate::clone(pod)).expect("it is sound");
                 for verdict in scheduler.verdicts(template) {
                     let naive = Naive { cluster: scheduler.cluster(), pod }.verdict(verdict.node);
                     prop_assert_eq!(verdict.status(), naive, "step {}: {:?}\n{:?}", step, pod, verdict);
                 }
-                let singly = scheduler.cluster().nodes().map(|(node, _)| (node, scheduler.rejections(template, node)));
-                prop_assert!(singly.eq(scheduler.filter(template)), "step {}", step);
-                let open = scheduler.filter(template).filter(|it| it.1.is_empty()).map(|it| it.0);
-                prop_assert!(open.eq(scheduler.feasible_nodes(template)), "step {}", step);
+                let per_node = scheduler.cluster().nodes().map(|(node, _)| (node, scheduler.rejections(template, node)));
+                prop_assert!(per_node.eq(scheduler.filter(template)), "step {}", step);
+                let feasible = scheduler.filter(template).filter(|(_, rejections)| rejections.is_empty()).map(|(node, _)| node);
+                prop_assert!(feasible.eq(scheduler.feasible_nodes(template)), "step {}", step);
                 let groups = scheduler.filter_grouped(template);
                 prop_assert!(groups.is_sorted_by_key(|(nodes, _)| nodes[0]));
                 let mut members: Vec<_> =
-                    groups.iter().flat_map(|(nodes, why)| nodes.iter().map(|node| (*node, why.clone()))).collect();
+                    groups.iter().flat_map(|(nodes, rejections)| nodes.iter().map(|node| (*node, rejections.clone()))).collect();
                 members.sort_by_key(|(node, _)| *node);
                 prop_assert!(members.into_iter().eq(scheduler.filter(template)), "step {}", step);
             }
@@ -123,11 +122,11 @@ proptest! {
     }
 
     #[test]
-    fn who_is_put_out_has_to_be_and_nobody_else(seed in any::<u64>(), shape in proptest::sample::select(vec![Shape::Resources, Shape::All])) {
-        let mut world = World::new(seed, shape);
+    fn preemption_evicts_only_necessary_victims(seed in any::<u64>(), shape in proptest::sample::select(vec![Shape::Resources, Shape::All])) {
+        let mut generator = World::new(seed, shape);
         let mut scheduler = scheduler(Search::Index, Tie::First, Sampling::All);
         for step in 0..80 {
-            let action = world.step();
+            let action = generator.step();
             if let random::Action::Place(pod, _) = &action {
                 let template = scheduler.template(PodTemplate::clone(pod)).expect("it is sound");
                 let found = scheduler.preempt(template, &[]);
@@ -139,16 +138,16 @@ proptest! {
                 let Some(found) = found else { continue };
                 let fits = |scheduler: &Scheduler| scheduler.rejections(template, found.node).is_empty();
                 let mut after = scheduler.clone();
-                let gone: Vec<_> = found.victims.iter().map(|victim| after.unbind(*victim).expect("it is there")).collect();
+                let evicted: Vec<_> = found.victims.iter().map(|victim| after.unbind(*victim).expect("it is there")).collect();
                 prop_assert!(fits(&after));
                 prop_assert_eq!(found.victims.is_empty(), scheduler.verdicts(template).iter().any(|verdict| verdict.status() == Status::Fits));
-                for bound in gone {
+                for bound in evicted {
                     prop_assert!(after.cluster().pod_template(bound.template).priority < pod.priority);
-                    // When only resources matter, any victim that returns takes the room away again.
+                    // If only resources matter, restoring any one victim must make the pod stop fitting.
                     if shape == Shape::Resources {
-                        let back = after.bind(bound.template, bound.node, bound.start).expect("the node is there");
+                        let restored = after.bind(bound.template, bound.node, bound.start).expect("the node is there");
                         prop_assert!(!fits(&after));
-                        after.unbind(back);
+                        after.unbind(restored);
                     }
                 }
             }

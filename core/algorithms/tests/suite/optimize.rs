@@ -9,7 +9,7 @@ mod shops;
 
 use proptest::test_runner::{Config, RngSeed};
 
-/// The same cases every time.
+/// Returns a proptest configuration with a fixed seed, so that every run tests the same cases.
 fn config(cases: u32) -> Config {
     Config { cases, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Config::default() }
 }

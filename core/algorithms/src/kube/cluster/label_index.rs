@@ -1,7 +1,6 @@
 //! An inverted index of templates by the values of their labels, and by the values that their selectors require.
 //!
-//! Most selectors name one workload, so matching each against every template would be the larger part of a decision. The
-//! index gives candidates, which the caller still has to match: it looks at neither keys nor namespaces.
+//! Most selectors match one workload, so testing each against every template would dominate the cost of a decision. The index returns candidates that the caller must still match, because it ignores label keys and namespaces.
 
 use super::TemplateId;
 use crate::kube::label::Selector;
@@ -9,22 +8,22 @@ use crate::kube::pod::PodTemplate;
 use std::collections::BTreeMap;
 use switchyard_base::order;
 
-/// Invariant: each list ascends strictly.
+/// Template IDs by label value. Invariant: each list is strictly ascending.
 type ByValue = BTreeMap<String, Vec<TemplateId>>;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LabelIndex {
     all: Vec<TemplateId>,
-    /// Each template under the values of its labels.
+    /// Templates, listed under each of their label values.
     labelled: ByValue,
-    /// Each template under one required value of each of its selectors.
+    /// Templates, listed under one required value of each of their selectors.
     selecting: ByValue,
     /// Templates with a selector that requires no particular value.
     selecting_any: Vec<TemplateId>,
 }
 
 impl LabelIndex {
-    /// Templates are added in the order of their ids.
+    /// Adds a template to the index. Templates must be added in ID order.
     pub(super) fn add(&mut self, id: TemplateId, pod: &PodTemplate) {
         let add_to = |list: &mut Vec<TemplateId>| {
             if list.last() != Some(&id) {
@@ -41,12 +40,12 @@ impl LabelIndex {
         }
     }
 
-    /// The templates that a selector may match, ascending.
+    /// Returns the templates that `selector` may match, in ID order.
     pub(super) fn candidates(&self, selector: &Selector) -> &[TemplateId] {
         self.rarest(selector).map_or(&self.all, |value| templates_with(&self.labelled, value))
     }
 
-    /// The templates that a pod may select or be selected by, ascending.
+    /// Returns the templates that `pod` may select or be selected by, in ID order.
     pub(super) fn related(&self, pod: &PodTemplate) -> Vec<TemplateId> {
         let mut related = self.selecting_any.clone();
         pod.labels.values().for_each(|value| related.extend(templates_with(&self.selecting, value)));
@@ -58,6 +57,7 @@ impl LabelIndex {
         related
     }
 
+    /// Returns the label value required by `selector` that the fewest templates have.
     fn rarest<'a>(&self, selector: &'a Selector) -> Option<&'a str> {
         selector.required_values().min_by_key(|value| templates_with(&self.labelled, value).len())
     }

@@ -11,45 +11,47 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// How much of one resource there is on a node, and what is taken.
+/// The allocatable and requested amounts of one resource on one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::kube) struct ResourceUsage {
     pub(in crate::kube) allocatable: i64,
     pub(in crate::kube) requested: i64,
-    /// The same with what containers count for that say nothing of CPU or memory.
+    /// The requested amount, including defaults for containers that specify no CPU or memory request.
     pub(in crate::kube) nonzero_requested: i64,
 }
 
 impl ResourceUsage {
-    /// Can be below 0: when a node shrinks, its pods stay.
+    /// Returns the unrequested amount. It can be negative, because pods stay on a node that shrinks.
     pub(in crate::kube) fn free(&self) -> i64 {
         self.allocatable - self.requested
     }
 }
 
-/// What every node has.
+/// Capacity and usage of the resources that every node has: CPU, memory and pod slots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::kube) struct NodeCapacity {
     pub(in crate::kube) cpu: ResourceUsage,
     pub(in crate::kube) memory: ResourceUsage,
     pub(in crate::kube) pods: u32,
-    /// `u32::MAX` when there is no bound.
+    /// Maximum number of pods, or `u32::MAX` if there is no limit.
     pub(in crate::kube) pods_max: u32,
 }
 
-/// Whether a node is there, and whether it is in any way special.
+/// A summary of whether a node exists and whether it restricts new pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::kube) enum NodeStatus {
+    /// A node that was removed.
     Gone,
+    /// A node that is neither cordoned nor has a `NoSchedule` or `NoExecute` taint.
     Plain,
-    /// Has taints that keep pods away.
+    /// A node with a `NoSchedule` or `NoExecute` taint.
     Tainted,
-    /// May have such taints too.
+    /// A cordoned node, which may also have taints.
     Unschedulable,
 }
 
 impl NodeStatus {
-    pub(super) fn of(node: &Node) -> Self {
+    /*>>from_node*/ pub(super) fn of(node: &Node) -> Self {
         if node.unschedulable {
             Self::Unschedulable
         } else if node.taints.iter().any(|taint| taint.effect != Effect::PreferNoSchedule) {
@@ -60,18 +62,21 @@ impl NodeStatus {
     }
 }
 
+/// The ID of the resource at index 0 of `Cluster::other_usage`.
+const FIRST_OTHER_RESOURCE: ResourceId = MEMORY + 1;
+
 impl Cluster {
-    /// How many ids of nodes were given.
+    /// Returns the number of node IDs issued so far, including those of removed nodes.
     pub(in crate::kube) fn node_id_count(&self) -> usize {
         self.nodes.len()
     }
 
-    /// How many nodes are there.
+    /// Returns the number of existing nodes.
     pub(in crate::kube) fn node_count(&self) -> usize {
         self.by_name.len()
     }
 
-    /// One that is there.
+    /// Returns the node with this ID. Panics if it was removed.
     pub(in crate::kube) fn existing_node(&self, node: NodeId) -> &Node {
         self.nodes[node.index()].as_deref().expect("only nodes that are there are looked at")
     }
@@ -84,14 +89,14 @@ impl Cluster {
         &self.templates
     }
 
-    /// Nodes with what every decision looks at, those that are gone too.
+    /// Returns the ID, status and capacity of each node in `range`, including removed nodes.
     #[inline]
     pub(in crate::kube) fn node_rows(
         &self,
         range: Range<usize>,
     ) -> impl Iterator<Item = (NodeId, NodeStatus, &NodeCapacity)> {
         let rows = self.statuses[range.clone()].iter().zip(&self.capacities[range.clone()]);
-        range.zip(rows).map(|(index, (mark, room))| (NodeId(index as u32), *mark, room))
+        range.zip(rows).map(|(index, (status, capacity))| (NodeId(index as u32), *status, capacity))
     }
 
     pub(in crate::kube) fn status(&self, node: NodeId) -> NodeStatus {
@@ -106,7 +111,7 @@ impl Cluster {
         match resource {
             CPU => &self.capacities[node.index()].cpu,
             MEMORY => &self.capacities[node.index()].memory,
-            other => &self.other_usage[other - 2][node.index()],
+            other => &self.other_usage[other - FIRST_OTHER_RESOURCE][node.index()],
         }
     }
 
@@ -114,7 +119,7 @@ impl Cluster {
         match resource {
             CPU => &mut self.capacities[index].cpu,
             MEMORY => &mut self.capacities[index].memory,
-            other => &mut self.other_usage[other - 2][index],
+            other => &mut self.other_usage[other - FIRST_OTHER_RESOURCE][index],
         }
     }
 
@@ -123,36 +128,36 @@ impl Cluster {
     }
 
     pub(in crate::kube) fn resource_id(&self, name: &str) -> Option<ResourceId> {
-        self.resources.iter().position(|known| known == name)
+        self.resources.iter().position(|candidate| candidate == name)
     }
 
-    /// The bound pods of a template.
+    /// Returns the bound pods of `template`.
     pub(in crate::kube) fn pods_of(&self, template: TemplateId) -> impl Iterator<Item = &Bound> {
         self.pods_by_template[template.0 as usize].iter().filter_map(|pod| self.pod(*pod))
     }
 
-    /// The lowest id among them.
+    /// Returns the lowest ID among the bound pods of `template`.
     pub(in crate::kube) fn first_pod_of(&self, template: TemplateId) -> Option<PodId> {
         self.pods_by_template[template.0 as usize].first().copied()
     }
 
-    /// A superset of the templates that a selector matches, ascending.
+    /// Returns a superset of the templates that `selector` matches, in ID order.
     pub(in crate::kube) fn candidate_templates(&self, selector: &Selector) -> &[TemplateId] {
         self.by_label.candidates(selector)
     }
 
-    /// A superset of the templates that select a pod or that it selects, by a term or a hard spread constraint; ascending.
+    /// Returns a superset of the templates that select `pod` or that it selects, through an affinity term or a hard spread constraint, in ID order.
     #[doc(hidden)]
     pub fn related_templates(&self, pod: &PodTemplate) -> Vec<TemplateId> {
         self.by_label.related(pod)
     }
 
-    /// The domains of a topology that a template names.
+    /// Returns the domains of topology `key`, which some template must use.
     pub(in crate::kube) fn domains(&self, key: &str) -> &Domains {
         self.topologies[key].get_or_init(|| Domains::new(self, key))
     }
 
-    /// The values that these nodes have for such a topology's label, each once.
+    /// Returns the distinct values of label `key` on `nodes`. Some template must use `key` as a topology key.
     #[doc(hidden)]
     pub fn domain_values(&self, key: &str, nodes: impl Iterator<Item = NodeId>) -> impl Iterator<Item = &str> {
         let domains = self.domains(key);
@@ -161,30 +166,30 @@ impl Cluster {
         nodes.filter_map(|node| domains.of(node)).filter(is_new).map(|domain| domains.value(domain))
     }
 
-    /// By node: the id of the first node with the same taints and the same `unschedulable`.
+    /// Returns, for each node, the ID of the first node with the same taints and the same `unschedulable` flag.
     pub(in crate::kube) fn taint_classes(&self) -> &[u32] {
         self.taint_classes.get_or_init(|| {
             let mut classes = vec![0; self.node_id_count()];
-            let mut known = BTreeMap::new();
+            let mut class_by_taints = BTreeMap::new();
             for (id, node) in self.nodes() {
-                classes[id.index()] = *known.entry((node.unschedulable, &node.taints)).or_insert(id.0);
+                classes[id.index()] = *class_by_taints.entry((node.unschedulable, &node.taints)).or_insert(id.0);
             }
             classes
         })
     }
 
-    /// True when pods of a template go to cordoned nodes too.
+    /// Returns whether pods of `template` may be placed on cordoned nodes.
     #[doc(hidden)]
     pub fn tolerates_cordon(&self, template: TemplateId) -> bool {
         !self.template(template).avoids_unschedulable
     }
 
-    /// The labels of a namespace, when it has any.
+    /// Returns the labels of `namespace`, if it has any.
     pub fn namespace(&self, namespace: &str) -> Option<&Labels> {
         self.namespaces.get(namespace)
     }
 
-    /// The nodes that have an image with its tag, ascending, with its size there; `None` when none has it.
+    /// Returns the nodes that have the tagged `image`, in ID order and with the image's size on each, or `None` if no node has it.
     pub(in crate::kube) fn nodes_with_image(&self, image: &str) -> Option<&[(NodeId, i64)]> {
         self.images.get(image).map(Vec::as_slice)
     }

@@ -1,61 +1,56 @@
 //! Scaling behaviour: the bounds, policies and stabilisation that turn recommendations into steps.
 //!
-//! Up goes only what every recommendation of the window asked for at least, down what none of them exceeded; by
-//! default the window is empty on the way up and 5 minutes on the way down. A policy allows a change by some pods, or
-//! by some percent of the pods at the start of its period; what was already added and taken away in the period is
-//! counted.
+//! The autoscaler scales up only to the lowest recommendation in the stabilisation window, and down only to the highest. By default the window is empty for scaling up and 5 minutes for scaling down. A policy limits the change per period to a number of pods, or to a percentage of the pods at the start of the period. Pods already added or removed in the period count towards the limit.
 //!
-//! This is upstream's rule for an autoscaler that has a `behavior` field, even an empty one. Without the field upstream goes
-//! up to at most max(2n, 4) at each look: 1, 4, 8, 16, where the defaults here give 1, 5, 10, 20. Percentages are exact here
-//! and doubles there, so a step may differ by 1 pod: 10 % more than 50 are 55 here and 56 there.
+//! This is the rule of upstream Kubernetes for an autoscaler that has a `behavior` field, even an empty one. Without the field, upstream scales up to at most max(2n, 4) per evaluation: 1, 4, 8, 16, whereas this module's defaults give 1, 5, 10, 20. This module computes percentages exactly and upstream uses doubles, so a step may differ by 1 pod: 50 plus 10 % is 55 in this module and 56 upstream.
 
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 
-/// What a policy counts in.
+/// The unit of a scaling policy's limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PolicyKind {
-    /// Pods.
+    /// An absolute number of pods.
     Pods,
     /// Percent of the pods at the start of the period.
     Percent,
 }
 
-/// By how much the number of pods may change in a period.
+/// A limit on how much the replica count may change in one period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
-    /// What `value` counts.
+    /// The unit of `value`.
     pub kind: PolicyKind,
-    /// How many.
+    /// The largest allowed change.
     pub value: u32,
-    /// In this time.
+    /// The period over which the limit applies.
     pub period: Duration,
 }
 
-/// Which of several policies decides.
+/// The rule for choosing among several scaling policies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Select {
-    /// The one that allows the largest change.
+    /// The policy that allows the largest change.
     Max,
-    /// The one that allows the smallest.
+    /// The policy that allows the smallest change.
     Min,
-    /// None: there is no change in this direction.
+    /// No policy; scaling in this direction is disabled.
     Disabled,
 }
 
-/// How fast the number of pods may change in one direction.
+/// The limits on how fast the replica count may change in one direction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Behavior {
-    /// How long recommendations are remembered.
+    /// The stabilisation window, during which past recommendations still count.
     pub stabilization: Duration,
-    /// Which policy decides.
+    /// The rule for choosing among `policies`.
     pub select: Select,
-    /// The policies.
+    /// The rate limits.
     pub policies: Vec<Policy>,
 }
 
 impl Behavior {
-    /// Upstream's default on the way up: 4 pods or 100 % each 15 s, whichever is more.
+    /// Returns the Kubernetes default for scaling up: 4 pods or 100 % every 15 s, whichever is more.
     pub fn up() -> Self {
         let period = Duration::from_secs(15);
         let policies = vec![
@@ -65,77 +60,76 @@ impl Behavior {
         Self { stabilization: Duration::ZERO, select: Select::Max, policies }
     }
 
-    /// Upstream's default on the way down: 100 % each 15 s, after 5 minutes.
+    /// Returns the Kubernetes default for scaling down: 100 % every 15 s, with a stabilisation window of 5 minutes.
     pub fn down() -> Self {
         let policies = vec![Policy { kind: PolicyKind::Percent, value: 100, period: Duration::from_secs(15) }];
         Self { stabilization: Duration::from_secs(300), select: Select::Max, policies }
     }
 
-    fn window_max(&self) -> Duration {
+    /*>>longest_period*/ fn window_max(&self) -> Duration {
         self.policies.iter().map(|policy| policy.period).max().unwrap_or(Duration::ZERO)
     }
 }
 
-/// What became of a recommendation.
+/// The replica count at each stage of one autoscaler evaluation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// What was recommended.
+    /// The count that the metrics recommended.
     pub recommended: u32,
-    /// What is left of it after a look at earlier recommendations.
+    /// The count after stabilisation against earlier recommendations.
     pub stabilized: u32,
-    /// What is left of that within policies and bounds: how many pods there are to be.
+    /// The final desired count, after applying the policies and bounds.
     pub desired: u32,
 }
 
-/// An autoscaler with what it remembers.
+/// A horizontal pod autoscaler, with its recent recommendations and changes.
 #[derive(Clone, Debug)]
 pub struct Autoscaler {
-    /// The fewest pods.
+    /// Minimum number of pods.
     pub min: u32,
-    /// The most pods.
+    /// Maximum number of pods.
     pub max: u32,
-    /// How fast it may go up.
+    /// The limits on scaling up.
     pub up: Behavior,
-    /// How fast it may go down.
+    /// The limits on scaling down.
     pub down: Behavior,
-    /// Invariant: from old to new, none older than both windows.
+    /// Recent recommendations. Invariant: oldest first, and none is older than the longer stabilisation window.
     recommendations: VecDeque<(Time, u32)>,
-    /// Invariant: from old to new, none older than all periods. Changes by how many pods, up above 0.
+    /// Recent changes in the replica count, positive for scaling up. Invariant: oldest first, and none is older than the longest policy period.
     changes: VecDeque<(Time, i64)>,
 }
 
 impl Autoscaler {
-    /// One with upstream's default behaviour.
+    /// Creates an autoscaler with the default behaviour of Kubernetes.
     pub fn new(min: u32, max: u32) -> Self {
         let recommendations = VecDeque::new();
         let changes = VecDeque::new();
         Self { min, max, up: Behavior::up(), down: Behavior::down(), recommendations, changes }
     }
 
-    /// How many pods there are to be, `recommended` being what metrics ask for, and `current` what there is to be now.
-    /// The change is taken to be made.
+    /// Computes the new desired replica count from the `current` one and the count `recommended` by the metrics. Assumes that the caller applies the change.
     pub fn step(&mut self, now: Time, current: u32, recommended: u32) -> Step {
         let stabilized = self.stabilize(now, current, recommended);
         let desired = self.limit(now, current, stabilized).min(self.max).max(self.min);
         if desired != current {
             self.changes.push_back((now, i64::from(desired) - i64::from(current)));
         }
-        let memory = self.up.window_max().max(self.down.window_max());
-        while self.changes.front().is_some_and(|(at, _)| now.since(*at) > memory) {
+        let retention = self.up.window_max().max(self.down.window_max());
+        while self.changes.front().is_some_and(|(at, _)| now.since(*at) > retention) {
             self.changes.pop_front();
         }
         Step { recommended, stabilized, desired }
     }
 
     fn stabilize(&mut self, now: Time, current: u32, recommended: u32) -> u32 {
-        let mut least = recommended;
-        let mut most = recommended;
+        let mut lowest = recommended;
+        let mut highest = recommended;
         for (at, earlier) in &self.recommendations {
             if now.since(*at) < self.up.stabilization {
-                least = least.min(*earlier);
+                lowest = lowest.min(*earlier);
             }
             if now.since(*at) < self.down.stabilization {
-                most = most.max(*earlier);
+                highest = highest.max(*earlier);
             }
         }
         self.recommendations.push_back((now, recommended));
@@ -143,7 +137,7 @@ impl Autoscaler {
         while self.recommendations.front().is_some_and(|(at, _)| now.since(*at) > window) {
             self.recommendations.pop_front();
         }
-        current.max(least).min(most)
+        current.max(lowest).min(highest)
     }
 
     fn limit(&self, now: Time, current: u32, desired: u32) -> u32 {
@@ -191,10 +185,10 @@ impl Autoscaler {
         limit.unwrap_or(i64::from(current))
     }
 
-    /// How many pods there were at the start of the policy's period.
+    /// Returns the replica count at the start of the policy's period.
     fn period_start_replicas(&self, now: Time, current: u32, policy: &Policy) -> i64 {
-        let within = self.changes.iter().filter(|(at, _)| now.since(*at) < policy.period);
-        i64::from(current) - within.map(|(_, change)| change).sum::<i64>()
+        let in_period = self.changes.iter().filter(|(at, _)| now.since(*at) < policy.period);
+        i64::from(current) - in_period.map(|(_, change)| change).sum::<i64>()
     }
 }
 
@@ -202,18 +196,18 @@ impl Autoscaler {
 mod tests {
     use super::*;
 
-    /// What comes of recommendations, one each 15 seconds, beginning with `current` pods.
+    /// Returns the desired count after each of `recommendations`, applied 15 seconds apart and starting from `current` pods.
     fn run(autoscaler: &mut Autoscaler, mut current: u32, recommendations: &[u32]) -> Vec<u32> {
         let mut steps = Vec::new();
-        for (place, recommended) in recommendations.iter().enumerate() {
-            current = autoscaler.step(Time(place as u64 * 15_000_000), current, *recommended).desired;
+        for (index, recommended) in recommendations.iter().enumerate() {
+            current = autoscaler.step(Time(index as u64 * 15_000_000), current, *recommended).desired;
             steps.push(current);
         }
         steps
     }
 
     #[test]
-    fn it_goes_up_at_once_and_down_after_five_minutes() {
+    fn autoscaler_scales_up_at_once_and_down_after_five_minutes() {
         let mut autoscaler = Autoscaler::new(1, 100);
         // At most 4 pods or twice as many in each 15 seconds.
         assert_eq!(run(&mut autoscaler, 1, &[50, 50, 50, 50, 50]), [5, 10, 20, 40, 50]);
@@ -225,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn the_highest_recommendation_of_the_window_holds_it_up() {
+    fn highest_recommendation_in_the_window_limits_scale_down() {
         let mut autoscaler = Autoscaler::new(1, 100);
         assert_eq!(run(&mut autoscaler, 10, &[10, 3, 7, 5, 4]), [10; 5]);
         let mut last = autoscaler.step(Time(310_000_000), 10, 2);
@@ -247,7 +241,7 @@ mod tests {
         for (select, policies, recommended, expected) in [
             (Select::Max, &[policy(pods, 4, 15), policy(percent, 10, 15)][..], 99, [24, 28, 32]),
             (Select::Min, &[policy(pods, 4, 15), policy(percent, 10, 15)], 99, [22, 25, 28]),
-            // Of 30 seconds the first half used all.
+            // The first step uses up the allowance of the whole 30-second period.
             (Select::Max, &[policy(pods, 4, 30)], 99, [24, 24, 28]),
             (Select::Disabled, &[policy(pods, 4, 15)], 99, [20, 20, 20]),
             (Select::Max, &[policy(pods, 4, 15), policy(percent, 10, 15)], 0, [16, 12, 8]),

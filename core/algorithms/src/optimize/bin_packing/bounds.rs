@@ -2,40 +2,38 @@
 
 use super::ItemKinds;
 
-/// All sizes over the capacity, rounded up; at least one bin as soon as there is an item. Every item fits a bin.
+/// Returns the total size divided by `capacity`, rounded up, and at least 1 if there are any items. Every item must fit in a bin.
 pub fn area_bound(capacity: u64, items: &[u64]) -> usize {
     let total = items.iter().map(|&item| u128::from(item)).sum::<u128>();
     total.div_ceil(u128::from(capacity.max(1))).max(u128::from(!items.is_empty())) as usize
 }
 
-/// L2 of Martello and Toth, *Lower Bounds and Reduction Procedures for the Bin Packing Problem* (1990): for each size
-/// that is small, items above half of a bin have a bin each, and the medium ones that do not fit beside them need
-/// more. Every item fits a bin.
+/// Returns the lower bound L2 of Martello and Toth, *Lower Bounds and Reduction Procedures for the Bin Packing Problem* (1990). Items larger than half a bin need one bin each. For each size threshold, the medium items (from the threshold to half a bin) need further bins for the volume that does not fit beside the large ones. Every item must fit in a bin.
 pub fn martello_toth_bound(capacity: u64, items: &[u64]) -> usize {
     let kinds = ItemKinds::new(capacity, items);
     kinds_bound(&kinds, &kinds.count).max(usize::from(!items.is_empty()))
 }
 
-/// The same for so many of each kind.
+/// Returns the L2 bound for `count[i]` items of each kind `i`.
 pub(super) fn kinds_bound(kinds: &ItemKinds, count: &[u32]) -> usize {
     let capacity = i128::from(kinds.capacity.max(1));
     let kind = |kind: usize| (i128::from(kinds.size[kind]), i128::from(count[kind]));
     let above_half = kinds.size.partition_point(|&size| size > kinds.capacity - size);
-    let large: i128 = (0..above_half).map(|place| kind(place).1).sum();
-    // Down to each size, what the medium ones need beside the room of the large ones that share a bin with them.
-    let mut most = large;
-    let mut medium = 0;
-    let mut room = 0;
-    let mut alone = above_half;
-    for place in above_half..kinds.size.len() {
-        let (size, items) = kind(place);
-        medium += size * items;
-        while alone > 0 && kind(alone - 1).0 + size <= capacity {
-            alone -= 1;
-            let (size, items) = kind(alone);
-            room += (capacity - size) * items;
+    let large_count: i128 = (0..above_half).map(|index| kind(index).1).sum();
+    // Lower the threshold one size at a time. `free` is the space beside the large items that can share a bin with an item of that size.
+    let mut bound = large_count;
+    let mut medium_volume = 0;
+    let mut free = 0;
+    let mut unshared_kinds = above_half;
+    for index in above_half..kinds.size.len() {
+        let (size, items) = kind(index);
+        medium_volume += size * items;
+        while unshared_kinds > 0 && kind(unshared_kinds - 1).0 + size <= capacity {
+            unshared_kinds -= 1;
+            let (size, items) = kind(unshared_kinds);
+            free += (capacity - size) * items;
         }
-        most = most.max(large + (medium - room + capacity - 1).div_euclid(capacity));
+        bound = bound.max(large_count + (medium_volume - free + capacity - 1).div_euclid(capacity));
     }
-    most as usize
+    bound as usize
 }

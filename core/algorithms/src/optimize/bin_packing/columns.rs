@@ -1,11 +1,6 @@
-//! Column generation: the linear program over all ways to fill a bin, and packings near its solution.
+//! Column generation for bin packing: solves the linear relaxation over all bin patterns, and rounds its solution to packings.
 //!
-//! Gilmore and Gomory, *A Linear Programming Approach to the Cutting-Stock Problem* (1961). Of the patterns, the ways
-//! to fill a bin, only some are known; the prices of the kinds in their program tell, by a knapsack, the pattern that
-//! is missing most. When none is, the program's value, rounded up, is a bound. It is computed from prices rounded to
-//! whole numbers and the exact knapsack over them (Farley, 1990), so it holds whatever doubles do. A packing comes
-//! from taking the patterns that the solution has most of, and solving for what is left, with a few departures from
-//! that order where it fails (Harvey and Ginsberg, 1995).
+//! Gilmore and Gomory, *A Linear Programming Approach to the Cutting-Stock Problem* (1961). A pattern is one way to fill a bin, and a kind is a group of items of equal size. The program starts with a few patterns, and a knapsack over its dual prices finds the most valuable missing one. When no pattern improves it, the program's value, rounded up, is a lower bound. The bound is computed from integer-rounded prices and an exact knapsack (Farley, 1990), so floating-point errors cannot invalidate it. To get a packing, the search fixes the most used patterns and solves again for the remaining items. If that fails, limited discrepancy search tries other patterns (Harvey and Ginsberg, 1995).
 
 use super::bounds::kinds_bound;
 use super::{ItemKinds, Pattern};
@@ -13,40 +8,44 @@ use crate::optimize::knapsack::knapsack;
 use crate::optimize::{Budget, StepMeter};
 use switchyard_base::order::Sort as _;
 
-/// What a whole price of 1 is counted in.
-const PRICE: f64 = (1_u64 << 32) as f64;
+/// The fixed-point value of a dual price of 1.
+/*>>PRICE_SCALE*/ const PRICE: f64 = (1_u64 << 32) as f64;
 
-/// The part of a bin from which on it counts as one.
-const NEARLY_WHOLE: f64 = 0.7;
+/// The fractional part from which a pattern's multiplicity is rounded up.
+/*>>ROUND_UP_THRESHOLD*/ const NEARLY_WHOLE: f64 = 0.7;
 
-/// The most departures from the order of the solution.
-const DEPARTURES_MAX: usize = 5;
+/// Maximum number of discrepancies: deviations from choosing the most used pattern.
+/*>>DISCREPANCIES_MAX*/ const DEPARTURES_MAX: usize = 5;
 
-/// Every pattern met so far, by kind.
+/// The limit on simplex iterations is `BASE_ITERATIONS` plus this many for each row.
+const ITERATIONS_PER_ROW: usize = 100;
+const BASE_ITERATIONS: usize = 100;
+
+/// All patterns generated so far. Each is indexed by item kind.
 type Pool = Vec<Pattern>;
 
-/// The solution of the program over the patterns known.
+/// The solution of the linear program over the patterns generated so far.
 struct Relaxation {
-    /// The patterns and how many bins are filled like each.
+    /// The patterns in use, each with its fractional number of bins.
     used: Vec<(Pattern, f64)>,
-    /// No packing has fewer bins.
+    /// A lower bound on the number of bins.
     bound: usize,
 }
 
-/// A packing into less than `known` bins, if one was found, and the bound that no packing beats.
+/// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the number of bins.
 pub(super) fn round(
     kinds: &ItemKinds,
-    known: usize,
+    best_bins: usize,
     bound: usize,
     meter: &mut StepMeter,
 ) -> (Option<Vec<Pattern>>, usize) {
     let mut pool = kinds.first_fit_decreasing();
     let Some(relaxation) = relax(kinds, &mut pool, meter) else { return (None, bound) };
     let bound = bound.max(relaxation.bound);
-    for goal in bound..known {
-        for departures in 0..=DEPARTURES_MAX {
+    for max_bins in bound..best_bins {
+        for discrepancies in 0..=DEPARTURES_MAX {
             let mut bins = Vec::new();
-            if dive(kinds.clone(), goal, departures, &mut bins, &mut pool, meter) {
+            if dive(kinds.clone(), max_bins, discrepancies, &mut bins, &mut pool, meter) {
                 return (Some(bins), bound);
             }
         }
@@ -54,74 +53,74 @@ pub(super) fn round(
     (None, bound)
 }
 
-/// Fills bins until nothing is left; false when that takes more than `goal` bins.
+/// Packs all of `kinds` by appending patterns to `bins`. Returns `false` if it finds no packing within `max_bins` bins.
 fn dive(
     mut kinds: ItemKinds,
-    goal: usize,
-    departures: usize,
+    max_bins: usize,
+    discrepancies: usize,
     bins: &mut Vec<Pattern>,
     pool: &mut Pool,
     meter: &mut StepMeter,
 ) -> bool {
     let rest = kinds.first_fit_decreasing();
-    if rest.len() <= goal {
+    if rest.len() <= max_bins {
         bins.extend(rest);
         return true;
     }
-    if kinds_bound(&kinds, &kinds.count) > goal || !meter.has_left() {
+    if kinds_bound(&kinds, &kinds.count) > max_bins || !meter.has_left() {
         return false;
     }
-    let Some(mut relaxation) = relax(&kinds, pool, meter).filter(|relaxation| relaxation.bound <= goal) else {
+    let Some(mut relaxation) = relax(&kinds, pool, meter).filter(|relaxation| relaxation.bound <= max_bins) else {
         return false;
     };
     relaxation.used.order_by(|a, b| b.1.total_cmp(&a.1));
-    let before = bins.len();
-    // What is nearly whole bins is taken at once.
-    let mut whole = 0;
-    for (pattern, times) in &relaxation.used {
-        for _ in 0..(times + 1.0 - NEARLY_WHOLE) as usize {
-            if pattern.iter().zip(&kinds.count).all(|(held, left)| held <= left) {
+    let initial_len = bins.len();
+    // Fix all whole and nearly whole bins at once, without branching.
+    let mut fixed_bins = 0;
+    for (pattern, multiplicity) in &relaxation.used {
+        for _ in 0..(multiplicity + 1.0 - NEARLY_WHOLE) as usize {
+            if pattern.iter().zip(&kinds.count).all(|(in_bin, remaining)| in_bin <= remaining) {
                 kinds.take(pattern);
                 bins.push(pattern.clone());
-                whole += 1;
+                fixed_bins += 1;
             }
         }
     }
-    if whole > goal {
-        bins.truncate(before);
+    if fixed_bins > max_bins {
+        bins.truncate(initial_len);
         return false;
     }
-    if whole > 0 {
-        let done = dive(kinds, goal - whole, departures, bins, pool, meter);
-        if !done {
-            bins.truncate(before);
+    if fixed_bins > 0 {
+        let succeeded = dive(kinds, max_bins - fixed_bins, discrepancies, bins, pool, meter);
+        if !succeeded {
+            bins.truncate(initial_len);
         }
-        return done;
+        return succeeded;
     }
-    for (place, (pattern, _)) in relaxation.used.iter().enumerate().take(departures + 1) {
-        let mut left = kinds.clone();
-        left.take(pattern);
+    for (rank, (pattern, _)) in relaxation.used.iter().enumerate().take(discrepancies + 1) {
+        let mut remaining = kinds.clone();
+        remaining.take(pattern);
         bins.push(pattern.clone());
-        // Only the last departure is new: the others were tried with fewer.
-        if dive(left, goal - 1, departures - place, bins, pool, meter) {
+        // Only the last discrepancy is new: the others were tried with a lower limit.
+        if dive(remaining, max_bins - 1, discrepancies - rank, bins, pool, meter) {
             return true;
         }
-        bins.truncate(before);
+        bins.truncate(initial_len);
     }
     false
 }
 
-/// Solves the program; `None` when that takes too long.
+/// Solves the linear relaxation, or returns `None` if the step budget runs out.
 fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Relaxation> {
     let mut program = Program::new(kinds);
     let mut bound = 0;
-    for _ in 0..100 * program.rows.len() + 100 {
+    for _ in 0..ITERATIONS_PER_ROW * program.rows.len() + BASE_ITERATIONS {
         let rows = program.rows.len() as u64;
         if !meter.spend(rows * rows) {
             return None;
         }
-        if let Some(known) = program.best_pooled_pattern(pool, meter) {
-            program.enter(known);
+        if let Some(pooled) = program.best_pooled_pattern(pool, meter) {
+            program.enter(pooled);
             continue;
         }
         let prices: Vec<u64> = program.prices.iter().map(|&price| (price.max(0.0) * PRICE) as u64).collect();
@@ -137,32 +136,33 @@ fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Re
     Some(Relaxation { used: program.used(), bound })
 }
 
-/// The revised simplex method, with the inverse of the basis written out.
+/// The state of the revised simplex method, with an explicit basis inverse.
 struct Program<'a> {
     kinds: &'a ItemKinds,
-    /// The kinds of which there are any, one for each row.
+    /// The item kind of each row. Only kinds with remaining items have a row.
     rows: Vec<usize>,
-    /// The patterns in the basis, by row, and how many bins are filled like each.
+    /// The basic pattern of each row.
     basis: Vec<Pattern>,
+    /// The fractional number of bins filled with each basic pattern.
     multiplicities: Vec<f64>,
     inverse: Vec<Vec<f64>>,
-    /// What an item of each row is worth in bins.
+    /// The dual price of each row: the value of one item, in bins.
     prices: Vec<f64>,
 }
 
 impl<'a> Program<'a> {
-    /// Begins with patterns of one kind each.
+    /// Creates the program with an initial basis of single-kind patterns.
     fn new(kinds: &'a ItemKinds) -> Self {
         let rows: Vec<usize> = (0..kinds.size.len()).filter(|&kind| kinds.count[kind] > 0).collect();
-        let most = |&kind: &usize| (kinds.capacity / kinds.size[kind]).min(kinds.count[kind].into()) as u32;
-        let held: Vec<u32> = rows.iter().map(most).collect();
-        let basis = held.iter().enumerate().map(|(row, &held)| {
+        let max_per_bin = |&kind: &usize| (kinds.capacity / kinds.size[kind]).min(kinds.count[kind].into()) as u32;
+        let in_bin: Vec<u32> = rows.iter().map(max_per_bin).collect();
+        let basis = in_bin.iter().enumerate().map(|(row, &in_bin)| {
             let mut pattern = vec![0; rows.len()];
-            pattern[row] = held;
+            pattern[row] = in_bin;
             pattern
         });
         let basis = basis.collect();
-        let prices: Vec<f64> = held.iter().map(|&held| 1.0 / f64::from(held)).collect();
+        let prices: Vec<f64> = in_bin.iter().map(|&in_bin| 1.0 / f64::from(in_bin)).collect();
         let multiplicities =
             rows.iter().zip(&prices).map(|(&kind, price)| f64::from(kinds.count[kind]) * price).collect();
         let mut inverse = vec![vec![0.0; rows.len()]; rows.len()];
@@ -172,21 +172,21 @@ impl<'a> Program<'a> {
         Self { kinds, rows, basis, multiplicities, inverse, prices }
     }
 
-    /// Of the patterns in the pool that can be filled, the one that is worth most, if that is more than a bin.
+    /// Returns the pattern in `pool` with the highest dual value that the remaining items can fill, if that value exceeds one bin.
     fn best_pooled_pattern(&self, pool: &Pool, meter: &mut StepMeter) -> Option<Pattern> {
         meter.spend((pool.len() * self.rows.len()) as u64 / 4);
-        let worth = |pattern: &&Pattern| {
-            let held = self.rows.iter().map(|&kind| f64::from(pattern[kind]));
-            held.zip(&self.prices).map(|(held, price)| held * price).sum::<f64>()
+        let dual_value = |pattern: &&Pattern| {
+            let in_bin = self.rows.iter().map(|&kind| f64::from(pattern[kind]));
+            in_bin.zip(&self.prices).map(|(in_bin, price)| in_bin * price).sum::<f64>()
         };
-        let fits = |pattern: &&Pattern| pattern.iter().zip(&self.kinds.count).all(|(held, count)| held <= count);
+        let fits = |pattern: &&Pattern| pattern.iter().zip(&self.kinds.count).all(|(in_bin, count)| in_bin <= count);
         let best =
-            pool.iter().filter(fits).map(|pattern| (worth(&pattern), pattern)).max_by(|a, b| a.0.total_cmp(&b.0));
-        let (_, pattern) = best.filter(|(worth, _)| *worth > 1.0 + 1e-6)?;
+            pool.iter().filter(fits).map(|pattern| (dual_value(&pattern), pattern)).max_by(|a, b| a.0.total_cmp(&b.0));
+        let (_, pattern) = best.filter(|(dual_value, _)| *dual_value > 1.0 + 1e-6)?;
         Some(self.rows.iter().map(|&kind| pattern[kind]).collect())
     }
 
-    /// The pattern that is worth most at these prices, and how much; `None` when that takes too long to find.
+    /// Returns the highest value of any pattern at `prices`, and that pattern. Returns `None` if the knapsack search gives up.
     fn best_pattern(&self, prices: &[u64], meter: &mut StepMeter) -> Option<(u64, Pattern)> {
         let mut weights = Vec::new();
         let mut profits = Vec::new();
@@ -199,8 +199,8 @@ impl<'a> Program<'a> {
                 row_of.push(row);
             }
         }
-        let left = meter.budget.saturating_sub(meter.steps);
-        let found = knapsack(self.kinds.capacity as u64, &weights, &profits, Budget(left));
+        let steps_left = meter.budget.saturating_sub(meter.steps);
+        let found = knapsack(self.kinds.capacity as u64, &weights, &profits, Budget(steps_left));
         meter.spend(found.steps + 10 * weights.len() as u64);
         let best = found.optimum()?;
         let mut pattern = vec![0; self.rows.len()];
@@ -210,17 +210,17 @@ impl<'a> Program<'a> {
         Some((best.value as u64, pattern))
     }
 
-    /// If no pattern is worth more than `value`, so many bins are needed at least to hold what all items are worth.
+    /// Returns Farley's lower bound: the total price of all items divided by `value`, the highest value of any pattern.
     fn farley_bound(&self, prices: &[u64], value: u64) -> usize {
         let counts = self.rows.iter().map(|&kind| u128::from(self.kinds.count[kind]));
-        let worth: u128 = counts.zip(prices).map(|(count, &price)| count * u128::from(price)).sum();
-        if value == 0 { 0 } else { worth.div_ceil(u128::from(value)) as usize }
+        let dual_value: u128 = counts.zip(prices).map(|(count, &price)| count * u128::from(price)).sum();
+        if value == 0 { 0 } else { dual_value.div_ceil(u128::from(value)) as usize }
     }
 
-    /// Brings a pattern into the basis, for the one that it empties first.
+    /// Pivots `column` into the basis. It replaces the pattern whose multiplicity reaches 0 first.
     fn enter(&mut self, column: Pattern) {
-        let weighed = |inverse: &Vec<f64>| inverse.iter().zip(&column).map(|(a, &held)| a * f64::from(held)).sum();
-        let change: Vec<f64> = self.inverse.iter().map(weighed).collect();
+        let dot_with_column = |inverse: &Vec<f64>| inverse.iter().zip(&column).map(|(a, &in_bin)| a * f64::from(in_bin)).sum();
+        let change: Vec<f64> = self.inverse.iter().map(dot_with_column).collect();
         let ratio = |row: &usize| self.multiplicities[*row] / change[*row];
         let leaving = (0..self.rows.len())
             .filter(|&row| change[row] > 1e-9)
@@ -229,10 +229,10 @@ impl<'a> Program<'a> {
         let pivot = change[leaving];
         self.multiplicities[leaving] /= pivot;
         self.inverse[leaving].iter_mut().for_each(|value| *value /= pivot);
-        let times = self.multiplicities[leaving];
+        let multiplicity = self.multiplicities[leaving];
         let pivot_row = self.inverse[leaving].clone();
         for row in (0..self.rows.len()).filter(|&row| row != leaving && change[row] != 0.0) {
-            self.multiplicities[row] = (self.multiplicities[row] - change[row] * times).max(0.0);
+            self.multiplicities[row] = (self.multiplicities[row] - change[row] * multiplicity).max(0.0);
             for (value, pivot) in self.inverse[row].iter_mut().zip(&pivot_row) {
                 *value -= change[row] * pivot;
             }
@@ -243,18 +243,18 @@ impl<'a> Program<'a> {
         }
     }
 
-    /// A pattern with a place for every kind.
+    /// Converts a pattern indexed by row into one indexed by item kind.
     fn expand_pattern(&self, pattern: &Pattern) -> Pattern {
-        let mut wide = vec![0; self.kinds.size.len()];
-        for (&kind, &held) in self.rows.iter().zip(pattern) {
-            wide[kind] = held;
+        let mut expanded = vec![0; self.kinds.size.len()];
+        for (&kind, &in_bin) in self.rows.iter().zip(pattern) {
+            expanded[kind] = in_bin;
         }
-        wide
+        expanded
     }
 
-    /// The patterns that are used, with a place for every kind, and how often.
+    /// Returns the patterns in use, indexed by item kind, with their multiplicities.
     fn used(&self) -> Vec<(Pattern, f64)> {
-        let used = self.basis.iter().zip(&self.multiplicities).filter(|(_, times)| **times > 1e-6);
-        used.map(|(pattern, &times)| (self.expand_pattern(pattern), times)).collect()
+        let used = self.basis.iter().zip(&self.multiplicities).filter(|(_, multiplicity)| **multiplicity > 1e-6);
+        used.map(|(pattern, &multiplicity)| (self.expand_pattern(pattern), multiplicity)).collect()
     }
 }

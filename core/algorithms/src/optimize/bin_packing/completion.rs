@@ -1,44 +1,42 @@
 //! Bin completion: decides, bin by bin, whether items fit into a given number of bins.
 //!
-//! Korf, *An Improved Algorithm for Optimal Bin Packing* (2003). The largest item that is left opens a bin, and every
-//! way to fill that bin is tried, fullest first, that wastes no more than all bins together may. A way is left out
-//! when one or two of its items could make room for a larger one that is left: exchanging them harms no packing. What
-//! has failed once is remembered.
+//! Korf, *An Improved Algorithm for Optimal Bin Packing* (2003). The largest remaining item opens a bin. The search tries every filling of that bin, fullest first, that stays within the total waste allowed. A filling is dominated, and skipped, if a larger remaining item could replace one or two of its items, since that exchange never harms a packing. Failed states are memoised.
 
 use super::bounds::kinds_bound;
 use super::{ItemKinds, Pattern};
 use crate::optimize::StepMeter;
 use std::collections::BTreeSet;
 
-/// The most ways to fill one bin that are looked at. Beyond that, nothing is refuted any more.
+/// Maximum number of fillings tried for one bin. If it is exceeded, the search can no longer prove infeasibility.
 const FILLINGS_MAX: usize = 20_000;
 
-/// The most failures that are remembered.
+/// Maximum number of memoised failures.
 const FAILURES_MAX: usize = 200_000;
 
-/// `Some` when it is known whether they fit, with the bins when they do.
+/// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
 pub(super) fn complete(kinds: &ItemKinds, bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<Pattern>>> {
-    let spare = i128::from(kinds.capacity) * bins as i128 - kinds.total();
-    let Ok(spare) = u64::try_from(spare) else { return Some(None) };
-    let spare = i64::try_from(spare).unwrap_or(i64::MAX);
-    let left = kinds.count.clone();
-    let mut search = Completion { kinds, left, bins: Vec::new(), failures: BTreeSet::new(), is_complete: true };
-    if search.fill(bins, spare, meter) { Some(Some(search.bins)) } else { search.is_complete.then_some(None) }
+    let allowed_waste = i128::from(kinds.capacity) * bins as i128 - kinds.total();
+    let Ok(allowed_waste) = u64::try_from(allowed_waste) else { return Some(None) };
+    let allowed_waste = i64::try_from(allowed_waste).unwrap_or(i64::MAX);
+    let remaining = kinds.count.clone();
+    let mut search = Completion { kinds, left: remaining, bins: Vec::new(), failures: BTreeSet::new(), is_complete: true };
+    if search.fill(bins, allowed_waste, meter) { Some(Some(search.bins)) } else { search.is_complete.then_some(None) }
 }
 
 struct Completion<'a> {
     kinds: &'a ItemKinds,
-    left: Vec<u32>,
+    /// Number of unpacked items of each kind (size).
+    /*>>remaining*/ left: Vec<u32>,
     bins: Vec<Pattern>,
-    /// What did not fit into so many bins.
+    /// States known to be infeasible: the number of bins left, and the remaining item counts.
     failures: BTreeSet<(usize, Vec<u32>)>,
-    /// False when something was not looked at.
+    /// Whether the search has been exhaustive so far.
     is_complete: bool,
 }
 
 impl Completion<'_> {
-    /// Fills what is left into so many bins that may waste so much together.
-    fn fill(&mut self, bins_left: usize, spare: i64, meter: &mut StepMeter) -> bool {
+    /// Tries to pack the remaining items into `bins_left` bins with at most `allowed_waste` unused in total. Returns whether it succeeded.
+    fn fill(&mut self, bins_left: usize, allowed_waste: i64, meter: &mut StepMeter) -> bool {
         let Some(largest) = self.left.iter().position(|&count| count > 0) else { return true };
         if !meter.spend(20 * self.left.len() as u64) {
             self.is_complete = false;
@@ -48,14 +46,14 @@ impl Completion<'_> {
         if bins_left == 0 || kinds_bound(self.kinds, &self.left) > bins_left || self.failures.contains(&state) {
             return false;
         }
-        for (waste, pattern) in self.fillings(largest, spare, meter) {
-            self.left.iter_mut().zip(&pattern).for_each(|(left, held)| *left -= held);
+        for (waste, pattern) in self.fillings(largest, allowed_waste, meter) {
+            self.left.iter_mut().zip(&pattern).for_each(|(remaining, in_bin)| *remaining -= in_bin);
             self.bins.push(pattern);
-            if self.fill(bins_left - 1, spare - waste, meter) {
+            if self.fill(bins_left - 1, allowed_waste - waste, meter) {
                 return true;
             }
             let pattern = self.bins.pop().expect("it was pushed above");
-            self.left.iter_mut().zip(&pattern).for_each(|(left, held)| *left += held);
+            self.left.iter_mut().zip(&pattern).for_each(|(remaining, in_bin)| *remaining += in_bin);
             if !meter.has_left() {
                 self.is_complete = false;
                 return false;
@@ -67,77 +65,76 @@ impl Completion<'_> {
         false
     }
 
-    /// The ways to fill a bin with this kind and smaller ones, with what they waste: the fullest first, and of those
-    /// the one with the largest items.
-    fn fillings(&mut self, largest: usize, spare: i64, meter: &mut StepMeter) -> Vec<(i64, Pattern)> {
+    /// Returns the fillings of a bin with kind `largest` and smaller kinds, each with its waste. The fullest come first, and ties go to the filling with larger items.
+    fn fillings(&mut self, largest: usize, allowed_waste: i64, meter: &mut StepMeter) -> Vec<(i64, Pattern)> {
         let sizes = &self.kinds.size;
-        let mut below = vec![0; sizes.len() + 1];
+        let mut suffix_sizes = vec![0; sizes.len() + 1];
         for kind in (0..sizes.len()).rev() {
-            below[kind] = below[kind + 1] + i128::from(sizes[kind]) * i128::from(self.left[kind]);
+            suffix_sizes[kind] = suffix_sizes[kind + 1] + i128::from(sizes[kind]) * i128::from(self.left[kind]);
         }
-        let mut held = vec![0; sizes.len()];
-        held[largest] = 1;
-        let mut filling = OpenBin { sizes, left: &self.left, below, spare, held, fillings: Vec::new() };
-        filling.extend(largest, self.kinds.capacity - sizes[largest], meter);
-        let mut ways = filling.fillings;
-        if ways.len() > FILLINGS_MAX {
+        let mut contents = vec![0; sizes.len()];
+        contents[largest] = 1;
+        let mut bin = OpenBin { sizes, left: &self.left, below: suffix_sizes, spare: allowed_waste, held: contents, fillings: Vec::new() };
+        bin.extend(largest, self.kinds.capacity - sizes[largest], meter);
+        let mut fillings = bin.fillings;
+        if fillings.len() > FILLINGS_MAX {
             self.is_complete = false;
         }
-        ways.sort_by(|a, b| a.0.cmp(&b.0).then_with(|| b.1.cmp(&a.1)));
-        ways
+        fillings.sort_by(|a, b| a.0.cmp(&b.0).then_with(|| b.1.cmp(&a.1)));
+        fillings
     }
 }
 
 /// One bin that is being filled.
 struct OpenBin<'a> {
     sizes: &'a [i64],
-    left: &'a [u32],
-    /// The size of all that is left of each kind and the smaller ones.
-    below: Vec<i128>,
-    spare: i64,
-    held: Pattern,
+    /*>>remaining*/ left: &'a [u32],
+    /// The total size of the remaining items of each kind and all smaller kinds.
+    /*>>suffix_sizes*/ below: Vec<i128>,
+    /*>>allowed_waste*/ spare: i64,
+    /*>>contents*/ held: Pattern,
     fillings: Vec<(i64, Pattern)>,
 }
 
 impl OpenBin<'_> {
-    /// Adds kinds from this one on to a bin with so much room.
-    fn extend(&mut self, from: usize, room: i64, meter: &mut StepMeter) {
+    /// Enumerates the fillings that add kinds from index `from` on to a bin with `free` space.
+    fn extend(&mut self, from: usize, free: i64, meter: &mut StepMeter) {
         if self.fillings.len() > FILLINGS_MAX || !meter.spend(6) {
             return;
         }
-        let kind = from + self.sizes[from..].partition_point(|&size| size > room);
+        let kind = from + self.sizes[from..].partition_point(|&size| size > free);
         if kind == self.sizes.len() {
-            if room <= self.spare && !self.is_dominated(room) {
-                self.fillings.push((room, self.held.clone()));
+            if free <= self.spare && !self.is_dominated(free) {
+                self.fillings.push((free, self.held.clone()));
             }
             return;
         }
-        if i128::from(room) - self.below[kind] > i128::from(self.spare) {
+        if i128::from(free) - self.below[kind] > i128::from(self.spare) {
             return;
         }
         let before = self.held[kind];
-        let most = (room / self.sizes[kind]).min((self.left[kind] - before).into()) as u32;
-        for more in (0..=most).rev() {
-            self.held[kind] = before + more;
-            self.extend(kind + 1, room - i64::from(more) * self.sizes[kind], meter);
+        let max_added = (free / self.sizes[kind]).min((self.left[kind] - before).into()) as u32;
+        for added in (0..=max_added).rev() {
+            self.held[kind] = before + added;
+            self.extend(kind + 1, free - i64::from(added) * self.sizes[kind], meter);
         }
         self.held[kind] = before;
     }
 
-    /// Whether something larger that is left could come in, alone or for one or two items.
-    fn is_dominated(&self, room: i64) -> bool {
-        let held = || (0..self.sizes.len()).filter(|&kind| self.held[kind] > 0);
-        let fits_for = |larger: i64, out: i64| out <= larger && larger - out <= room;
+    /// Returns whether a remaining item could be added, or could replace one or two items of no greater total size.
+    fn is_dominated(&self, free: i64) -> bool {
+        let packed_kinds = || (0..self.sizes.len()).filter(|&kind| self.held[kind] > 0);
+        let can_replace = |larger: i64, removed: i64| removed <= larger && larger - removed <= free;
         (0..self.sizes.len()).filter(|&kind| self.left[kind] > self.held[kind]).any(|kind| {
             let size = self.sizes[kind];
-            size <= room
-                || held().any(|one| {
-                    let one_size = self.sizes[one];
-                    // An item for one of its own size is no exchange.
-                    (one != kind && fits_for(size, one_size))
-                        || held()
-                            .filter(|&other| other > one || (other == one && self.held[one] > 1))
-                            .any(|other| fits_for(size, one_size + self.sizes[other]))
+            size <= free
+                || packed_kinds().any(|first| {
+                    let first_size = self.sizes[first];
+                    // Replacing an item with one of the same size changes nothing.
+                    (first != kind && can_replace(size, first_size))
+                        || packed_kinds()
+                            .filter(|&second| second > first || (second == first && self.held[first] > 1))
+                            .any(|second| can_replace(size, first_size + self.sizes[second]))
                 })
         })
     }
@@ -149,24 +146,24 @@ mod tests {
     use crate::optimize::Budget;
     use switchyard_base::rng::Rng;
 
-    /// Whether each item can go to some bin, tried in every way.
-    fn fits(items: &[u64], room: &mut [u64]) -> bool {
+    /// Returns whether `items` fit in bins with `free` space, by brute force.
+    fn fits(items: &[u64], free: &mut [u64]) -> bool {
         let Some((item, rest)) = items.split_first() else { return true };
-        (0..room.len()).any(|bin| {
-            room[bin] >= *item && {
-                room[bin] -= item;
-                let fits = fits(rest, room);
-                room[bin] += item;
+        (0..free.len()).any(|bin| {
+            free[bin] >= *item && {
+                free[bin] -= item;
+                let fits = fits(rest, free);
+                free[bin] += item;
                 fits
             }
         })
     }
 
-    /// Without the help of the linear program, which leaves nothing to refute in small cases.
+    /// Calls `complete` directly, because the linear program would leave it nothing to refute in small cases.
     #[test]
-    fn what_does_not_fit_is_refuted_and_what_fits_is_packed() {
+    fn completion_agrees_with_brute_force() {
         let mut rng = Rng::stream(1, "completion");
-        let mut seen = [0; 2];
+        let mut outcome_counts = [0; 2];
         for _ in 0..400 {
             let capacity = 10 + rng.below(30);
             let items: Vec<u64> = (0..1 + rng.below(9)).map(|_| 1 + rng.below(capacity)).collect();
@@ -175,9 +172,9 @@ mod tests {
                 let found = complete(&kinds, bins, &mut StepMeter::new(Budget::SECONDS));
                 let packing = found.expect("small cases are decided");
                 assert_eq!(packing.is_some(), fits(&items, &mut vec![capacity; bins]), "{capacity} {items:?} {bins}");
-                seen[usize::from(packing.is_some())] += 1;
+                outcome_counts[usize::from(packing.is_some())] += 1;
             }
         }
-        assert!(seen.iter().all(|&seen| seen > 200), "{seen:?}");
+        assert!(outcome_counts.iter().all(|&count| count > 200), "{outcome_counts:?}");
     }
 }

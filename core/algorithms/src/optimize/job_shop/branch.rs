@@ -1,30 +1,27 @@
-//! Branching over the order of two operations, until a schedule below the horizon is found or none can be.
+//! Branching on the order of two operations, until a schedule within the deadline (the horizon) is found or proved impossible.
 //!
-//! The pair that is decided next has the least product of the rooms that its two orders leave, measured by the time
-//! that both take and by the contradictions that their machine showed so far (weights in the way of Boussemart et al.,
-//! 2004). It is tried first in the order that the best schedule has, or, every second time, in the one that leaves
-//! more room.
+//! The search branches on the pair with the smallest product of the slacks of its two orders. That product is taken relative to the pair's total processing time and to the number of conflicts on its machine so far (weights as in Boussemart et al., 2004). Alternate calls first try the order of the best schedule, or the order with more slack.
 
 use super::windows::{Mark, Windows};
 use super::{Schedule, Shop};
 use crate::optimize::StepMeter;
 
 pub(super) enum Verdict {
-    /// There is no schedule that is better.
+    /// No better schedule exists.
     Refuted,
-    /// There is.
+    /// A better schedule was found.
     Found(Schedule),
-    /// It ran out of steps.
+    /// The step budget ran out.
     Undecided,
 }
 
 pub(super) struct Branch {
-    /// One more than the contradictions that each machine showed.
+    /// The weight of each machine: 1 plus the number of conflicts on it so far.
     weight: Vec<f64>,
-    turns: u32,
+    /*>>search_count*/ turns: u32,
 }
 
-/// One order was tried; the other is left.
+/// A backtracking point: `first` before `second` is being tried, and the reverse order remains.
 struct ChoicePoint {
     mark: Mark,
     first: usize,
@@ -36,7 +33,7 @@ impl Branch {
         Self { weight: vec![1.0; shop.by_machine.len()], turns: 0 }
     }
 
-    /// Looks for something better than `best`, for so many steps.
+    /// Searches for a schedule better than `best`, for about `steps` steps at most.
     pub(super) fn search(
         &mut self,
         windows: &mut Windows,
@@ -45,47 +42,47 @@ impl Branch {
         steps: u64,
     ) -> Verdict {
         self.turns += 1;
-        let until = meter.steps + steps;
+        let step_limit = meter.steps + steps;
         let root = windows.mark();
-        let mut fits = windows.try_horizon(best.makespan(windows.shop) - 1, meter);
-        let mut open: Vec<ChoicePoint> = Vec::new();
+        let mut is_feasible = windows.try_horizon(best.makespan(windows.shop) - 1, meter);
+        let mut choice_points: Vec<ChoicePoint> = Vec::new();
         let verdict = loop {
-            if !fits {
+            if !is_feasible {
                 if let Some(machine) = windows.conflict_machine {
                     self.weight[machine] += 1.0;
                 }
-                let Some(ChoicePoint { mark, first, second }) = open.pop() else { break Verdict::Refuted };
+                let Some(ChoicePoint { mark, first, second }) = choice_points.pop() else { break Verdict::Refuted };
                 windows.undo_to(mark);
-                fits = windows.decide(second, first, meter);
+                is_feasible = windows.decide(second, first, meter);
                 continue;
             }
             let Some((first, second)) = self.next_pair(windows, best, meter) else {
                 break Verdict::Found(Schedule { starts: windows.head.clone() });
             };
-            if !meter.has_left() || meter.steps > until {
+            if !meter.has_left() || meter.steps > step_limit {
                 break Verdict::Undecided;
             }
-            open.push(ChoicePoint { mark: windows.mark(), first, second });
-            fits = windows.decide(first, second, meter);
+            choice_points.push(ChoicePoint { mark: windows.mark(), first, second });
+            is_feasible = windows.decide(first, second, meter);
         };
         windows.undo_to(root);
         verdict
     }
 
-    /// The pair to decide, in the order to try first.
+    /// Returns the next pair of operations to branch on, in the order to try first.
     fn next_pair(&self, windows: &Windows, best: &Schedule, meter: &mut StepMeter) -> Option<(usize, usize)> {
         let mut chosen: Option<(f64, usize, usize)> = None;
-        for (load, weight) in windows.shop.by_machine.iter().zip(&self.weight) {
-            meter.spend((load.len() * load.len()) as u64 / 2);
-            for (place, &a) in load.iter().enumerate() {
-                for &b in &load[place + 1..] {
+        for (operations, weight) in windows.shop.by_machine.iter().zip(&self.weight) {
+            meter.spend((operations.len() * operations.len()) as u64 / 2);
+            for (index, &a) in operations.iter().enumerate() {
+                for &b in &operations[index + 1..] {
                     if windows.is_decided(a, b) {
                         continue;
                     }
-                    let capacities = (windows.slack(a, b) + 1) as f64 * (windows.slack(b, a) + 1) as f64;
-                    let measure = weight * (windows.shop.time[a] + windows.shop.time[b]) as f64;
-                    let score = capacities / (measure * measure);
-                    if chosen.is_none_or(|(least, _, _)| score < least) {
+                    let slack_product = (windows.slack(a, b) + 1) as f64 * (windows.slack(b, a) + 1) as f64;
+                    let scale = weight * (windows.shop.time[a] + windows.shop.time[b]) as f64;
+                    let score = slack_product / (scale * scale);
+                    if chosen.is_none_or(|(best_score, _, _)| score < best_score) {
                         chosen = Some((score, a, b));
                     }
                 }
@@ -107,27 +104,27 @@ mod tests {
     use crate::optimize::job_shop::Operation;
     use switchyard_base::rng::Rng;
 
-    /// The least makespan over every order in which operations can be given their places.
-    fn least(jobs: &[Vec<Operation>], done: &mut [usize], job_ready: &mut [u64], machine_ready: &mut [u64]) -> u64 {
-        let mut least = u64::MAX;
+    /// Returns the minimum makespan, by trying every order in which the operations can be scheduled.
+    fn brute_force(jobs: &[Vec<Operation>], next_step: &mut [usize], job_ready: &mut [u64], machine_ready: &mut [u64]) -> u64 {
+        let mut best = u64::MAX;
         for job in 0..jobs.len() {
-            let Some(&Operation { machine, time }) = jobs[job].get(done[job]) else { continue };
+            let Some(&Operation { machine, time }) = jobs[job].get(next_step[job]) else { continue };
             let before = (job_ready[job], machine_ready[machine]);
             let end = before.0.max(before.1) + time;
-            done[job] += 1;
+            next_step[job] += 1;
             job_ready[job] = end;
             machine_ready[machine] = end;
-            least = least.min(self::least(jobs, done, job_ready, machine_ready));
-            done[job] -= 1;
+            best = best.min(brute_force(jobs, next_step, job_ready, machine_ready));
+            next_step[job] -= 1;
             job_ready[job] = before.0;
             machine_ready[machine] = before.1;
         }
-        if least == u64::MAX { job_ready.iter().copied().max().unwrap_or(0) } else { least }
+        if best == u64::MAX { job_ready.iter().copied().max().unwrap_or(0) } else { best }
     }
 
-    /// Without the tabu search, which finds the optimum of small shops at once: from one operation after the other.
+    /// Starts from a fully sequential schedule and skips the tabu search, which would solve small shops at once.
     #[test]
-    fn branching_alone_comes_down_to_the_optimum() {
+    fn branching_alone_finds_the_optimum() {
         let mut rng = Rng::stream(1, "branch");
         let mut improved = 0;
         for _ in 0..150 {
@@ -150,7 +147,7 @@ mod tests {
                     Verdict::Undecided => panic!("small shops are decided"),
                 }
             }
-            let expected = least(&jobs, &mut [0; 3], &mut [0; 3], &mut [0; 3]);
+            let expected = brute_force(&jobs, &mut [0; 3], &mut [0; 3], &mut [0; 3]);
             assert_eq!(best.makespan(&shop) as u64, expected, "{jobs:?}");
         }
         assert!(improved > 150, "{improved}");

@@ -1,27 +1,25 @@
 //! Edge finding on one machine: the operations that must be first or last in a set.
 //!
-//! Carlier and Pinson (1989); this quadratic form is Nuijten's (1994). When a set of operations and one more cannot all
-//! be done between the earliest head and the set's deadline, that one has to come after the whole set. For tails, read
-//! time backwards.
+//! Carlier and Pinson (1989), in the quadratic form of Nuijten (1994). An operation's head is its earliest start, and its tail is the time needed after it ends. If a set of operations plus one more cannot all run between their earliest head and the set's deadline, the extra operation must come after the whole set. Tails are handled by reversing time.
 
-/// The most operations of one machine.
-pub(super) const ON_MACHINE_MAX: usize = 64;
+/// Maximum number of operations on one machine.
+/*>>MACHINE_OPERATIONS_MAX*/ pub(super) const ON_MACHINE_MAX: usize = 64;
 
 /// One number for each operation of a machine.
 pub(super) type Row = [i64; ON_MACHINE_MAX];
 
-/// Raises heads by what the sets of operations before them take. False when some set does not fit at all.
+/// Raises each head in `raised` to the completion time of the sets that must precede the operation. Returns `false` if some set cannot meet its deadline.
 ///
-/// `by_head` has the operations by rising head, `deadline[i]` is when operation `i` has to be done.
+/// `by_head` lists the operations by increasing head, and `deadline[i]` is the latest finish of operation `i`.
 pub(super) fn raise_heads(by_head: &[usize], head: &Row, deadline: &Row, time: &Row, raised: &mut Row) -> bool {
-    const NEVER: i64 = i64::MIN / 4;
+    /*>>MINUS_INFINITY*/ const NEVER: i64 = i64::MIN / 4;
     let mut ends = [NEVER; ON_MACHINE_MAX];
     for (rank, &limiting) in by_head.iter().enumerate() {
         let due = deadline[limiting];
         if by_head[..rank].iter().any(|&other| deadline[other] == due) {
             continue;
         }
-        // The set is all that is due by then; `ends` is when those with no smaller head than the place's can be done.
+        // The set is all operations due by `due`. `ends[position]` is the earliest completion of its members from that position on.
         let mut work = 0;
         let mut end = NEVER;
         for (position, &operation) in by_head.iter().enumerate().rev() {
@@ -34,17 +32,17 @@ pub(super) fn raise_heads(by_head: &[usize], head: &Row, deadline: &Row, time: &
         if end > due {
             return false;
         }
-        let mut earlier = NEVER;
+        let mut earlier_end = NEVER;
         for (position, &operation) in by_head.iter().enumerate() {
             if deadline[operation] <= due {
-                earlier = earlier.max(head[operation] + work);
+                earlier_end = earlier_end.max(head[operation] + work);
                 work -= time[operation];
             } else {
-                // It cannot come before all those with no smaller head, or not before all of the set.
+                // Check whether the operation must follow the members with later heads, and then whether it must follow the whole set.
                 if head[operation] + time[operation] + work > due {
                     raised[operation] = raised[operation].max(ends[position]);
                 }
-                if earlier + time[operation] > due {
+                if earlier_end + time[operation] > due {
                     raised[operation] = raised[operation].max(end);
                 }
             }

@@ -3,26 +3,26 @@
 use super::{Schedule, Shop};
 use switchyard_base::order::Sort as _;
 
-/// An order of the operations on every machine, without a cycle, with the longest ways that follow from it.
+/// An acyclic order of the operations on every machine, with the longest paths in the resulting precedence graph.
 #[derive(Clone)]
 pub(super) struct Sequence<'a> {
     pub(super) shop: &'a Shop,
     pub(super) order: Vec<Vec<usize>>,
-    /// The place of each operation in the order of its machine.
+    /// The index of each operation in its machine's order.
     pub(super) position: Vec<usize>,
-    /// The longest way to the start of each operation: when it starts.
+    /// The longest path to the start of each operation, which is its start time.
     pub(super) head: Vec<i64>,
-    /// The longest way from the end of each operation to the end of all.
+    /// The longest path from the end of each operation to the end of the schedule.
     pub(super) tail: Vec<i64>,
     pub(super) makespan: i64,
-    sorted: Vec<usize>,
+    /*>>topological_order*/ sorted: Vec<usize>,
     in_degree: Vec<u8>,
 }
 
-/// Operations that could be next on one machine, in a schedule that is being made.
+/// The operations that could run next on one machine while a schedule is being built.
 pub(super) struct Ready<'a> {
     pub(super) operations: &'a [usize],
-    /// The time of each and of all that its job does after it.
+    /// The time of each operation plus that of all later operations of its job.
     work_left: &'a [i64],
 }
 
@@ -34,7 +34,7 @@ impl Ready<'_> {
 }
 
 impl<'a> Sequence<'a> {
-    fn of(shop: &'a Shop, order: Vec<Vec<usize>>) -> Self {
+    /*>>from_order*/ fn of(shop: &'a Shop, order: Vec<Vec<usize>>) -> Self {
         let operations = shop.len();
         let mut sequence = Self {
             shop,
@@ -55,7 +55,7 @@ impl<'a> Sequence<'a> {
         sequence
     }
 
-    /// The order in which a schedule starts the operations.
+    /// Creates the sequence that orders each machine's operations by their start times in `schedule`.
     pub(super) fn from_schedule(shop: &'a Shop, schedule: &Schedule) -> Self {
         let mut order = shop.by_machine.clone();
         for order in &mut order {
@@ -64,37 +64,36 @@ impl<'a> Sequence<'a> {
         Self::of(shop, order)
     }
 
-    /// An active schedule by Giffler and Thompson (1960): on the machine of the operation that could end first, one of
-    /// those that could start before that end is `choose`n.
+    /// Builds an active schedule with the algorithm of Giffler and Thompson (1960). Each step finds the operation that could end first, and `choose` picks one of the operations that could start on its machine before that end.
     pub(super) fn dispatched(shop: &'a Shop, choose: &mut dyn FnMut(&Ready) -> usize) -> Self {
         let mut work_left = shop.time.clone();
         for operation in (0..shop.len()).rev() {
             work_left[operation] += shop.job_successor(operation).map_or(0, |next| work_left[next]);
         }
         let mut order = vec![Vec::new(); shop.by_machine.len()];
-        let mut free = vec![0; shop.by_machine.len()];
+        let mut machine_free_at = vec![0; shop.by_machine.len()];
         let mut arrival = vec![0; shop.len()];
         let mut ready: Vec<usize> = (0..shop.len()).filter(|&operation| shop.is_first[operation]).collect();
         loop {
             let start = |operation: usize| match shop.time[operation] {
                 0 => arrival[operation],
-                _ => arrival[operation].max(free[shop.machine[operation]]),
+                _ => arrival[operation].max(machine_free_at[shop.machine[operation]]),
             };
             let end = |operation: &usize| (start(*operation) + shop.time[*operation], *operation);
             let Some((first_end, first)) = ready.iter().map(end).min() else { break };
             let chosen = if shop.time[first] == 0 {
                 first
             } else {
-                let rivals = ready.iter().copied().filter(|&operation| {
+                let conflicting = ready.iter().copied().filter(|&operation| {
                     shop.time[operation] > 0
                         && shop.machine[operation] == shop.machine[first]
                         && start(operation) < first_end
                 });
-                choose(&Ready { operations: &rivals.collect::<Vec<_>>(), work_left: &work_left })
+                choose(&Ready { operations: &conflicting.collect::<Vec<_>>(), work_left: &work_left })
             };
             let end = start(chosen) + shop.time[chosen];
             if shop.time[chosen] > 0 {
-                free[shop.machine[chosen]] = end;
+                machine_free_at[shop.machine[chosen]] = end;
                 order[shop.machine[chosen]].push(chosen);
             }
             ready.retain(|&operation| operation != chosen);
@@ -106,7 +105,7 @@ impl<'a> Sequence<'a> {
         Self::of(shop, order)
     }
 
-    /// What its machine does before, if it needs one.
+    /// Returns the previous operation on the same machine. Operations with time 0 have none.
     #[inline]
     pub(super) fn machine_predecessor(&self, operation: usize) -> Option<usize> {
         match (self.shop.time[operation], self.position[operation]) {
@@ -115,7 +114,7 @@ impl<'a> Sequence<'a> {
         }
     }
 
-    /// What its machine does next.
+    /// Returns the next operation on the same machine.
     #[inline]
     pub(super) fn machine_successor(&self, operation: usize) -> Option<usize> {
         match self.shop.time[operation] {
@@ -124,8 +123,7 @@ impl<'a> Sequence<'a> {
         }
     }
 
-    /// Takes what stands at one place of a machine's order to another. The caller sees to it that no cycle comes of it,
-    /// and measures afterwards.
+    /// Moves the operation at index `from` in the order of `machine` to index `to`. The caller must avoid cycles, and call `compute_paths` afterwards.
     pub(super) fn shift(&mut self, machine: usize, from: usize, to: usize) {
         let low = from.min(to);
         let high = from.max(to);
@@ -139,20 +137,20 @@ impl<'a> Sequence<'a> {
         }
     }
 
-    /// Computes all longest ways. False when the order has a cycle; then they mean nothing.
+    /// Computes `head`, `tail` and `makespan`. Returns `false` if the order has a cycle, in which case they are invalid.
     pub(super) fn compute_paths(&mut self) -> bool {
         self.sorted.clear();
         for operation in 0..self.shop.len() {
-            let previous = self.shop.job_predecessor(operation).is_some();
-            self.in_degree[operation] = u8::from(previous) + u8::from(self.machine_predecessor(operation).is_some());
+            let has_job_predecessor = self.shop.job_predecessor(operation).is_some();
+            self.in_degree[operation] = u8::from(has_job_predecessor) + u8::from(self.machine_predecessor(operation).is_some());
             if self.in_degree[operation] == 0 {
                 self.sorted.push(operation);
             }
         }
         self.makespan = 0;
-        let mut done = 0;
-        while let Some(&operation) = self.sorted.get(done) {
-            done += 1;
+        let mut index = 0;
+        while let Some(&operation) = self.sorted.get(index) {
+            index += 1;
             self.head[operation] = self
                 .end_time(self.shop.job_predecessor(operation))
                 .max(self.end_time(self.machine_predecessor(operation)));
@@ -164,8 +162,8 @@ impl<'a> Sequence<'a> {
                 }
             }
         }
-        for done in (0..self.sorted.len()).rev() {
-            let operation = self.sorted[done];
+        for index in (0..self.sorted.len()).rev() {
+            let operation = self.sorted[index];
             self.tail[operation] = self
                 .time_with_tail(self.shop.job_successor(operation))
                 .max(self.time_with_tail(self.machine_successor(operation)));
@@ -173,13 +171,13 @@ impl<'a> Sequence<'a> {
         self.sorted.len() == self.shop.len()
     }
 
-    /// The longest way to the end of an operation.
+    /// Returns the end time of `operation`, or 0 for `None`.
     #[inline]
     pub(super) fn end_time(&self, operation: Option<usize>) -> i64 {
         operation.map_or(0, |operation| self.head[operation] + self.shop.time[operation])
     }
 
-    /// The longest way from the start of an operation.
+    /// Returns the longest path from the start of `operation` to the end of the schedule, or 0 for `None`.
     #[inline]
     pub(super) fn time_with_tail(&self, operation: Option<usize>) -> i64 {
         operation.map_or(0, |operation| self.shop.time[operation] + self.tail[operation])

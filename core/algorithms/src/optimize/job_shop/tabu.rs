@@ -1,34 +1,38 @@
 //! Tabu search: moves to the best neighbouring schedule that is not forbidden, even when it is worse.
 //!
-//! Nowicki and Smutnicki, *A Fast Taboo Search Algorithm for the Job Shop Problem* (1996). Only a change on the
-//! critical path can help: of each run of operations on one machine there, one is taken to an end of the run, or an
-//! end into it (Balas and Vazacopoulos, 1998; Zhang et al., 2007). A neighbour is not measured but estimated, from the
-//! longest ways of the operations that change places (Taillard, 1994). An order that was just turned over may not be
-//! turned back for a while. After long without gain the walk starts anew from near the best, or from elsewhere.
+//! Nowicki and Smutnicki, *A Fast Taboo Search Algorithm for the Job Shop Problem* (1996). Only a change on the critical path can help. A block is a run of critical operations on one machine; a move takes an operation to an end of its block, or an end operation into the block (Balas and Vazacopoulos, 1998; Zhang et al., 2007). A neighbour's makespan is only estimated, from the longest paths through the moved operations (Taillard, 1994). A pair that was just reversed may not be reversed again for a few moves. After many moves without improvement, a new walk starts near the best schedule or from a random one.
 
 use super::schedule::Sequence;
 use super::{Schedule, Shop};
 use crate::optimize::StepMeter;
 use switchyard_base::rng::Rng;
 
-/// So many moves without gain, and the walk starts anew.
+/// Number of moves without improvement after which a new walk starts.
 const STAGNATION_MAX: u32 = 5_000;
 
-/// Every so many walks one starts from a schedule that has nothing to do with the best.
+/// The interval, in walks, at which a walk starts from a random schedule instead of near the best.
 const RESTART_EVERY: u32 = 4;
 
-/// An order is forbidden for so many moves, and up to as many more.
+/// The minimum number of moves for which a reversal is forbidden. The actual tenure is random, up to twice as long.
 const TENURE: u32 = 5;
+
+/// A perturbation attempts this many swaps, plus a random number below `EXTRA_SWAPS`.
+const SWAPS_MIN: u64 = 10;
+const EXTRA_SWAPS: u64 = 20;
+
+/// Consecutive operations of a critical path on one machine, at positions `first..=last` of its order.
+#[derive(Clone, Copy)]
+struct Block { machine: usize, first: usize, last: usize }
 
 pub(super) struct Tabu<'a> {
     shop: &'a Shop,
-    /// Until which move one operation may not go before another, by pair.
+    /// The move number until which `a` may not be put before `b`, at index `a * shop.len() + b`.
     forbidden: Vec<u32>,
     rng: Rng,
     walks: u32,
 }
 
-/// An operation taken from one place on its machine to another.
+/// A move of one operation to another position in its machine's order.
 #[derive(Clone, Copy)]
 struct Move {
     machine: usize,
@@ -41,10 +45,10 @@ impl<'a> Tabu<'a> {
         Self { shop, forbidden: vec![0; shop.len() * shop.len()], rng: Rng::stream(0, "job shop"), walks: 0 }
     }
 
-    /// Looks for something better than `best` for so many steps, or until it is as good as `bound`.
+    /// Tries to improve `best` for `steps` steps, or until its makespan reaches `bound`.
     pub(super) fn improve(&mut self, best: &mut Schedule, bound: i64, meter: &mut StepMeter, steps: u64) {
-        let until = meter.steps + steps;
-        while best.makespan(self.shop) > bound && meter.has_left() && meter.steps < until {
+        let step_limit = meter.steps + steps;
+        while best.makespan(self.shop) > bound && meter.has_left() && meter.steps < step_limit {
             self.walks += 1;
             let mut sequence = if self.walks == 1 {
                 Sequence::from_schedule(self.shop, best)
@@ -56,14 +60,14 @@ impl<'a> Tabu<'a> {
             } else {
                 self.perturb(best)
             };
-            self.walk(&mut sequence, best, bound, meter, until);
+            self.walk(&mut sequence, best, bound, meter, step_limit);
         }
     }
 
-    /// The best schedule with some neighbours on machines exchanged.
+    /// Returns `best` with some random adjacent operations swapped on their machines.
     fn perturb(&mut self, best: &Schedule) -> Sequence<'a> {
         let mut sequence = Sequence::from_schedule(self.shop, best);
-        for _ in 0..10 + self.rng.below(20) {
+        for _ in 0..SWAPS_MIN + self.rng.below(EXTRA_SWAPS) {
             let operation = self.rng.below(self.shop.len() as u64) as usize;
             if sequence.machine_successor(operation).is_some() {
                 let machine = self.shop.machine[operation];
@@ -78,7 +82,7 @@ impl<'a> Tabu<'a> {
         sequence
     }
 
-    fn walk(&mut self, sequence: &mut Sequence, best: &mut Schedule, bound: i64, meter: &mut StepMeter, until: u64) {
+    fn walk(&mut self, sequence: &mut Sequence, best: &mut Schedule, bound: i64, meter: &mut StepMeter, step_limit: u64) {
         self.forbidden.fill(0);
         let mut best_makespan = best.makespan(self.shop);
         let mut lowest = sequence.makespan;
@@ -89,14 +93,14 @@ impl<'a> Tabu<'a> {
                 best_makespan = sequence.makespan;
                 *best = sequence.schedule();
             }
-            let goes_on = meter.spend(8 * self.shop.len() as u64 + 100) && meter.steps < until;
-            if !goes_on || best_makespan <= bound || moves - lowest_at > STAGNATION_MAX {
+            let has_budget = meter.spend(8 * self.shop.len() as u64 + 100) && meter.steps < step_limit;
+            if !has_budget || best_makespan <= bound || moves - lowest_at > STAGNATION_MAX {
                 return;
             }
             moves += 1;
-            let Some(next) = self.next_move(sequence, best_makespan, moves) else { return };
-            self.forbid_return(sequence, next, moves);
-            sequence.shift(next.machine, next.from, next.to);
+            let Some(candidate) = self.next_move(sequence, best_makespan, moves) else { return };
+            self.forbid_return(sequence, candidate, moves);
+            sequence.shift(candidate.machine, candidate.from, candidate.to);
             assert!(sequence.compute_paths(), "moves that could close a cycle are not made");
             if sequence.makespan < lowest {
                 lowest = sequence.makespan;
@@ -105,113 +109,112 @@ impl<'a> Tabu<'a> {
         }
     }
 
-    /// The move with the lowest estimate that is allowed, or that leads below the best; if there is none, any.
-    fn next_move(&mut self, sequence: &Sequence, best_makespan: i64, now: u32) -> Option<Move> {
+    /// Returns the move with the lowest estimate among those that are allowed or would beat `best_makespan`. If there is none, returns a random move.
+    fn next_move(&mut self, sequence: &Sequence, best_makespan: i64, move_number: u32) -> Option<Move> {
         let mut chosen: Option<(i64, u64, Move)> = None;
-        let mut any: Option<(u64, Move)> = None;
+        let mut fallback: Option<(u64, Move)> = None;
         let mut segment = Vec::new();
         for block in self.critical_blocks(sequence) {
-            for next in moves_of(block).filter(|next| is_acyclic(sequence, *next)) {
-                let estimate = estimate(sequence, next, &mut segment);
+            for candidate in moves_of(block).filter(|candidate| is_acyclic(sequence, *candidate)) {
+                let estimate = estimate(sequence, candidate, &mut segment);
                 let draw = self.rng.bits();
-                if (estimate < best_makespan || !self.is_forbidden(sequence, next, now))
+                if (estimate < best_makespan || !self.is_forbidden(sequence, candidate, move_number))
                     && chosen.is_none_or(|(lowest, tie, _)| (estimate, draw) < (lowest, tie))
                 {
-                    chosen = Some((estimate, draw, next));
+                    chosen = Some((estimate, draw, candidate));
                 }
-                if any.is_none_or(|(tie, _)| draw < tie) {
-                    any = Some((draw, next));
+                if fallback.is_none_or(|(tie, _)| draw < tie) {
+                    fallback = Some((draw, candidate));
                 }
             }
         }
-        chosen.map(|(_, _, next)| next).or(any.map(|(_, next)| next))
+        chosen.map(|(_, _, candidate)| candidate).or(fallback.map(|(_, candidate)| candidate))
     }
 
-    /// Runs of operations on one machine along one critical path, as its machine and the first and last place.
-    fn critical_blocks(&mut self, sequence: &Sequence) -> Vec<(usize, usize, usize)> {
+    /// Returns the blocks along one randomly chosen critical path.
+    fn critical_blocks(&mut self, sequence: &Sequence) -> Vec<Block> {
         let shop = self.shop;
-        let critical = |at: i64, operation: &usize| {
-            sequence.head[*operation] == at && at + sequence.time_with_tail(Some(*operation)) == sequence.makespan
+        let is_critical = |start: i64, operation: &usize| {
+            sequence.head[*operation] == start && start + sequence.time_with_tail(Some(*operation)) == sequence.makespan
         };
-        let mut starts = (0..shop.len()).filter(|operation| critical(0, operation)).collect::<Vec<_>>();
-        let mut blocks: Vec<(usize, usize, usize)> = Vec::new();
+        let mut starts = (0..shop.len()).filter(|operation| is_critical(0, operation)).collect::<Vec<_>>();
+        let mut blocks: Vec<Block> = Vec::new();
         while !starts.is_empty() {
             let operation = match starts.len() {
                 1 => starts[0],
-                several => starts[self.rng.below(several as u64) as usize],
+                count => starts[self.rng.below(count as u64) as usize],
             };
             if shop.time[operation] > 0 {
                 let machine = shop.machine[operation];
                 let position = sequence.position[operation];
-                match blocks.last_mut().filter(|last| last.0 == machine && last.2 + 1 == position) {
-                    Some(last) => last.2 = position,
-                    None => blocks.push((machine, position, position)),
+                match blocks.last_mut().filter(|block| block.machine == machine && block.last + 1 == position) {
+Some(block) => block.last = position,
+None => blocks.push(Block { machine, first: position, last: position }),
                 }
             }
             let end = sequence.end_time(Some(operation));
             starts.clear();
-            let next = [shop.job_successor(operation), sequence.machine_successor(operation)];
-            starts.extend(next.into_iter().flatten().filter(|next| critical(end, next)));
+            let successors = [shop.job_successor(operation), sequence.machine_successor(operation)];
+            starts.extend(successors.into_iter().flatten().filter(|successor| is_critical(end, successor)));
         }
         blocks
     }
 
-    fn is_forbidden(&self, sequence: &Sequence, next: Move, now: u32) -> bool {
-        swapped_pairs(sequence, next).any(|(first, second)| self.forbidden[first * self.shop.len() + second] > now)
+    fn is_forbidden(&self, sequence: &Sequence, candidate: Move, move_number: u32) -> bool {
+        swapped_pairs(sequence, candidate).any(|(first, second)| self.forbidden[first * self.shop.len() + second] > move_number)
     }
 
-    /// What is turned over now may not be turned back for a while.
-    fn forbid_return(&mut self, sequence: &Sequence, next: Move, now: u32) {
-        let until = now + TENURE + self.rng.below(u64::from(TENURE) + 1) as u32;
-        for (first, second) in swapped_pairs(sequence, next) {
+    /// Forbids undoing the reversals that `candidate` makes, for a random tenure.
+    fn forbid_return(&mut self, sequence: &Sequence, candidate: Move, move_number: u32) {
+        let until = move_number + TENURE + self.rng.below(u64::from(TENURE) + 1) as u32;
+        for (first, second) in swapped_pairs(sequence, candidate) {
             self.forbidden[second * self.shop.len() + first] = until;
         }
     }
 }
 
-/// The pairs that a move brings into this order.
-fn swapped_pairs(sequence: &Sequence, next: Move) -> impl Iterator<Item = (usize, usize)> {
-    let order = &sequence.order[next.machine];
-    let moved = order[next.from];
-    let forward = next.from < next.to;
-    let others = if forward { &order[next.from + 1..=next.to] } else { &order[next.to..next.from] };
+/// Returns the pairs of operations that `candidate` reverses, each in its new order.
+fn swapped_pairs(sequence: &Sequence, candidate: Move) -> impl Iterator<Item = (usize, usize)> {
+    let order = &sequence.order[candidate.machine];
+    let moved = order[candidate.from];
+    let forward = candidate.from < candidate.to;
+    let others = if forward { &order[candidate.from + 1..=candidate.to] } else { &order[candidate.to..candidate.from] };
     others.iter().map(move |&other| if forward { (other, moved) } else { (moved, other) })
 }
 
-/// Anything to an end of the run, and the ends into it.
-fn moves_of((machine, first, last): (usize, usize, usize)) -> impl Iterator<Item = Move> {
+/// Returns the moves of any operation to an end of the block, and of an end operation into the block.
+fn moves_of(Block { machine, first, last }: Block) -> impl Iterator<Item = Move> {
     let to_an_end =
         (first..last).map(move |from| (from, last)).chain((first + 1..=last).map(move |from| (from, first)));
     let from_an_end = (first + 1..last).flat_map(move |to| [(first, to), (last, to)]);
     to_an_end.chain(from_an_end).map(move |(from, to)| Move { machine, from, to })
 }
 
-/// No way leads from what the moved operation's job does next to what it is taken behind, or the other way round. A
-/// way of this length would be longer than the longest.
-fn is_acyclic(sequence: &Sequence, next: Move) -> bool {
-    let order = &sequence.order[next.machine];
-    let moved = order[next.from];
-    let reached = order[next.to];
-    if next.from < next.to {
-        let follower = sequence.shop.job_successor(moved);
-        follower.is_none_or(|follower| {
-            follower != reached && sequence.time_with_tail(Some(reached)) > sequence.tail[follower]
+/// Returns whether `candidate` is certain not to create a cycle. A forward move creates one only if a path leads from the moved operation's job successor to the target, which the longest-path lengths can rule out. A backward move is symmetric.
+fn is_acyclic(sequence: &Sequence, candidate: Move) -> bool {
+    let order = &sequence.order[candidate.machine];
+    let moved = order[candidate.from];
+    let target = order[candidate.to];
+    if candidate.from < candidate.to {
+        let successor = sequence.shop.job_successor(moved);
+        successor.is_none_or(|successor| {
+            successor != target && sequence.time_with_tail(Some(target)) > sequence.tail[successor]
         })
     } else {
-        let leader = sequence.shop.job_predecessor(moved);
-        leader.is_none_or(|leader| leader != reached && sequence.end_time(Some(reached)) > sequence.head[leader])
+        let predecessor = sequence.shop.job_predecessor(moved);
+        predecessor.is_none_or(|predecessor| predecessor != target && sequence.end_time(Some(target)) > sequence.head[predecessor])
     }
 }
 
-/// The longest way through what changes places, the rest being as it was.
-fn estimate(sequence: &Sequence, next: Move, segment: &mut Vec<(usize, i64)>) -> i64 {
+/// Estimates the makespan after `candidate` as the longest path through the shifted operations, assuming that all other times stay the same.
+fn estimate(sequence: &Sequence, candidate: Move, segment: &mut Vec<(usize, i64)>) -> i64 {
     let shop = sequence.shop;
-    let order = &sequence.order[next.machine];
-    let low = next.from.min(next.to);
-    let high = next.from.max(next.to);
+    let order = &sequence.order[candidate.machine];
+    let low = candidate.from.min(candidate.to);
+    let high = candidate.from.max(candidate.to);
     segment.clear();
     segment.extend(order[low..=high].iter().map(|&operation| (operation, 0)));
-    if next.from < next.to {
+    if candidate.from < candidate.to {
         segment.rotate_left(1)
     } else {
         segment.rotate_right(1)

@@ -1,14 +1,12 @@
 //! Time windows: the earliest start and latest end of each operation, if all must finish by a horizon.
 //!
-//! An operation's head is a time before which it cannot start, its tail what has to follow its end. Both grow along
-//! jobs, along orders that are decided, and by edge finding; two operations of a machine of which one order does not
-//! fit the horizon get the other. Whatever changes is remembered, so that a search can take it back.
+//! An operation's head is its earliest start, and its tail is the minimum time needed after it ends. Both are propagated along jobs, along decided machine orders, and by edge finding. If one order of two operations on a machine cannot meet the horizon, the other order is fixed. All changes are logged, so that a search can undo them.
 
 use super::Shop;
 use super::edges::{ON_MACHINE_MAX, Row, raise_heads};
 use crate::optimize::StepMeter;
 
-/// Something that changed, with what it was.
+/// An undo log entry: an operation and its previous value.
 #[derive(Clone, Copy)]
 enum Change {
     Head(usize, i64),
@@ -18,39 +16,39 @@ enum Change {
 
 pub(super) struct Windows<'a> {
     pub(super) shop: &'a Shop,
-    /// When all has to be done.
+    /// The time by which all operations must finish.
     horizon: i64,
     pub(super) head: Vec<i64>,
     pub(super) tail: Vec<i64>,
-    /// What is decided to come after each operation on its machine, as a set of places in the machine's load.
+    /// The operations decided to follow each operation on its machine, as a bit set of `position` values.
     successors: Vec<u64>,
-    /// The place of each operation in the load of its machine.
+    /// The index of each operation in its machine's list in `Shop::by_machine`.
     position: Vec<usize>,
     changes: Vec<Change>,
-    /// Machines that have to be looked at, each once.
+    /// The machines that await propagation, without duplicates.
     pending: Vec<usize>,
     is_pending: Vec<bool>,
-    /// The machine that showed the last contradiction.
+    /// The machine on which the last conflict occurred.
     pub(super) conflict_machine: Option<usize>,
 }
 
-/// How far the changes go back.
+/// A position in the undo log.
 #[derive(Clone, Copy)]
 pub(super) struct Mark(usize);
 
 impl<'a> Windows<'a> {
-    /// Windows without a horizon; `None` when a machine has too much to do.
+    /// Creates windows with no horizon. Returns `None` if a machine has more than `MACHINE_OPERATIONS_MAX` operations.
     pub(super) fn new(shop: &'a Shop) -> Option<Self> {
-        if shop.by_machine.iter().any(|load| load.len() > ON_MACHINE_MAX) {
+        if shop.by_machine.iter().any(|operations| operations.len() > ON_MACHINE_MAX) {
             return None;
         }
         let mut position = vec![0; shop.len()];
         let mut successors = vec![0; shop.len()];
-        for load in &shop.by_machine {
-            for (at, &operation) in load.iter().enumerate() {
-                position[operation] = at;
-                // A job that comes twice to a machine comes in its order. The load has the operations by number.
-                for (later, &other) in load.iter().enumerate().skip(at + 1) {
+        for operations in &shop.by_machine {
+            for (index, &operation) in operations.iter().enumerate() {
+                position[operation] = index;
+                // Operations of one job on the same machine keep their job order. `operations` is sorted by index.
+                for (later, &other) in operations.iter().enumerate().skip(index + 1) {
                     if (operation..other).all(|step| !shop.is_last[step]) {
                         successors[operation] |= 1 << later;
                     }
@@ -72,10 +70,10 @@ impl<'a> Windows<'a> {
         })
     }
 
-    /// The least horizon that the windows alone do not refute, at most `above`.
-    pub(super) fn bound(&mut self, above: i64, meter: &mut StepMeter) -> i64 {
+    /// Returns the smallest horizon, at most `upper_bound`, that propagation alone cannot prove infeasible.
+    pub(super) fn bound(&mut self, upper_bound: i64, meter: &mut StepMeter) -> i64 {
         let mut low = trivial_bound(self.shop);
-        let mut high = above;
+        let mut high = upper_bound;
         while low < high {
             let middle = low + (high - low) / 2;
             let mark = self.mark();
@@ -93,47 +91,47 @@ impl<'a> Windows<'a> {
         Mark(self.changes.len())
     }
 
-    /// Takes back every change since.
+    /// Undoes every change since `mark`.
     pub(super) fn undo_to(&mut self, mark: Mark) {
         for change in self.changes.drain(mark.0..).rev() {
             match change {
                 Change::Head(operation, head) => self.head[operation] = head,
                 Change::Tail(operation, tail) => self.tail[operation] = tail,
-                Change::Successors(operation, behind) => self.successors[operation] = behind,
+                Change::Successors(operation, successors) => self.successors[operation] = successors,
             }
         }
     }
 
-    /// Sets the horizon and draws every conclusion; false when it cannot be met.
+    /// Sets the horizon and propagates it. Returns `false` if that shows it to be infeasible.
     pub(super) fn try_horizon(&mut self, horizon: i64, meter: &mut StepMeter) -> bool {
         self.horizon = horizon;
         for machine in 0..self.shop.by_machine.len() {
             self.enqueue(machine);
         }
-        let fits =
+        let is_feasible =
             (0..self.shop.len()).all(|operation| self.fits(operation, self.head[operation], self.tail[operation]));
-        self.propagate(fits, meter)
+        self.propagate(is_feasible, meter)
     }
 
-    /// Decides that one operation comes before another on their machine; false when that contradicts the horizon.
+    /// Fixes `first` before `second` on their machine and propagates. Returns `false` if that conflicts with the horizon.
     pub(super) fn decide(&mut self, first: usize, second: usize, meter: &mut StepMeter) -> bool {
         self.add_successors(first, 1 << self.position[second]);
         self.enqueue(self.shop.machine[first]);
-        let fits = self.raise_head(second, self.head[first] + self.shop.time[first])
+        let is_feasible = self.raise_head(second, self.head[first] + self.shop.time[first])
             && self.raise_tail(first, self.tail[second] + self.shop.time[second]);
-        if !fits {
+        if !is_feasible {
             self.conflict_machine = Some(self.shop.machine[first]);
         }
-        self.propagate(fits, meter)
+        self.propagate(is_feasible, meter)
     }
 
-    /// How much room the horizon leaves when one operation comes before the other; negative when it does not fit.
+    /// Returns the time to spare before the horizon if `first` precedes `second`. It is negative if that order is infeasible.
     #[inline]
     pub(super) fn slack(&self, first: usize, second: usize) -> i64 {
         self.horizon - self.head[first] - self.shop.time[first] - self.shop.time[second] - self.tail[second]
     }
 
-    /// Whether the order of two operations of one machine is decided.
+    /// Returns whether the order of two operations of one machine is decided.
     #[inline]
     pub(super) fn is_decided(&self, a: usize, b: usize) -> bool {
         self.successors[a] >> self.position[b] & 1 == 1 || self.successors[b] >> self.position[a] & 1 == 1
@@ -155,9 +153,9 @@ impl<'a> Windows<'a> {
     }
 
     fn raise_head(&mut self, operation: usize, head: i64) -> bool {
-        let mut at = Some(operation);
+        let mut current = Some(operation);
         let mut head = head;
-        while let Some(operation) = at.filter(|&operation| head > self.head[operation]) {
+        while let Some(operation) = current.filter(|&operation| head > self.head[operation]) {
             if !self.fits(operation, head, self.tail[operation]) {
                 return false;
             }
@@ -165,15 +163,15 @@ impl<'a> Windows<'a> {
             self.head[operation] = head;
             self.enqueue(self.shop.machine[operation]);
             head += self.shop.time[operation];
-            at = self.shop.job_successor(operation);
+            current = self.shop.job_successor(operation);
         }
         true
     }
 
     fn raise_tail(&mut self, operation: usize, tail: i64) -> bool {
-        let mut at = Some(operation);
+        let mut current = Some(operation);
         let mut tail = tail;
-        while let Some(operation) = at.filter(|&operation| tail > self.tail[operation]) {
+        while let Some(operation) = current.filter(|&operation| tail > self.tail[operation]) {
             if !self.fits(operation, self.head[operation], tail) {
                 return false;
             }
@@ -181,31 +179,31 @@ impl<'a> Windows<'a> {
             self.tail[operation] = tail;
             self.enqueue(self.shop.machine[operation]);
             tail += self.shop.time[operation];
-            at = self.shop.job_predecessor(operation);
+            current = self.shop.job_predecessor(operation);
         }
         true
     }
 
-    /// Looks at machines until nothing changes any more; false on a contradiction.
-    fn propagate(&mut self, mut fits: bool, meter: &mut StepMeter) -> bool {
+    /// Propagates pending machines until nothing changes. Returns `false` on a conflict.
+    fn propagate(&mut self, mut is_feasible: bool, meter: &mut StepMeter) -> bool {
         while let Some(machine) = self.pending.pop() {
             self.is_pending[machine] = false;
-            if fits {
-                let load = self.shop.by_machine[machine].len() as u64;
-                meter.spend(4 * load * load + 40);
-                fits = self.propagate_machine(machine);
-                if !fits {
+            if is_feasible {
+                let count = self.shop.by_machine[machine].len() as u64;
+                meter.spend(4 * count * count + 40);
+                is_feasible = self.propagate_machine(machine);
+                if !is_feasible {
                     self.conflict_machine = Some(machine);
                 }
             }
         }
-        fits
+        is_feasible
     }
 
     fn propagate_machine(&mut self, machine: usize) -> bool {
         let shop = self.shop;
-        let load = &shop.by_machine[machine];
-        if !self.order_pairs(load) {
+        let operations = &shop.by_machine[machine];
+        if !self.order_pairs(operations) {
             return false;
         }
         let mut head = [0; ON_MACHINE_MAX];
@@ -213,41 +211,41 @@ impl<'a> Windows<'a> {
         let mut time = [0; ON_MACHINE_MAX];
         let mut deadline = [0; ON_MACHINE_MAX];
         let mut release = [0; ON_MACHINE_MAX];
-        let mut before = [0_u64; ON_MACHINE_MAX];
-        for (position, &operation) in load.iter().enumerate() {
+        let mut predecessors = [0_u64; ON_MACHINE_MAX];
+        for (position, &operation) in operations.iter().enumerate() {
             head[position] = self.head[operation];
             tail[position] = self.tail[operation];
             time[position] = shop.time[operation];
             deadline[position] = self.horizon - tail[position];
             release[position] = self.horizon - head[position];
-            let mut behind = self.successors[operation];
-            while behind != 0 {
-                before[behind.trailing_zeros() as usize] |= 1 << position;
-                behind &= behind - 1;
+            let mut successors = self.successors[operation];
+            while successors != 0 {
+                predecessors[successors.trailing_zeros() as usize] |= 1 << position;
+                successors &= successors - 1;
             }
         }
         let mut by_head = [0; ON_MACHINE_MAX];
         let mut by_tail = [0; ON_MACHINE_MAX];
-        let by_head = sorted_indices(&mut by_head, &head, load.len());
-        let by_tail = sorted_indices(&mut by_tail, &tail, load.len());
+        let by_head = sorted_indices(&mut by_head, &head, operations.len());
+        let by_tail = sorted_indices(&mut by_tail, &tail, operations.len());
         let mut raised_head = head;
         let mut raised_tail = tail;
-        for (position, &operation) in load.iter().enumerate() {
-            raised_head[position] = head[position].max(earliest_completion(by_head, before[position], &head, &time));
+        for (position, &operation) in operations.iter().enumerate() {
+            raised_head[position] = head[position].max(earliest_completion(by_head, predecessors[position], &head, &time));
             raised_tail[position] =
                 tail[position].max(earliest_completion(by_tail, self.successors[operation], &tail, &time));
         }
         raise_heads(by_head, &head, &deadline, &time, &mut raised_head)
             && raise_heads(by_tail, &tail, &release, &time, &mut raised_tail)
-            && load.iter().enumerate().all(|(position, &operation)| {
+            && operations.iter().enumerate().all(|(position, &operation)| {
                 self.raise_head(operation, raised_head[position]) && self.raise_tail(operation, raised_tail[position])
             })
     }
 
-    /// Decides every pair of which only one order fits.
-    fn order_pairs(&mut self, load: &[usize]) -> bool {
-        for (position, &a) in load.iter().enumerate() {
-            for &b in &load[position + 1..] {
+    /// Fixes the order of every pair that has only one feasible order. Returns `false` if a pair has none.
+    fn order_pairs(&mut self, operations: &[usize]) -> bool {
+        for (position, &a) in operations.iter().enumerate() {
+            for &b in &operations[position + 1..] {
                 if self.is_decided(a, b) {
                     continue;
                 }
@@ -263,26 +261,26 @@ impl<'a> Windows<'a> {
     }
 }
 
-/// The places 0 to `count` by rising key.
-fn sorted_indices<'a>(places: &'a mut [usize; ON_MACHINE_MAX], key: &Row, count: usize) -> &'a [usize] {
+/// Returns the indices `0..count` sorted by increasing `key`, using `indices` as the buffer.
+fn sorted_indices<'a>(indices: &'a mut [usize; ON_MACHINE_MAX], key: &Row, count: usize) -> &'a [usize] {
     for position in 0..count {
-        let mut at = position;
-        while at > 0 && key[places[at - 1]] > key[position] {
-            places[at] = places[at - 1];
-            at -= 1;
+        let mut insert_at = position;
+        while insert_at > 0 && key[indices[insert_at - 1]] > key[position] {
+            indices[insert_at] = indices[insert_at - 1];
+            insert_at -= 1;
         }
-        places[at] = position;
+        indices[insert_at] = position;
     }
-    &places[..count]
+    &indices[..count]
 }
 
-/// When all of a set can be done, one after the other.
+/// Returns the earliest time at which all operations in the bit set `set` can finish, running one at a time.
 fn earliest_completion(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i64 {
     let members = by_head.iter().filter(|&&position| set >> position & 1 == 1);
     if set == 0 { 0 } else { members.fold(0, |end: i64, &position| end.max(head[position]) + time[position]) }
 }
 
-/// The time of each job up to each operation, and after it.
+/// Returns, for each operation, the total time of its job's earlier operations, and that of its later ones.
 fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
     let mut head = vec![0; shop.len()];
     let mut tail = vec![0; shop.len()];
@@ -295,13 +293,13 @@ fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
     (head, tail)
 }
 
-/// The longest job or the most loaded machine, with what comes before and after it anyway.
+/// Returns a simple lower bound on the makespan: the longest job, or the largest machine load plus that machine's smallest head and tail.
 pub(super) fn trivial_bound(shop: &Shop) -> i64 {
     let (head, tail) = job_heads_and_tails(shop);
     let jobs = (0..shop.len()).map(|operation| head[operation] + shop.time[operation] + tail[operation]);
-    let machines = shop.by_machine.iter().map(|load| {
-        let least = |ways: &[i64]| load.iter().map(|&operation| ways[operation]).min().unwrap_or(0);
-        least(&head) + load.iter().map(|&operation| shop.time[operation]).sum::<i64>() + least(&tail)
+    let machines = shop.by_machine.iter().map(|operations| {
+        let min_of = |lengths: &[i64]| operations.iter().map(|&operation| lengths[operation]).min().unwrap_or(0);
+        min_of(&head) + operations.iter().map(|&operation| shop.time[operation]).sum::<i64>() + min_of(&tail)
     });
     jobs.chain(machines).max().unwrap_or(0)
 }

@@ -1,9 +1,6 @@
 //! Feasibility search: whether items can be packed into given nodes.
 //!
-//! First the items one by one, the largest first, to the first node with room, from the small nodes up and from the
-//! large ones down. Then node by node, the smallest or the largest first: every way to fill it that could not hold one
-//! more item, nor a larger one instead of one that it has, and that wastes of no resource more than all nodes together may.
-//! What has failed once is remembered.
+//! The search first tries first fit decreasing, with the nodes in descending and in ascending order of size. It then fills one node at a time, again in both orders. It tries every filling that cannot take another item or swap one for a larger one, and that stays within the total waste allowed for each resource. Failed states are memoised.
 
 use super::{Node, RESOURCES_MAX, Set};
 use crate::optimize::fit::Shares;
@@ -12,78 +9,81 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use switchyard_base::order::Sort as _;
 
-/// The most failures that are remembered.
+/// Maximum number of memoised failures.
 const FAILURES_MAX: usize = 200_000;
 
-/// The steps of the first turn of each order of the nodes.
-const FIRST_TURN: u64 = 2_000;
+/// The step budget of the first attempt with each node order.
+/*>>FIRST_TURN_STEPS*/ const FIRST_TURN: u64 = 2_000;
 
-/// A set of items, by their order.
+/// The factor by which the step budget grows after both node orders gave up.
+const TURN_GROWTH: u64 = 4;
+
+/// A bit set of indices into `Packing::items`.
 type Items = u128;
 
-/// So much of each resource.
+/// An amount for each resource.
 type Amounts = [u64; RESOURCES_MAX];
 
 pub(super) struct Packing {
     capacity: Vec<Amounts>,
-    /// The items, largest first, and which of the given ones each is.
+    /// The demand of each item, largest first.
     items: Vec<Amounts>,
+    /// The index of each of `items` in the caller's input.
     input_index: Vec<usize>,
-    /// The items that may not share a node with each.
+    /// The items that must not share a node with each item.
     conflicts: Vec<Items>,
-    /// The items that take at least as much of everything as each, and of something more. Those that must be apart from
-    /// others are not among them, and have none.
+    /// The items that dominate each item: they need at least as much of every resource, and more of some. Items with conflicts neither dominate nor are dominated.
     dominators: Vec<Items>,
-    /// The nodes by rising size.
+    /// The node indices, by increasing size.
     order: Vec<usize>,
 }
 
 impl Packing {
     pub(super) fn new(nodes: &[Node], items: &[Vec<u64>], pairs: &[(usize, usize)]) -> Self {
         let capacity: Vec<Amounts> = nodes.iter().map(|node| amounts(&node.capacity)).collect();
-        let all = capacity.iter().fold([0; RESOURCES_MAX], |all, capacity| plus(&all, capacity));
-        let shares = Shares::new(all);
+        let total_capacity = capacity.iter().fold([0; RESOURCES_MAX], |total_capacity, capacity| plus(&total_capacity, capacity));
+        let shares = Shares::new(total_capacity);
         let mut input_index: Vec<usize> = (0..items.len()).collect();
-        input_index.order_by_key(|&item| (Reverse(shares.sum(&items[item], &all)), item));
+        input_index.order_by_key(|&item| (Reverse(shares.sum(&items[item], &total_capacity)), item));
         let mut conflicts = vec![0; items.len()];
-        let place_of =
+        let sorted_index =
             |item: usize| input_index.iter().position(|&other| other == item).expect("every item has its place");
         for &(a, b) in pairs.iter().filter(|(a, b)| a != b) {
-            let (a, b) = (place_of(a), place_of(b));
+            let (a, b) = (sorted_index(a), sorted_index(b));
             conflicts[a] |= 1 << b;
             conflicts[b] |= 1 << a;
         }
         let mut order: Vec<usize> = (0..nodes.len()).collect();
-        order.order_by_key(|&node| shares.sum(&capacity[node], &all));
+        order.order_by_key(|&node| shares.sum(&capacity[node], &total_capacity));
         let items: Vec<Amounts> = input_index.iter().map(|&item| amounts(&items[item])).collect();
-        let is_above =
+        let dominates =
             |a: usize, b: usize| items[a] != items[b] && fits(&items[b], &items[a]) && conflicts[a] | conflicts[b] == 0;
-        let dominators = |b: usize| (0..items.len()).filter(|&a| is_above(a, b)).fold(0, |set, a| set | 1 << a);
+        let dominators = |b: usize| (0..items.len()).filter(|&a| dominates(a, b)).fold(0, |set, a| set | 1 << a);
         let dominators = (0..items.len()).map(dominators).collect();
         Self { capacity, items, input_index, conflicts, dominators, order }
     }
 
-    /// `Some` when it is known whether all items fit into a set of nodes, with the node of each given item when they do.
+    /// Decides whether all items fit on the nodes in `set`. Returns `Some(Some(_))` with the node of each input item if they do, `Some(None)` if they provably do not, and `None` if the budget ran out.
     pub(super) fn pack(&self, set: Set, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut nodes: Vec<usize> = self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();
-        let room = nodes.iter().fold([0; RESOURCES_MAX], |room, &node| plus(&room, &self.capacity[node]));
+        let total_capacity = nodes.iter().fold([0; RESOURCES_MAX], |total_capacity, &node| plus(&total_capacity, &self.capacity[node]));
         let total = self.items.iter().fold([0; RESOURCES_MAX], |total, item| plus(&total, item));
-        if !fits(&total, &room) {
+        if !fits(&total, &total_capacity) {
             return Some(None);
         }
         meter.spend((nodes.len() * self.items.len()) as u64);
         for _ in 0..2 {
             nodes.reverse();
-            if let Some(held) = self.first_fit(&nodes) {
-                return Some(Some(self.node_of(&nodes, &held)));
+            if let Some(contents) = self.first_fit(&nodes) {
+                return Some(Some(self.node_of(&nodes, &contents)));
             }
         }
-        let all = (0..self.items.len()).map(|item| 1 << item).sum();
-        // Which end to begin with is a guess, so both are tried, each for longer and longer.
-        let mut turn = FIRST_TURN;
+        let all_items = (0..self.items.len()).map(|item| 1 << item).sum();
+        // Either node order may be the faster one, so alternate between them with growing budgets.
+        let mut turn_steps = FIRST_TURN;
         while meter.has_left() {
             for _ in 0..2 {
-                let mut part = StepMeter::new(Budget(turn.min(meter.budget - meter.steps.min(meter.budget))));
+                let mut sub_meter = StepMeter::new(Budget(turn_steps.min(meter.budget - meter.steps.min(meter.budget))));
                 let mut attempt = Attempt {
                     packing: self,
                     nodes: &nodes,
@@ -91,46 +91,45 @@ impl Packing {
                     failures: BTreeSet::new(),
                     gave_up: false,
                 };
-                let done = attempt.fill(all, minus(&room, &total), &mut part);
-                meter.spend(part.steps);
-                match (done, attempt.gave_up) {
+                let succeeded = attempt.fill(all_items, minus(&total_capacity, &total), &mut sub_meter);
+                meter.spend(sub_meter.steps);
+                match (succeeded, attempt.gave_up) {
                     (true, _) => return Some(Some(self.node_of(&nodes, &attempt.held))),
                     (false, false) => return Some(None),
                     (false, true) => nodes.reverse(),
                 }
             }
-            turn = turn.saturating_mul(4);
+            turn_steps = turn_steps.saturating_mul(TURN_GROWTH);
         }
         None
     }
 
-    /// What each node holds when every item, the largest first, goes to the first with room.
+    /// Returns the contents of each of `nodes` after first fit decreasing, or `None` if an item fits nowhere.
     fn first_fit(&self, nodes: &[usize]) -> Option<Vec<Items>> {
-        let mut held = vec![0; nodes.len()];
-        let mut room: Vec<Amounts> = nodes.iter().map(|&node| self.capacity[node]).collect();
+        let mut contents = vec![0; nodes.len()];
+        let mut available: Vec<Amounts> = nodes.iter().map(|&node| self.capacity[node]).collect();
         for (item, demand) in self.items.iter().enumerate() {
-            let takes = |place: &usize| fits(demand, &room[*place]) && self.conflicts[item] & held[*place] == 0;
-            let place = (0..nodes.len()).find(takes)?;
-            room[place] = minus(&room[place], demand);
-            held[place] |= 1 << item;
+            let accepts = |index: &usize| fits(demand, &available[*index]) && self.conflicts[item] & contents[*index] == 0;
+            let index = (0..nodes.len()).find(accepts)?;
+            available[index] = minus(&available[index], demand);
+            contents[index] |= 1 << item;
         }
-        Some(held)
+        Some(contents)
     }
 
-    /// Whether an item that is left could come for a smaller one into a node with so much room. The smaller one fits
-    /// wherever the larger would have been.
-    fn could_hold_more(&self, held: Items, left: Items, room: &Amounts) -> bool {
-        set_bits(held).any(|out| {
-            let mut larger = set_bits(left & self.dominators[out]);
-            larger.any(|item| fits(&minus(&self.items[item], &self.items[out]), room))
+    /// Returns whether a remaining item could replace a smaller one in a node with `available` capacity. The swap is safe, because the smaller item fits wherever the larger would have gone.
+    fn could_hold_more(&self, contents: Items, remaining: Items, available: &Amounts) -> bool {
+        set_bits(contents).any(|removed| {
+            let mut larger = set_bits(remaining & self.dominators[removed]);
+            larger.any(|item| fits(&minus(&self.items[item], &self.items[removed]), available))
         })
     }
 
-    /// The node of each given item.
-    fn node_of(&self, nodes: &[usize], held: &[Items]) -> Vec<usize> {
+    /// Returns the node of each item, in input order.
+    fn node_of(&self, nodes: &[usize], contents: &[Items]) -> Vec<usize> {
         let mut node_of = vec![0; self.items.len()];
-        for (&node, &held) in nodes.iter().zip(held) {
-            set_bits(held).for_each(|item| node_of[self.input_index[item]] = node);
+        for (&node, &contents) in nodes.iter().zip(contents) {
+            set_bits(contents).for_each(|item| node_of[self.input_index[item]] = node);
         }
         node_of
     }
@@ -139,42 +138,42 @@ impl Packing {
 struct Attempt<'a> {
     packing: &'a Packing,
     nodes: &'a [usize],
-    /// What each node has, as far as they are filled.
-    held: Vec<Items>,
-    /// What did not fit into the nodes from some place on.
+    /// The items on each node that has been filled so far.
+    /*>>contents*/ held: Vec<Items>,
+    /// States known to be infeasible: the index of the next node, and the remaining items.
     failures: BTreeSet<(usize, Items)>,
     gave_up: bool,
 }
 
 impl Attempt<'_> {
-    /// Fills the next node and those after it with what is left; they may waste so much together.
-    fn fill(&mut self, left: Items, spare: Amounts, meter: &mut StepMeter) -> bool {
-        if left == 0 {
+    /// Tries to pack `remaining` onto the unfilled nodes with at most `allowed_waste` unused in total. Returns whether it succeeded.
+    fn fill(&mut self, remaining: Items, allowed_waste: Amounts, meter: &mut StepMeter) -> bool {
+        if remaining == 0 {
             return true;
         }
         let level = self.held.len();
         let Some(&node) = self.nodes.get(level) else { return false };
-        let can_go = |item: usize| {
+        let fits_somewhere = |item: usize| {
             self.nodes[level..].iter().any(|&node| fits(&self.packing.items[item], &self.packing.capacity[node]))
         };
-        if self.failures.contains(&(level, left)) || !set_bits(left).all(can_go) {
+        if self.failures.contains(&(level, remaining)) || !set_bits(remaining).all(fits_somewhere) {
             return false;
         }
-        let done = self.choose(left, 0, left, self.packing.capacity[node], spare, meter);
-        if !done && !self.gave_up && self.failures.len() < FAILURES_MAX {
-            self.failures.insert((level, left));
+        let succeeded = self.choose(remaining, 0, remaining, self.packing.capacity[node], allowed_waste, meter);
+        if !succeeded && !self.gave_up && self.failures.len() < FAILURES_MAX {
+            self.failures.insert((level, remaining));
         }
-        done
+        succeeded
     }
 
     /// Adds some of the candidates to the node that is being filled, then fills the others.
     fn choose(
         &mut self,
         candidates: Items,
-        held: Items,
-        left: Items,
-        room: Amounts,
-        spare: Amounts,
+        contents: Items,
+        remaining: Items,
+        available: Amounts,
+        allowed_waste: Amounts,
         meter: &mut StepMeter,
     ) -> bool {
         if !meter.spend(10 + u64::from(candidates.count_ones()) / 2) {
@@ -182,49 +181,49 @@ impl Attempt<'_> {
             return false;
         }
         let packing = self.packing;
-        let takes = |item: &usize| packing.conflicts[*item] & held == 0 && fits(&packing.items[*item], &room);
+        let accepts = |item: &usize| packing.conflicts[*item] & contents == 0 && fits(&packing.items[*item], &available);
         let mut fitting: Items = 0;
-        let mut all: Amounts = [0; RESOURCES_MAX];
-        for item in set_bits(candidates).filter(takes) {
+        let mut fitting_total: Amounts = [0; RESOURCES_MAX];
+        for item in set_bits(candidates).filter(accepts) {
             fitting |= 1 << item;
-            all = plus(&all, &packing.items[item]);
+            fitting_total = plus(&fitting_total, &packing.items[item]);
         }
-        // What stays free even with all of them.
-        let free: Amounts = std::array::from_fn(|resource| room[resource].saturating_sub(all[resource]));
-        if !fits(&free, &spare) {
+        // This much stays unused even if all fitting candidates are added.
+        let min_waste: Amounts = std::array::from_fn(|resource| available[resource].saturating_sub(fitting_total[resource]));
+        if !fits(&min_waste, &allowed_waste) {
             return false;
         }
         if fitting == 0 {
-            // If one more would fit, or a larger one for one that is there, another way has it.
-            if set_bits(left).any(|item| takes(&item)) || packing.could_hold_more(held, left, &room) {
+            // If another item fits, or a larger one can replace a packed one, another branch has a better filling.
+            if set_bits(remaining).any(|item| accepts(&item)) || packing.could_hold_more(contents, remaining, &available) {
                 return false;
             }
-            self.held.push(held);
-            let done = self.fill(left, minus(&spare, &room), meter);
-            if !done {
+            self.held.push(contents);
+            let succeeded = self.fill(remaining, minus(&allowed_waste, &available), meter);
+            if !succeeded {
                 self.held.pop();
             }
-            return done;
+            return succeeded;
         }
         let next = fitting.trailing_zeros() as usize;
         let bit = 1 << next;
         let demand = &packing.items[next];
-        if self.choose(fitting & !bit, held | bit, left & !bit, minus(&room, demand), spare, meter) {
+        if self.choose(fitting & !bit, contents | bit, remaining & !bit, minus(&available, demand), allowed_waste, meter) {
             return true;
         }
-        if self.gave_up || (packing.conflicts[next] == 0 && fits(demand, &free)) {
+        if self.gave_up || (packing.conflicts[next] == 0 && fits(demand, &min_waste)) {
             return false;
         }
-        // Without this one, without those like it too: which of them come in makes no difference.
-        let alike =
+        // Exclude identical items too, since choosing one of them instead would be symmetric.
+        let is_identical =
             |item: &usize| packing.items[*item] == *demand && packing.conflicts[*item] == packing.conflicts[next];
-        let others = set_bits(fitting).filter(|item| !alike(item)).fold(0, |others, item| others | 1 << item);
-        self.choose(others, held, left, room, spare, meter)
+        let others = set_bits(fitting).filter(|item| !is_identical(item)).fold(0, |others, item| others | 1 << item);
+        self.choose(others, contents, remaining, available, allowed_waste, meter)
     }
 }
 
-fn amounts(given: &[u64]) -> Amounts {
-    std::array::from_fn(|resource| given.get(resource).copied().unwrap_or(0))
+fn amounts(values: &[u64]) -> Amounts {
+    std::array::from_fn(|resource| values.get(resource).copied().unwrap_or(0))
 }
 
 fn plus(a: &Amounts, b: &Amounts) -> Amounts {
@@ -235,6 +234,6 @@ fn minus(a: &Amounts, b: &Amounts) -> Amounts {
     std::array::from_fn(|resource| a[resource] - b[resource])
 }
 
-fn fits(demand: &Amounts, room: &Amounts) -> bool {
-    demand.iter().zip(room).all(|(demand, room)| demand <= room)
+fn fits(demand: &Amounts, available: &Amounts) -> bool {
+    demand.iter().zip(available).all(|(demand, available)| demand <= available)
 }

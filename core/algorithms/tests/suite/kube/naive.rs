@@ -1,30 +1,30 @@
-//! The filters, read naively: every question is asked of every pod again.
+//! A naive reference implementation of the filters, which rescans all pods for every check.
 
 use switchyard_algorithms::kube::{
     Bound, Cluster, Container, Effect, Labels, Node, NodeId, NodePolicy, PodId, PodTemplate, PodTerm, SpreadConstraint,
     Status, WhenUnsatisfiable,
 };
 
-/// One pod before a cluster.
+/// A pod to schedule, and the cluster to check it against.
 pub struct Naive<'a> {
     pub cluster: &'a Cluster,
     pub pod: &'a PodTemplate,
 }
 
 impl Naive<'_> {
-    /// What the first filter says that rules the node out.
+    /// Returns the status from the first filter that rejects `node`, or `Status::Fits`.
     pub fn verdict(&self, node: NodeId) -> Status {
-        let known = self.cluster.node(node).expect("it is there");
-        if known.unschedulable || !self.is_named(known) || !self.tolerates(known) || !self.is_wanted(known) {
+        let spec = self.cluster.node(node).expect("it is there");
+        if spec.unschedulable || !self.is_named(spec) || !self.tolerates(spec) || !self.is_wanted(spec) {
             return Status::UnschedulableAndUnresolvable;
         }
-        [self.room(node, known), self.spread(known), self.near(known)]
+        [self.room(node, spec), self.spread(spec), self.near(spec)]
             .into_iter()
             .find(|status| *status != Status::Fits)
             .unwrap_or(Status::Fits)
     }
 
-    fn is_named(&self, node: &Node) -> bool {
+    /*>>matches_node_name*/ fn is_named(&self, node: &Node) -> bool {
         self.pod.node_name.as_ref().is_none_or(|name| *name == node.name)
     }
 
@@ -33,71 +33,71 @@ impl Naive<'_> {
         hard.all(|taint| self.pod.tolerations.iter().any(|toleration| toleration.tolerates(taint)))
     }
 
-    fn is_wanted(&self, node: &Node) -> bool {
+    /*>>matches_node_affinity*/ fn is_wanted(&self, node: &Node) -> bool {
         let selected = self.pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value));
         let required = self.pod.node_affinity.required.as_ref();
         selected && required.is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
     }
 
-    fn room(&self, node: NodeId, known: &Node) -> Status {
-        self.room_among(known, self.cluster.pods_on(node).to_vec())
+    /*>>resource_status*/ fn room(&self, node: NodeId, spec: &Node) -> Status {
+        self.room_among(spec, self.cluster.pods_on(node).to_vec())
     }
 
-    fn room_among(&self, known: &Node, pods: Vec<PodId>) -> Status {
-        let asked = |pod: &PodTemplate, resource: &str| -> i64 {
-            let of = |container: &Container| container.requests.get(resource).copied().unwrap_or(0);
-            pod.containers.iter().map(of).sum()
+    /*>>resource_status_with*/ fn room_among(&self, spec: &Node, pods: Vec<PodId>) -> Status {
+        let total_request = |pod: &PodTemplate, resource: &str| -> i64 {
+            let request_of = |container: &Container| container.requests.get(resource).copied().unwrap_or(0);
+            pod.containers.iter().map(request_of).sum()
         };
         let template = |pod: &PodId| self.template(self.cluster.pod(*pod).expect("it is there"));
         let pods: Vec<&PodTemplate> = pods.iter().map(template).collect();
         let mut status = Status::Fits;
-        if known.pods_max.is_some_and(|most| pods.len() as u32 >= most) {
+        if spec.pods_max.is_some_and(|max| pods.len() as u32 >= max) {
             status = Status::Unschedulable;
         }
         for resource in ["cpu", "memory", "example.com/gpu"] {
-            let there = known.allocatable.get(resource).copied().unwrap_or(0);
-            let taken: i64 = pods.iter().map(|pod| asked(pod, resource)).sum();
-            let wanted = asked(self.pod, resource);
-            if wanted > 0 && wanted > there - taken {
-                let hopeless = wanted > there;
+            let allocatable = spec.allocatable.get(resource).copied().unwrap_or(0);
+            let used: i64 = pods.iter().map(|pod| total_request(pod, resource)).sum();
+            let request = total_request(self.pod, resource);
+            if request > 0 && request > allocatable - used {
+                let exceeds_node = request > allocatable;
                 status =
-                    status.max(if hopeless { Status::UnschedulableAndUnresolvable } else { Status::Unschedulable });
+                    status.max(if exceeds_node { Status::UnschedulableAndUnresolvable } else { Status::Unschedulable });
             }
         }
         status
     }
 
-    /// Where the pod goes, and who has to go, when nothing but room is fought for.
+    /// Returns the node and the victims that preemption should choose when only resources matter.
     pub fn preemption(&self) -> Option<(NodeId, Vec<PodId>)> {
-        let fits = |node: NodeId, gone: &[PodId]| {
-            let known = self.cluster.node(node).expect("it is there");
-            let pods = self.cluster.pods_on(node).iter().filter(|pod| !gone.contains(pod)).copied().collect();
-            self.room_among(known, pods) == Status::Fits
+        let fits = |node: NodeId, victims: &[PodId]| {
+            let spec = self.cluster.node(node).expect("it is there");
+            let pods = self.cluster.pods_on(node).iter().filter(|pod| !victims.contains(pod)).copied().collect();
+            self.room_among(spec, pods) == Status::Fits
         };
         let pod = |pod: &PodId| self.cluster.pod(*pod).expect("it is there");
-        let priority = |of: &PodId| self.template(pod(of)).priority;
+        let priority = |id: &PodId| self.template(pod(id)).priority;
         let candidate = |node: NodeId| {
-            let there = self.cluster.pods_on(node).iter().copied();
-            let mut lower: Vec<PodId> = there.filter(|pod| priority(pod) < self.pod.priority).collect();
-            lower.sort_by_key(|of| (-priority(of), pod(of).start));
-            let mut gone = lower.clone();
-            if !fits(node, &gone) {
+            let node_pods = self.cluster.pods_on(node).iter().copied();
+            let mut preemptible: Vec<PodId> = node_pods.filter(|pod| priority(pod) < self.pod.priority).collect();
+            preemptible.sort_by_key(|id| (-priority(id), pod(id).start));
+            let mut victims = preemptible.clone();
+            if !fits(node, &victims) {
                 return None;
             }
-            for pod in lower {
-                let without: Vec<PodId> = gone.iter().copied().filter(|other| *other != pod).collect();
-                if fits(node, &without) {
-                    gone = without;
+            for pod in preemptible {
+                let other_victims: Vec<PodId> = victims.iter().copied().filter(|other| *other != pod).collect();
+                if fits(node, &other_victims) {
+                    victims = other_victims;
                 }
             }
-            let highest = gone.iter().map(priority).max().unwrap_or(i32::MIN);
-            let sum: i64 = gone.iter().map(|pod| i64::from(priority(pod)) + (1 << 31)).sum();
+            let highest = victims.iter().map(priority).max().unwrap_or(i32::MIN);
+            let sum: i64 = victims.iter().map(|pod| i64::from(priority(pod)) + (1 << 31)).sum();
             let earliest =
-                gone.iter().filter(|pod| priority(pod) == highest).map(|of| pod(of).start).min().unwrap_or(0);
-            Some(((highest, sum, gone.len(), -earliest, node), gone))
+                victims.iter().filter(|pod| priority(pod) == highest).map(|id| pod(id).start).min().unwrap_or(0);
+            Some(((highest, sum, victims.len(), -earliest, node), victims))
         };
-        let best = self.cluster.nodes().filter_map(|(node, _)| candidate(node)).min()?;
-        Some((best.0.4, best.1))
+        let ((.., node), victims) = self.cluster.nodes().filter_map(|(node, _)| candidate(node)).min()?;
+        Some((node, victims))
     }
 
     fn pods(&self) -> impl Iterator<Item = (&Bound, NodeId)> {
@@ -112,31 +112,31 @@ impl Naive<'_> {
         self.cluster.node(node)?.labels.get(key)
     }
 
-    fn spread(&self, node: &Node) -> Status {
+    /*>>spread_status*/ fn spread(&self, node: &Node) -> Status {
         let hard = |constraint: &&SpreadConstraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule;
         let hard: Vec<_> = self.pod.spread.iter().filter(hard).collect();
         for constraint in &hard {
             let Some(domain) = node.labels.get(&constraint.topology_key) else {
                 return Status::UnschedulableAndUnresolvable;
             };
-            let kept = |key: &&String| self.pod.labels.contains_key(*key);
-            let kept: Vec<&String> = constraint.match_label_keys.iter().filter(kept).collect();
+            let is_present = |key: &&String| self.pod.labels.contains_key(*key);
+            let present_keys: Vec<&String> = constraint.match_label_keys.iter().filter(is_present).collect();
             let matches = |other: &PodTemplate| {
                 other.namespace == self.pod.namespace
                     && constraint.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
-                    && kept.iter().all(|key| other.labels.get(*key) == self.pod.labels.get(*key))
+                    && present_keys.iter().all(|key| other.labels.get(*key) == self.pod.labels.get(*key))
             };
-            let asks = constraint.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || !kept.is_empty();
+            let counts_pods = constraint.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || !present_keys.is_empty();
             let counts_node = |node: &Node| {
                 hard.iter().all(|constraint| node.labels.contains_key(&constraint.topology_key))
                     && (constraint.node_affinity_policy == NodePolicy::Ignore || self.is_wanted(node))
                     && (constraint.node_taints_policy == NodePolicy::Ignore || self.tolerates(node))
             };
             let count = |domain: &String| {
-                let counted = self.pods().filter(|(bound, at)| {
-                    let node = self.cluster.node(*at).expect("it is there");
+                let counted = self.pods().filter(|(bound, host)| {
+                    let node = self.cluster.node(*host).expect("it is there");
                     !bound.terminating
-                        && asks
+                        && counts_pods
                         && matches(self.template(bound))
                         && counts_node(node)
                         && node.labels.get(&constraint.topology_key) == Some(domain)
@@ -147,53 +147,53 @@ impl Naive<'_> {
             let mut domains: Vec<&String> = nodes.map(|(_, node)| &node.labels[&constraint.topology_key]).collect();
             domains.sort();
             domains.dedup();
-            let enough = domains.len() >= constraint.min_domains.unwrap_or(1) as usize;
-            let least = domains.iter().map(|domain| count(domain)).min().filter(|_| enough).unwrap_or(0);
-            if count(domain) + i64::from(matches(self.pod)) - least > i64::from(constraint.max_skew) {
+            let has_min_domains = domains.len() >= constraint.min_domains.unwrap_or(1) as usize;
+            let min_count = domains.iter().map(|domain| count(domain)).min().filter(|_| has_min_domains).unwrap_or(0);
+            if count(domain) + i64::from(matches(self.pod)) - min_count > i64::from(constraint.max_skew) {
                 return Status::Unschedulable;
             }
         }
         Status::Fits
     }
 
-    fn near(&self, node: &Node) -> Status {
+    /*>>pod_affinity_status*/ fn near(&self, node: &Node) -> Status {
         let meets_all = |other: &PodTemplate| self.pod.affinity.iter().all(|term| self.covers(term, self.pod, other));
         let in_domain =
-            |at: NodeId, key: &str| node.labels.contains_key(key) && self.label(at, key) == node.labels.get(key);
+            |host: NodeId, key: &str| node.labels.contains_key(key) && self.label(host, key) == node.labels.get(key);
         if self.pod.affinity.iter().any(|term| !node.labels.contains_key(&term.topology_key)) {
             return Status::UnschedulableAndUnresolvable;
         }
         let met = |term: &PodTerm| {
-            self.pods().any(|(bound, at)| in_domain(at, &term.topology_key) && meets_all(self.template(bound)))
+            self.pods().any(|(bound, host)| in_domain(host, &term.topology_key) && meets_all(self.template(bound)))
         };
         if !self.pod.affinity.iter().all(met) {
-            let anywhere = self.pods().any(|(bound, at)| {
-                let has_any = self.pod.affinity.iter().any(|term| self.label(at, &term.topology_key).is_some());
+            let matches_anywhere = self.pods().any(|(bound, host)| {
+                let has_any = self.pod.affinity.iter().any(|term| self.label(host, &term.topology_key).is_some());
                 has_any && meets_all(self.template(bound))
             });
-            if anywhere || !meets_all(self.pod) {
+            if matches_anywhere || !meets_all(self.pod) {
                 return Status::UnschedulableAndUnresolvable;
             }
         }
-        let refuses = |own: &PodTemplate, other: &PodTemplate, at: NodeId| {
-            own.anti_affinity.iter().any(|term| in_domain(at, &term.topology_key) && self.covers(term, own, other))
+        let refuses = |owner: &PodTemplate, other: &PodTemplate, host: NodeId| {
+            owner.anti_affinity.iter().any(|term| in_domain(host, &term.topology_key) && self.covers(term, owner, other))
         };
-        let refused = self.pods().any(|(bound, at)| {
+        let refused = self.pods().any(|(bound, host)| {
             let other = self.template(bound);
-            refuses(self.pod, other, at) || refuses(other, self.pod, at)
+            refuses(self.pod, other, host) || refuses(other, self.pod, host)
         });
         if refused { Status::Unschedulable } else { Status::Fits }
     }
 
-    fn covers(&self, term: &PodTerm, own: &PodTemplate, other: &PodTemplate) -> bool {
-        let own_only = term.namespaces.is_empty() && term.namespace_selector.is_none();
+    fn covers(&self, term: &PodTerm, owner: &PodTemplate, other: &PodTemplate) -> bool {
+        let same_namespace_only = term.namespaces.is_empty() && term.namespace_selector.is_none();
         let labels = self.cluster.namespace(&other.namespace).cloned().unwrap_or_else(Labels::new);
         let namespace = term.namespaces.contains(&other.namespace)
             || term.namespace_selector.as_ref().is_some_and(|selector| selector.matches(&labels))
-            || (own_only && own.namespace == other.namespace);
-        let kept = term.match_label_keys.iter().filter(|key| own.labels.contains_key(*key));
+            || (same_namespace_only && owner.namespace == other.namespace);
+        let present_keys = term.match_label_keys.iter().filter(|key| owner.labels.contains_key(*key));
         namespace
             && term.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
-            && kept.into_iter().all(|key| own.labels.get(key) == other.labels.get(key))
+            && present_keys.into_iter().all(|key| owner.labels.get(key) == other.labels.get(key))
     }
 }

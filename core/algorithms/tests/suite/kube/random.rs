@@ -1,4 +1,4 @@
-//! Random clusters, step by step: nodes come, change and go, pods are placed and end.
+//! A generator of random cluster changes: nodes are added, updated and removed, and pods are placed and ended.
 
 use switchyard_algorithms::kube::{
     Container, Decision, Effect, Labels, Node, NodeAffinity, NodeId, NodePolicy, NodeTerm, Operator, PodId,
@@ -7,45 +7,45 @@ use switchyard_algorithms::kube::{
 };
 use switchyard_base::rng::Rng;
 
-/// What the pods of a cluster ask for.
+/// The scheduling features that the generated pods use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// Room alone.
+    /// Only resource requests.
     Resources,
-    /// Room, labels, tolerations, images.
+    /// Resource requests, node labels, tolerations and images.
     Nodes,
-    /// All that, and other pods near or far.
+    /// Everything in `Nodes`, plus inter-pod affinity and topology spread.
     All,
 }
 
-/// One step.
+/// One change to the cluster.
 #[derive(Clone, Debug)]
 pub enum Action {
     Add(Node),
     Update(NodeId, Node),
     Remove(NodeId),
-    /// With the time at which it starts.
+    /// A pod to schedule and bind, with its start time.
     Place(Box<PodTemplate>, i64),
-    /// The pod at this place among those that are bound, counted around.
+    /// Removal of the bound pod at this index, modulo the number of pods.
     End(usize),
     Terminate(usize),
     Namespace(String, Option<Labels>),
 }
 
 impl Action {
-    /// The decision, when the step asks for one.
+    /// Applies the action to `scheduler`. Returns the scheduling decision if the action is `Place`.
     pub fn apply(&self, scheduler: &mut Scheduler) -> Option<Decision> {
-        let pod = |scheduler: &Scheduler, place: usize| {
+        let pod = |scheduler: &Scheduler, index: usize| {
             let pods: Vec<PodId> = scheduler.cluster().pods().map(|(pod, _)| pod).collect();
-            pods.get(place.checked_rem(pods.len())?).copied()
+            pods.get(index.checked_rem(pods.len())?).copied()
         };
         match self {
             Self::Add(node) => drop(scheduler.add_node(node.clone())),
             Self::Update(id, node) => drop(scheduler.update_node(*id, node.clone())),
             Self::Remove(id) => drop(scheduler.remove_node(*id)),
-            Self::End(place) => drop(pod(scheduler, *place).and_then(|pod| scheduler.unbind(pod))),
-            Self::Terminate(place) => {
-                if let Some(pod) = pod(scheduler, *place) {
+            Self::End(index) => drop(pod(scheduler, *index).and_then(|pod| scheduler.unbind(pod))),
+            Self::Terminate(index) => {
+                if let Some(pod) = pod(scheduler, *index) {
                     scheduler.terminate(pod);
                 }
             }
@@ -63,8 +63,8 @@ impl Action {
     }
 }
 
-/// What draws the steps.
-pub struct World {
+/// A seeded generator of random actions.
+/*>>ActionGenerator*/ pub struct World {
     rng: Rng,
     shape: Shape,
     nodes: u32,
@@ -73,9 +73,9 @@ pub struct World {
 
 impl World {
     pub fn new(seed: u64, shape: Shape) -> Self {
-        let mut world = Self { rng: Rng::stream(seed, "kube"), shape, nodes: 0, templates: Vec::new() };
-        world.templates = (0..6).map(|_| world.pod()).collect();
-        world
+        let mut generator = Self { rng: Rng::stream(seed, "kube"), shape, nodes: 0, templates: Vec::new() };
+        generator.templates = (0..6).map(|_| generator.pod()).collect();
+        generator
     }
 
     pub fn step(&mut self) -> Action {
@@ -87,13 +87,13 @@ impl World {
             2 if self.nodes > 8 => Action::Remove(id),
             3 if self.shape == Shape::All => {
                 let namespace = if self.below(2) == 0 { "default" } else { "other" };
-                Action::Namespace(namespace.into(), self.maybe(|world| world.labels(&["team"])))
+                Action::Namespace(namespace.into(), self.maybe(|generator| generator.labels(&["team"])))
             }
             4 => Action::Terminate(self.below(1_000) as usize),
             5..12 => Action::End(self.below(1_000) as usize),
             _ => {
-                let place = self.below(self.templates.len() as u32) as usize;
-                Action::Place(Box::new(self.templates[place].clone()), i64::from(self.below(4)))
+                let index = self.below(self.templates.len() as u32) as usize;
+                Action::Place(Box::new(self.templates[index].clone()), i64::from(self.below(4)))
             }
         }
     }
@@ -111,14 +111,14 @@ impl World {
         (self.below(3) == 0).then(|| make(self))
     }
 
-    fn some<T>(&mut self, most: u32, mut make: impl FnMut(&mut Self) -> T) -> Vec<T> {
-        let rare = self.below(2) == 0;
-        let count = if rare { 0 } else { self.below(most + 1) };
+    /*>>random_list*/ fn some<T>(&mut self, max: u32, mut make: impl FnMut(&mut Self) -> T) -> Vec<T> {
+        let is_empty = self.below(2) == 0;
+        let count = if is_empty { 0 } else { self.below(max + 1) };
         (0..count).map(|_| make(self)).collect()
     }
 
-    fn one<T: Copy>(&mut self, of: &[T]) -> T {
-        of[self.below(of.len() as u32) as usize]
+    /*>>pick*/ fn one<T: Copy>(&mut self, choices: &[T]) -> T {
+        choices[self.below(choices.len() as u32) as usize]
     }
 
     fn labels(&mut self, keys: &[&str]) -> Labels {
@@ -131,11 +131,11 @@ impl World {
         labels
     }
 
-    fn quantities(&mut self, most: [u32; 3]) -> Quantities {
+    fn quantities(&mut self, max: [u32; 3]) -> Quantities {
         let mut quantities = Quantities::new();
-        for (resource, most) in ["cpu", "memory", "example.com/gpu"].into_iter().zip(most) {
+        for (resource, max) in ["cpu", "memory", "example.com/gpu"].into_iter().zip(max) {
             if self.below(6) > 0 {
-                quantities.insert(resource.into(), i64::from(self.below(most + 1)));
+                quantities.insert(resource.into(), i64::from(self.below(max + 1)));
             }
         }
         quantities
@@ -144,12 +144,12 @@ impl World {
     fn node(&mut self, id: u32) -> Node {
         let mut node =
             Node { name: format!("n{id}"), allocatable: self.quantities([900, 2_000, 4]), ..Node::default() };
-        node.pods_max = self.maybe(|world| world.below(6));
+        node.pods_max = self.maybe(|generator| generator.below(6));
         if self.shape != Shape::Resources {
             node.labels = self.labels(&["zone", "disk", "kubernetes.io/hostname"]);
             node.taints = self.some(2, Self::taint);
             node.images = self
-                .some(2, |world| (world.one(&["web", "db:1", "web:latest"]).to_owned(), 600 << 20))
+                .some(2, |generator| (generator.one(&["web", "db:1", "web:latest"]).to_owned(), 600 << 20))
                 .into_iter()
                 .collect();
             node.unschedulable = self.below(12) == 0;
@@ -175,15 +175,15 @@ impl World {
     }
 
     fn selector(&mut self, keys: &[&'static str]) -> Selector {
-        let requirement = |world: &mut Self| {
-            let (_, operator) = world.one(&Operator::ALL);
+        let requirement = |generator: &mut Self| {
+            let (_, operator) = generator.one(&Operator::ALL);
             let values: &[&str] = match operator {
-                Operator::In | Operator::NotIn => [&["a"][..], &["a", "b"]][world.below(2) as usize],
+                Operator::In | Operator::NotIn => [&["a"][..], &["a", "b"]][generator.below(2) as usize],
                 Operator::Exists | Operator::DoesNotExist => &[],
                 Operator::Gt | Operator::Lt => &["2"],
             };
             let values = values.iter().map(|value| (*value).to_owned()).collect();
-            Requirement::new(world.one(keys), operator, values).expect("it is sound")
+            Requirement::new(generator.one(keys), operator, values).expect("it is sound")
         };
         self.some(2, requirement).into_iter().collect()
     }
@@ -200,8 +200,8 @@ impl World {
         PodTerm {
             selector: Some(self.selector(&["app", "tier"])).filter(|_| self.below(8) > 0),
             topology_key: self.one(&["zone", "kubernetes.io/hostname"]).to_owned(),
-            namespaces: self.maybe(|world| vec![world.one(&["default", "other"]).to_owned()]).unwrap_or_default(),
-            namespace_selector: self.maybe(|world| world.selector(&["team"])),
+            namespaces: self.maybe(|generator| vec![generator.one(&["default", "other"]).to_owned()]).unwrap_or_default(),
+            namespace_selector: self.maybe(|generator| generator.selector(&["team"])),
             match_label_keys: self.maybe(|_| vec!["tier".to_owned()]).unwrap_or_default(),
             mismatch_label_keys: Vec::new(),
         }
@@ -214,7 +214,7 @@ impl World {
             topology_key: self.one(&["zone", "kubernetes.io/hostname"]).to_owned(),
             when_unsatisfiable: self.one(&[WhenUnsatisfiable::DoNotSchedule, WhenUnsatisfiable::ScheduleAnyway]),
             selector: Some(self.selector(&["app", "tier"])).filter(|_| self.below(8) > 0),
-            min_domains: self.maybe(|world| 1 + world.below(4)),
+            min_domains: self.maybe(|generator| 1 + generator.below(4)),
             node_affinity_policy: self.one(&policy),
             node_taints_policy: self.one(&policy),
             match_label_keys: self.maybe(|_| vec!["tier".to_owned()]).unwrap_or_default(),
@@ -223,9 +223,9 @@ impl World {
     }
 
     fn pod(&mut self) -> PodTemplate {
-        let container = |world: &mut Self| Container {
-            image: world.one(&["web", "db:1"]).to_owned(),
-            requests: world.quantities([200, 500, 1]),
+        let container = |generator: &mut Self| Container {
+            image: generator.one(&["web", "db:1"]).to_owned(),
+            requests: generator.quantities([200, 500, 1]),
             ..Container::default()
         };
         let mut pod = PodTemplate {
@@ -237,20 +237,20 @@ impl World {
             return pod;
         }
         pod.tolerations = self.some(2, Self::toleration);
-        pod.node_selector = self.maybe(|world| world.labels(&["zone"])).unwrap_or_default();
+        pod.node_selector = self.maybe(|generator| generator.labels(&["zone"])).unwrap_or_default();
         pod.node_name = (self.below(12) == 0).then(|| format!("n{}", self.below(8)));
-        let required = self.maybe(|world| world.some(3, Self::node_term));
-        pod.node_affinity = NodeAffinity { required, preferred: self.some(3, |world| world.weighted(Self::node_term)) };
+        let required = self.maybe(|generator| generator.some(3, Self::node_term));
+        pod.node_affinity = NodeAffinity { required, preferred: self.some(3, |generator| generator.weighted(Self::node_term)) };
         if self.shape == Shape::Nodes {
             return pod;
         }
         pod.namespace = self.one(&["default", "other"]).to_owned();
         pod.labels = self.labels(&["app", "tier"]);
-        pod.affinity = self.maybe(|world| world.some(2, Self::pod_term)).unwrap_or_default();
-        pod.anti_affinity = self.maybe(|world| world.some(2, Self::pod_term)).unwrap_or_default();
-        pod.preferred_affinity = self.some(1, |world| world.weighted(Self::pod_term));
-        pod.preferred_anti_affinity = self.some(1, |world| world.weighted(Self::pod_term));
-        pod.spread = self.maybe(|world| world.some(2, Self::constraint)).unwrap_or_default();
+        pod.affinity = self.maybe(|generator| generator.some(2, Self::pod_term)).unwrap_or_default();
+        pod.anti_affinity = self.maybe(|generator| generator.some(2, Self::pod_term)).unwrap_or_default();
+        pod.preferred_affinity = self.some(1, |generator| generator.weighted(Self::pod_term));
+        pod.preferred_anti_affinity = self.some(1, |generator| generator.weighted(Self::pod_term));
+        pod.spread = self.maybe(|generator| generator.some(2, Self::constraint)).unwrap_or_default();
         pod
     }
 }

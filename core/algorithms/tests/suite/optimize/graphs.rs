@@ -1,4 +1,4 @@
-//! Tasks with precedences, tasks without, and orders to start in.
+//! Tests of task graph scheduling, independent task mapping and start orders.
 
 use crate::optimize::config;
 use proptest::collection::vec;
@@ -9,29 +9,29 @@ use switchyard_algorithms::optimize::start_order::{Cycle, start_order};
 
 type Edges = Vec<(usize, usize, u64)>;
 
-/// Tasks on 1 to 3 processors, with edges from lower to higher numbers, some times and some data being 0.
+/// Generates tasks on 1 to 3 processors, with edges from lower to higher indices. Some execution and transfer times are 0.
 fn dag() -> impl Strategy<Value = (Vec<Vec<u64>>, Edges)> {
     (1..9_usize, 1..4_usize).prop_flat_map(|(tasks, processors)| {
         let time = vec(vec(0..12_u64, processors), tasks);
         let edges = vec((0..tasks, 0..tasks, 0..9_u64), 0..2 * tasks);
-        let upward = |(a, b, data): (usize, usize, u64)| (a != b).then(|| (a.min(b), a.max(b), data));
-        (time, edges.prop_map(move |edges| edges.into_iter().filter_map(upward).collect()))
+        let forward_edge = |(a, b, transfer): (usize, usize, u64)| (a != b).then(|| (a.min(b), a.max(b), transfer));
+        (time, edges.prop_map(move |edges| edges.into_iter().filter_map(forward_edge).collect()))
     })
 }
 
-/// Every task in its time, after all it needs, and no two at once on one processor.
+/// Returns whether every task has the right duration, starts after its inputs arrive, and overlaps no other task on its processor.
 fn is_valid(schedule: &Schedule, time: &[Vec<u64>], edges: &Edges) -> bool {
     let slots = &schedule.slots;
-    let times = slots.iter().zip(time).all(|(slot, time)| slot.finish - slot.start == time[slot.processor]);
-    let needs = edges.iter().all(|&(from, to, data)| {
+    let durations_match = slots.iter().zip(time).all(|(slot, time)| slot.finish - slot.start == time[slot.processor]);
+    let dependencies_met = edges.iter().all(|&(from, to, transfer)| {
         let from = slots[from];
         let to = slots[to];
-        to.start >= from.finish + if from.processor == to.processor { 0 } else { data }
+        to.start >= from.finish + if from.processor == to.processor { 0 } else { transfer }
     });
-    let apart = slots.iter().enumerate().all(|(place, a)| {
-        slots[..place].iter().all(|b| a.processor != b.processor || a.finish <= b.start || b.finish <= a.start)
+    let no_overlap = slots.iter().enumerate().all(|(index, a)| {
+        slots[..index].iter().all(|b| a.processor != b.processor || a.finish <= b.start || b.finish <= a.start)
     });
-    times && needs && apart
+    durations_match && dependencies_met && no_overlap
 }
 
 proptest! {
@@ -40,7 +40,7 @@ proptest! {
     #[test]
     fn schedules_of_graphs_respect_needs_and_processors((time, edges) in dag()) {
         let dag = Dag::new(time.clone(), &edges).unwrap();
-        let least = |processor: usize| time.iter().map(|time| time[processor]).sum::<u64>();
+        let total_time = |processor: usize| time.iter().map(|time| time[processor]).sum::<u64>();
         for schedule in [dag.heft(), dag.cpop()] {
             prop_assert!(is_valid(&schedule, &time, &edges), "{schedule:?}");
             let mut order = schedule.order.clone();
@@ -48,7 +48,7 @@ proptest! {
             prop_assert_eq!(order, (0..time.len()).collect::<Vec<_>>());
         }
         if time[0].len() == 1 {
-            prop_assert_eq!(dag.heft().makespan(), least(0));
+            prop_assert_eq!(dag.heft().makespan(), total_time(0));
         }
         let ranks = dag.upward_ranks();
         prop_assert!(edges.iter().all(|&(from, to, _)| ranks[from] >= ranks[to]));
@@ -65,8 +65,8 @@ proptest! {
         for rule in rules {
             let mapping = map(rule, &time, &ready);
             for machine in 0..ready.len() {
-                let given = mapping.machine.iter().zip(&time).filter(|(chosen, _)| **chosen == machine);
-                prop_assert_eq!(mapping.ready[machine], ready[machine] + given.map(|(_, time)| time[machine]).sum::<u64>());
+                let assigned = mapping.machine.iter().zip(&time).filter(|(chosen, _)| **chosen == machine);
+                prop_assert_eq!(mapping.ready[machine], ready[machine] + assigned.map(|(_, time)| time[machine]).sum::<u64>());
             }
             prop_assert!(mapping.finish.iter().all(|&finish| finish <= mapping.makespan()));
         }
@@ -74,28 +74,28 @@ proptest! {
 
     #[test]
     fn everything_starts_after_what_it_needs_or_a_cycle_is_shown(
-        needs in (1..7_usize).prop_flat_map(|things| vec(vec(0..things, 0..3), things))
+        needs in (1..7_usize).prop_flat_map(|count| vec(vec(0..count, 0..3), count))
     ) {
         match start_order(&needs) {
             Ok(found) => {
-                let wave_of = |thing: usize| found.waves.iter().position(|wave| wave.contains(&thing)).unwrap();
-                let place_of = |thing: usize| found.order.iter().position(|&other| other == thing).unwrap();
-                for (thing, needs) in needs.iter().enumerate() {
-                    prop_assert!(needs.iter().all(|&needed| place_of(needed) < place_of(thing)));
+                let wave_of = |item: usize| found.waves.iter().position(|wave| wave.contains(&item)).unwrap();
+                let position_of = |item: usize| found.order.iter().position(|&other| other == item).unwrap();
+                for (item, needs) in needs.iter().enumerate() {
+                    prop_assert!(needs.iter().all(|&needed| position_of(needed) < position_of(item)));
                     let latest = needs.iter().map(|&needed| wave_of(needed) + 1).max().unwrap_or(0);
-                    prop_assert_eq!(wave_of(thing), latest);
+                    prop_assert_eq!(wave_of(item), latest);
                 }
-                // At every place stands the lowest of all that may start there.
-                for place in 0..needs.len() {
-                    let may_start = |thing: &usize| needs[*thing].iter().all(|&needed| place_of(needed) < place);
-                    let lowest = found.order[place..].iter().copied().filter(may_start).min();
-                    prop_assert_eq!(lowest, Some(found.order[place]));
+                // Each position holds the lowest item that is ready at that point.
+                for index in 0..needs.len() {
+                    let may_start = |item: &usize| needs[*item].iter().all(|&needed| position_of(needed) < index);
+                    let lowest = found.order[index..].iter().copied().filter(may_start).min();
+                    prop_assert_eq!(lowest, Some(found.order[index]));
                 }
             }
             Err(Cycle(cycle)) => {
                 let next = cycle.iter().cycle().skip(1);
                 prop_assert!(!cycle.is_empty());
-                prop_assert!(cycle.iter().zip(next).all(|(thing, next)| needs[*thing].contains(next)));
+                prop_assert!(cycle.iter().zip(next).all(|(item, next)| needs[*item].contains(next)));
             }
         }
     }
@@ -103,7 +103,7 @@ proptest! {
 
 /// The example of Topcuoglu, Hariri and Wu (2002), figure 2: HEFT 80, CPOP 86.
 #[test]
-fn the_critical_path_on_one_processor_is_longer_here() {
+fn heft_and_cpop_match_the_published_example() {
     let time = [
         [14, 16, 9],
         [13, 19, 18],

@@ -9,13 +9,13 @@ use switchyard_algorithms::optimize::generalized_assignment;
 use switchyard_algorithms::optimize::knapsack::knapsack;
 use switchyard_algorithms::optimize::linear::{Answer, Program, Relation, Row, Sense, solve};
 
-fn sums(values: &[u64]) -> Vec<u64> {
+/*>>subset_sums*/ fn sums(values: &[u64]) -> Vec<u64> {
     (0..1_usize << values.len())
-        .map(|set| values.iter().enumerate().filter(|(place, _)| set >> place & 1 == 1).map(|(_, value)| value).sum())
+        .map(|set| values.iter().enumerate().filter(|(index, _)| set >> index & 1 == 1).map(|(_, value)| value).sum())
         .collect()
 }
 
-/// Every way to give each row a column of its own, the cheapest.
+/// Returns the minimum cost of assigning each row a distinct column outside the bit set `used`, by brute force.
 fn cheapest(cost: &[Vec<i64>], used: u32) -> i64 {
     let Some((row, rest)) = cost.split_first() else { return 0 };
     let free = (0..row.len()).filter(|column| used >> column & 1 == 0);
@@ -24,8 +24,8 @@ fn cheapest(cost: &[Vec<i64>], used: u32) -> i64 {
         .expect("there are as many columns as rows")
 }
 
-/// The least that every job can be done for.
-fn least(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64]) -> Option<i64> {
+/// Returns the minimum cost of assigning all jobs to agents, by brute force.
+/*>>brute_force_cost*/ fn least(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64]) -> Option<i64> {
     let agents = capacity.len();
     let jobs = cost[0].len();
     let value = |mut number: usize| {
@@ -56,7 +56,7 @@ fn program(sense: Sense, objective: &[f64], rows: &[Vec<f64>], limits: &[f64]) -
     Program { sense, objective: objective.to_vec(), rows, bounds: vec![(0.0, f64::INFINITY); objective.len()] }
 }
 
-/// Small whole numbers, many of them 0: degenerate on purpose.
+/// Generates small integers, many of them 0, to provoke degenerate programs.
 fn coefficient() -> impl Strategy<Value = f64> {
     (-4..=4_i32, 0..3_u32).prop_map(|(number, zero)| if zero == 0 { 0.0 } else { f64::from(number) })
 }
@@ -71,20 +71,20 @@ proptest! {
     #![proptest_config(config(600))]
 
     #[test]
-    fn the_knapsack_is_that_of_all_subsets(
+    fn knapsack_agrees_with_brute_force(
         items in vec((0..40_u64, 0..40_u64), 0..13),
-        alike in 0..4_u64,
-        part in 0..=100_u64,
+        profit_mode in 0..4_u64,
+        percent in 0..=100_u64,
     ) {
-        // Some cases have profits that follow the weights: many items are worth nearly the same then.
+        // In mode 0, profits correlate with weights, so many items have nearly the same profit per weight.
         let weights: Vec<u64> = items.iter().map(|item| item.0).collect();
-        let profits: Vec<u64> = items.iter().map(|item| if alike == 0 { item.0 + 3 } else { item.1 }).collect();
-        let capacity = weights.iter().sum::<u64>() * part / 100;
+        let profits: Vec<u64> = items.iter().map(|item| if profit_mode == 0 { item.0 + 3 } else { item.1 }).collect();
+        let capacity = weights.iter().sum::<u64>() * percent / 100;
         let (weight_of, profit_of) = (sums(&weights), sums(&profits));
         let expected = weight_of.iter().zip(&profit_of).filter(|(weight, _)| **weight <= capacity).map(|(_, profit)| *profit).max();
         let found = knapsack(capacity, &weights, &profits, Budget::SECONDS);
         let best = found.optimum().unwrap();
-        let set: usize = best.answer.iter().enumerate().map(|(place, &taken)| usize::from(taken) << place).sum();
+        let set: usize = best.answer.iter().enumerate().map(|(index, &taken)| usize::from(taken) << index).sum();
         prop_assert_eq!(Some(best.value as u64), expected);
         prop_assert_eq!(profit_of[set], best.value as u64);
         prop_assert!(weight_of[set] <= capacity);
@@ -97,7 +97,8 @@ proptest! {
         let optimum = knapsack(capacity, &weights, &profits, Budget::SECONDS).best.unwrap().value;
         let found = knapsack(capacity, &weights, &profits, Budget(steps));
         let best = found.best.as_ref().unwrap();
-        prop_assert!(best.value <= optimum && optimum <= found.bound);
+        prop_assert!(best.value <= optimum);
+        prop_assert!(optimum <= found.bound);
         prop_assert_eq!(found.gap(), Some(found.bound.abs_diff(best.value)));
         prop_assert!(!found.proved || best.value == optimum);
     }
@@ -112,7 +113,7 @@ proptest! {
     }
 
     #[test]
-    fn jobs_go_to_agents_as_in_the_cheapest_of_all_assignments(
+    fn generalized_assignment_agrees_with_brute_force(
         (cost, load, capacity) in (1..4_usize, 0..7_usize).prop_flat_map(|(agents, jobs)| {
             (vec(vec(0..30_i64, jobs), agents), vec(vec(0..9_u64, jobs), agents), vec(0..20_u64, agents))
         })
@@ -121,13 +122,12 @@ proptest! {
         prop_assert!(found.proved);
         prop_assert_eq!(found.best.as_ref().map(|best| best.value), least(&cost, &load, &capacity));
         for (agent, &capacity) in capacity.iter().enumerate() {
-            let taken = found.best.iter().flat_map(|best| best.answer.iter().enumerate().filter(|(_, of)| **of == agent));
+            let taken = found.best.iter().flat_map(|best| best.answer.iter().enumerate().filter(|(_, assigned)| **assigned == agent));
             prop_assert!(taken.map(|(job, _)| load[agent][job]).sum::<u64>() <= capacity);
         }
     }
 
-    /// Weak and strong duality prove every answer: an optimum is that of the dual, and where there is none, the dual
-    /// has none either.
+    /// Duality verifies every answer: the optimum equals that of the dual, and if there is no optimum, the dual has none either.
     #[test]
     fn a_linear_program_and_its_dual_agree((objective, rows, limits) in primal()) {
         let dual = program(
@@ -136,8 +136,8 @@ proptest! {
             &transposed(&rows, objective.len()).iter().map(|row| negated(row)).collect::<Vec<_>>(),
             &negated(&objective),
         );
-        let most = solve(&program(Sense::Maximise, &objective, &rows, &limits)).unwrap();
-        match (most, solve(&dual).unwrap()) {
+        let primal_answer = solve(&program(Sense::Maximise, &objective, &rows, &limits)).unwrap();
+        match (primal_answer, solve(&dual).unwrap()) {
             (Answer::Optimal { value, x }, Answer::Optimal { value: dual, .. }) => {
                 prop_assert!((value - dual).abs() < 1e-6, "{value} {dual}");
                 prop_assert!(x.iter().all(|&x| x >= -1e-9));
@@ -157,16 +157,16 @@ proptest! {
 }
 
 #[test]
-fn a_knapsack_of_huge_numbers_takes_no_more_room() {
+fn knapsack_handles_huge_and_zero_capacities() {
     let scale = 1 << 52;
-    let weights = [1, 1, 1].map(|one| one * scale);
+    let weights = [1, 1, 1].map(|weight| weight * scale);
     let found = knapsack(scale * 2 + 1, &weights, &[5, 7, 6], Budget::SECONDS);
     assert_eq!(found.optimum().unwrap().answer, [false, true, true]);
     assert_eq!(knapsack(u64::MAX, &weights, &[5, 7, 6], Budget::SECONDS).optimum().unwrap().value, 18);
     assert_eq!(knapsack(0, &[0, 1], &[3, 4], Budget::SECONDS).optimum().unwrap().value, 3);
 }
 
-/// Weights of six digits that are worth exactly what they weigh: nothing is dominated, and the bound says nothing.
+/// Profits equal the six-digit weights, so no state is dominated and the upper bound prunes nothing.
 #[test]
 fn subset_sums_are_found() {
     let mut weight = 123_456_789_u64;
@@ -183,7 +183,7 @@ fn subset_sums_are_found() {
 
 /// Klee and Minty (1972), in Chvátal's form: a simplex method may visit all 2ⁿ vertices.
 #[test]
-fn the_cube_of_klee_and_minty_is_crossed() {
+fn simplex_solves_the_klee_minty_cube() {
     for n in 1..=6_usize {
         let power = |exponent: usize| (0..exponent).map(|_| 10.0).product::<f64>();
         let objective: Vec<f64> = (0..n).map(|j| power(n - 1 - j)).collect();

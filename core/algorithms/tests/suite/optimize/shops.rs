@@ -8,26 +8,28 @@ use switchyard_algorithms::optimize::job_shop::{Operation, solve};
 
 type Jobs = Vec<Vec<Operation>>;
 
-/// The least makespan over every order in which operations can be given their places.
-fn least(jobs: &Jobs, done: &mut [usize], job_ready: &mut [u64], machine_ready: &mut [u64]) -> u64 {
-    let mut least = u64::MAX;
+/// Returns the minimum makespan, by trying every order in which the operations can be scheduled.
+fn brute_force(jobs: &Jobs, next_step: &mut [usize], job_ready: &mut [u64], machine_ready: &mut [u64]) -> u64 {
+    let mut best = u64::MAX;
     for job in 0..jobs.len() {
-        let Some(&Operation { machine, time }) = jobs[job].get(done[job]) else { continue };
-        let before = (job_ready[job], machine_ready[machine]);
-        let end = if time == 0 { before.0 } else { before.0.max(before.1) + time };
-        done[job] += 1;
+        let Some(&Operation { machine, time }) = jobs[job].get(next_step[job]) else { continue };
+        let job_time = job_ready[job];
+let machine_time = machine_ready[machine];
+let end = if time == 0 { job_time } else { job_time.max(machine_time) + time };
+        next_step[job] += 1;
         job_ready[job] = end;
         if time > 0 {
             machine_ready[machine] = end;
         }
-        least = least.min(self::least(jobs, done, job_ready, machine_ready));
-        done[job] -= 1;
-        (job_ready[job], machine_ready[machine]) = before;
+        best = best.min(brute_force(jobs, next_step, job_ready, machine_ready));
+        next_step[job] -= 1;
+        job_ready[job] = job_time;
+machine_ready[machine] = machine_time;
     }
-    if least == u64::MAX { job_ready.iter().copied().max().unwrap_or(0) } else { least }
+    if best == u64::MAX { job_ready.iter().copied().max().unwrap_or(0) } else { best }
 }
 
-/// Jobs of any length, some of which come to a machine twice.
+/// Generates jobs of varying length, some of which visit a machine twice.
 fn shops() -> impl Strategy<Value = (usize, Jobs)> {
     (1..4_usize).prop_flat_map(|machines| {
         let operation = (0..machines, 0..9_u64).prop_map(|(machine, time)| Operation { machine, time });
@@ -58,10 +60,10 @@ proptest! {
     #![proptest_config(config(400))]
 
     #[test]
-    fn a_small_shop_is_done_as_early_as_in_any_order((machines, jobs) in shops()) {
+    fn job_shop_agrees_with_brute_force((machines, jobs) in shops()) {
         let found = solve(machines, &jobs, Budget::SECONDS);
         let best = found.optimum().unwrap();
-        let expected = least(&jobs, &mut vec![0; jobs.len()], &mut vec![0; jobs.len()], &mut vec![0; machines]);
+        let expected = brute_force(&jobs, &mut vec![0; jobs.len()], &mut vec![0; jobs.len()], &mut vec![0; machines]);
         prop_assert_eq!(best.value as u64, expected);
         prop_assert!(is_valid(machines, &jobs, &best.answer), "{best:?}");
     }
@@ -71,7 +73,7 @@ proptest! {
     #![proptest_config(config(40))]
 
     #[test]
-    fn a_shop_that_is_given_up_has_a_schedule_and_a_bound(
+    fn job_shop_out_of_budget_returns_a_schedule_and_a_bound(
         jobs in vec(vec(1..99_u64, 5), 5..8), shifts in vec(0..5_usize, 8), steps in 0..400_000_u64
     ) {
         // Every job visits all machines, each in an order of its own.
@@ -86,14 +88,15 @@ proptest! {
         let end = jobs.iter().zip(&best.answer).map(|(job, starts)| starts[4] + job[4].time).max();
         prop_assert_eq!(Some(best.value as u64), end);
         let optimum = solve(5, &jobs, Budget::SECONDS).optimum().unwrap().value;
-        prop_assert!(found.bound <= optimum && optimum <= best.value);
+        prop_assert!(found.bound <= optimum);
+        prop_assert!(optimum <= best.value);
         prop_assert!(!found.proved || best.value == optimum);
     }
 }
 
-/// More jobs than the windows can tell apart: the machine's load proves it, or nothing does.
+/// The machines have more operations than the exact search supports, so only the machine load bound can prove optimality.
 #[test]
-fn a_shop_of_many_jobs_is_scheduled_all_the_same() {
+fn job_shop_too_large_for_exact_search_is_still_scheduled() {
     let job = |number: usize| {
         (0..2).map(move |step| Operation { machine: (number + step) % 2, time: 1 + (number % 7) as u64 })
     };
