@@ -181,25 +181,25 @@ pub struct Stragglers {
 }
 
 impl Batch {
-    /// The class of each stage of each job.
+    /// Returns the task class of each stage of each job.
     pub fn classes(&self) -> impl Iterator<Item = &str> {
         self.jobs.iter().flat_map(|job| job.stages.iter().map(|stage| job.class_of(stage)))
     }
 
-    /// The place of the queue with this name.
+    /// Returns the index in `queues` of the queue called `name`.
     pub fn queue(&self, name: Option<&str>) -> Option<usize> {
         self.queues.iter().position(|queue| Some(queue.name.as_str()) == name)
     }
 }
 
 impl BatchJob {
-    /// The class of the tasks of one of its stages.
+    /// Returns the class of the tasks of `stage`: the stage's name, or else the job's.
     pub fn class_of<'a>(&'a self, stage: &'a BatchStage) -> &'a str {
         stage.name.as_deref().unwrap_or(&self.name)
     }
 
-    /// What the tasks of one of its stages carry.
-    pub fn traits_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
+    /// Returns the attributes of the tasks of `stage`: the job's priority, and the stage's CPU and memory.
+    /*>>attributes_of*/ pub fn traits_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
         let cpu = Some(stage.cpu);
         let memory = Some(stage.memory);
         TaskTraits { priority: Some(self.priority), cpu, memory, ..TaskTraits::default() }

@@ -25,7 +25,7 @@ struct Bound(
 );
 
 impl Bounds {
-    /// Bounds that allow only `value`.
+    /// Creates bounds that allow only `value`.
     pub fn exactly(value: f64) -> Self {
         Self { min: Some(value), max: Some(value) }
     }

@@ -1,6 +1,6 @@
-//! A job as textbooks list it: CPU and I/O bursts in turn.
+//! The textbook notation for a job: alternating CPU and I/O bursts.
 //!
-//! As text, an I/O burst stands in parentheses, after its device if it has one: `3 (2) 2`, `(input 2) 3 (output 4)`.
+//! In the text form, an I/O burst is written in parentheses, with an optional device name before its length: `3 (2) 2`, `(input 2) 3 (output 4)`.
 
 use crate::IoBurst;
 use switchyard_base::clock::Duration;
@@ -10,7 +10,7 @@ use switchyard_base::clock::Duration;
 pub struct Bursts {
     /// The sum of the CPU bursts.
     pub work: Duration,
-    /// In their order.
+    /// The I/O bursts, in order.
     pub io: Vec<IoBurst>,
 }
 
@@ -25,47 +25,47 @@ impl Bursts {
         self.io.extend((!length.is_zero()).then(|| IoBurst::new(self.work, length, device)));
     }
 
-    /// Reads the text, each number by `time`; `None` unless the bursts alternate.
-    pub fn parse(text: &str, time: impl Fn(&str) -> Option<Duration>) -> Option<Self> {
+    /// Parses the text form, using `parse_time` for each number. Returns `None` if it is malformed or the bursts do not alternate.
+    pub fn parse(text: &str, parse_time: impl Fn(&str) -> Option<Duration>) -> Option<Self> {
         let mut bursts = Self::default();
         let (first, mut rest) = split(text, ['(', '（']);
-        let cpu = |text: &str| if text.is_empty() { Some(Duration::ZERO) } else { time(text) };
+        let cpu = |text: &str| if text.is_empty() { Some(Duration::ZERO) } else { parse_time(text) };
         bursts.push_cpu(cpu(first)?);
         while let Some(text) = rest {
-            let (io, behind) = split(text, [')', '）']);
-            let (device, length) = time(io)
-                .map(|it| ("", it))
-                .or_else(|| io.rsplit_once(' ').and_then(|(device, length)| Some((device.trim(), time(length)?))))?;
-            let (next, more) = split(behind?, ['(', '（']);
+            let (io, after) = split(text, [')', '）']);
+            let (device, length) = parse_time(io)
+                .map(|length| ("", length))
+                .or_else(|| io.rsplit_once(' ').and_then(|(device, length)| Some((device.trim(), parse_time(length)?))))?;
+            let (next, remainder) = split(after?, ['(', '（']);
             bursts.push_io(length, device);
             bursts.push_cpu(cpu(next)?);
-            rest = more;
+            rest = remainder;
         }
         bursts.is_alternating().then_some(bursts)
     }
 
-    /// True when there is work between any two I/O bursts.
+    /// Returns whether there is CPU work between every two I/O bursts.
     pub fn is_alternating(&self) -> bool {
         self.io.is_sorted_by(|a, b| a.after < b.after)
     }
 
-    /// The text, with each length as `number` writes it.
-    pub fn text(&self, number: impl Fn(Duration) -> String) -> String {
+    /// Returns the text form, using `format_time` for each length.
+    pub fn text(&self, format_time: impl Fn(Duration) -> String) -> String {
         let mut parts = Vec::new();
-        let mut done = Duration::ZERO;
+        let mut work_done = Duration::ZERO;
         for IoBurst { after, length, device } in &self.io {
-            parts.extend((*after > done).then(|| number(after.saturating_sub(done))));
-            parts.push(format!("({})", [device, " ", &number(*length)].concat().trim_start()));
-            done = *after;
+            parts.extend((*after > work_done).then(|| format_time(after.saturating_sub(work_done))));
+            parts.push(format!("({})", [device, " ", &format_time(*length)].concat().trim_start()));
+            work_done = *after;
         }
-        parts.extend((self.work > done).then(|| number(self.work.saturating_sub(done))));
+        parts.extend((self.work > work_done).then(|| format_time(self.work.saturating_sub(work_done))));
         parts.join(" ")
     }
 }
 
-/// What stands before the first of these marks, and what follows it.
-fn split(text: &str, marks: [char; 2]) -> (&str, Option<&str>) {
-    text.split_once(marks).map_or((text.trim(), None), |(before, behind)| (before.trim(), Some(behind)))
+/// Splits `text` at the first of `delimiters` into the trimmed part before it and the rest, if any.
+fn split(text: &str, delimiters: [char; 2]) -> (&str, Option<&str>) {
+    text.split_once(delimiters).map_or((text.trim(), None), |(before, after)| (before.trim(), Some(after)))
 }
 
 #[cfg(test)]
@@ -73,13 +73,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bursts_are_read_and_written_in_turn() {
-        let again = |text| Some(Bursts::parse(text, |it| it.parse().ok().map(Duration))?.text(|it| it.0.to_string()));
-        assert_eq!(again("3(2)2").as_deref(), Some("3 (2) 2"));
-        assert_eq!(again("（输入 2）3 ( output  4 )").as_deref(), Some("(输入 2) 3 (output 4)"));
-        assert_eq!(again("3 (0) 2").as_deref(), Some("5"));
-        for wrong in ["3 2", "3 (2", "3 (2) (1) 4", "3 (disk) 1", "3) 2"] {
-            assert_eq!(again(wrong), None, "{wrong}");
+    fn bursts_round_trip_and_must_alternate() {
+        let round_trip = |text| Some(Bursts::parse(text, |value| value.parse().ok().map(Duration))?.text(|value| value.0.to_string()));
+        assert_eq!(round_trip("3(2)2").as_deref(), Some("3 (2) 2"));
+        assert_eq!(round_trip("（输入 2）3 ( output  4 )").as_deref(), Some("(输入 2) 3 (output 4)"));
+        assert_eq!(round_trip("3 (0) 2").as_deref(), Some("5"));
+        for invalid in ["3 2", "3 (2", "3 (2) (1) 4", "3 (disk) 1", "3) 2"] {
+            assert_eq!(round_trip(invalid), None, "{invalid}");
         }
     }
 }

@@ -6,9 +6,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// The most layers of a chain.
+/// Maximum number of tiers in a call chain.
 const LAYERS_MAX: usize = 32;
-/// The most calls that one request leads to, retries aside. Tiers that each call the next twice would lead to billions.
+/// Maximum number of calls that one request can cause, excluding retries. Without a limit, tiers that each call the next twice would cause billions.
 const FAN_OUT_MAX: usize = 1_000;
 
 /// Call to another class, which may be written as its name alone.
@@ -27,18 +27,18 @@ pub struct Call {
     )]
     #[cfg_attr(feature = "schema", schemars(schema_with = "switchyard_base::quantity::schema"))]
     pub probability: f64,
-    /// Whether it begins together with its neighbours in the list that are parallel too. Default false.
+    /// Whether the call starts together with the adjacent calls in the list that are also parallel. Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub parallel: bool,
 }
 
 impl Call {
-    /// A call that every task makes, in its turn.
+    /// Creates a sequential call to `class` that every task makes.
     pub fn to(class: &str) -> Self {
         Self { class: class.to_owned(), probability: 1.0, parallel: false }
     }
 
-    /// A list of calls, cut into those that begin together.
+    /// Splits `calls` into stages, each of which holds the calls that start together.
     pub(crate) fn stages(calls: &[Self]) -> impl Iterator<Item = &[Self]> {
         calls.chunk_by(|a, b| a.parallel && b.parallel)
     }
@@ -79,10 +79,10 @@ impl<'de> de::Visitor<'de> for CallVisitor {
 }
 
 impl Additions {
-    /// The calls of the source at `index` of `scenario`, in either spelling.
+    /// Returns the calls of `scenario.workload[index]`, whether they were written as a list or as a single class name.
     #[doc(hidden)]
     pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
-        let listed = self.workload.get(index).map(|own| own.calls.clone()).filter(|calls| !calls.is_empty());
+        let listed = self.workload.get(index).map(|additions| additions.calls.clone()).filter(|calls| !calls.is_empty());
         listed.unwrap_or_else(|| scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect())
     }
 }
@@ -91,15 +91,15 @@ impl Additions {
 #[doc(hidden)]
 pub type CallStage = Vec<(usize, f64)>;
 
-/// Which sources call which. Invariant: it has no cycle.
+/// The graph of calls between workload sources. Invariant: it has no cycle.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 pub struct CallGraph {
-    /// By source.
+    /// The call stages of each source.
     pub stages: Vec<Vec<CallStage>>,
-    /// By source: the longest chain of calls that leads to it.
+    /// The length of the longest call chain that leads to each source.
     pub depths: Vec<usize>,
-    /// The sources, each after all that call it.
+    /// The source indices in topological order: callers come before their callees.
     pub order: Vec<usize>,
 }
 
@@ -125,34 +125,34 @@ impl CallGraph {
         graph.check_size().map(|()| graph)
     }
 
-    /// The sources that one calls, with their probabilities.
+    /// Returns the index and call probability of each source that `source` calls.
     pub fn callees(&self, source: usize) -> impl Iterator<Item = (usize, f64)> {
         self.stages[source].iter().flatten().copied()
     }
 
     /// Finds `order` and `depths` by Kahn's algorithm.
     fn sort(&mut self, scenario: &Scenario) -> Result<(), Problem> {
-        let mut callers = vec![0_usize; self.stages.len()];
-        self.stages.iter().flatten().flatten().for_each(|(callee, _)| callers[*callee] += 1);
-        let mut ready: Vec<_> = (0..callers.len()).rev().filter(|source| callers[*source] == 0).collect();
+        let mut caller_counts = vec![0_usize; self.stages.len()];
+        self.stages.iter().flatten().flatten().for_each(|(callee, _)| caller_counts[*callee] += 1);
+        let mut ready: Vec<_> = (0..caller_counts.len()).rev().filter(|source| caller_counts[*source] == 0).collect();
         while let Some(source) = ready.pop() {
             self.order.push(source);
             for &(callee, _) in self.stages[source].iter().flatten().rev() {
                 self.depths[callee] = self.depths[callee].max(self.depths[source] + 1);
-                callers[callee] -= 1;
-                ready.extend((callers[callee] == 0).then_some(callee));
+                caller_counts[callee] -= 1;
+                ready.extend((caller_counts[callee] == 0).then_some(callee));
             }
         }
-        let mut unsorted = (0..callers.len()).filter(|source| callers[*source] > 0);
+        let mut unsorted = (0..caller_counts.len()).filter(|source| caller_counts[*source] > 0);
         let Some(first) = unsorted.clone().next() else { return Ok(()) };
-        // Each of these has a caller among them, so going back from caller to caller ends in a cycle.
-        let mut caller_of = vec![0; callers.len()];
+        // Every unsorted source has an unsorted caller, so following the callers must end in a cycle.
+        let mut caller_of = vec![0; caller_counts.len()];
         unsorted.by_ref().for_each(|source| self.callees(source).for_each(|(callee, _)| caller_of[callee] = source));
-        let start = (0..callers.len()).fold(first, |source, _| caller_of[source]);
-        let back =
+        let start = (0..caller_counts.len()).fold(first, |source, _| caller_of[source]);
+        let cycle =
             std::iter::successors(Some(caller_of[start]), |source| (*source != start).then(|| caller_of[*source]));
         let mut classes: Vec<_> =
-            [start].into_iter().chain(back).map(|it| scenario.workload[it].class.as_str()).collect();
+            [start].into_iter().chain(cycle).map(|source| scenario.workload[source].class.as_str()).collect();
         classes.reverse();
         Err(problem(start, format!("the calls form a cycle: {}", classes.join(" → "))))
     }

@@ -1,7 +1,6 @@
 //! Validation of scenarios: ranges, references to names, and size limits.
 //!
-//! The reader of a text and the maker of a world ask the same question here, so a scenario built in code is held
-//! to the same rules as one from a file. Only the first problem is reported: users fix one at a time.
+//! The parser and the simulation's constructor both run these checks, so a scenario built in code follows the same rules as one from a file. Only the first problem is reported, because users fix one at a time.
 
 pub(crate) mod additions;
 mod batch;
@@ -27,48 +26,51 @@ use switchyard_consensus::Plan;
 use switchyard_policies::place::PlacePolicy;
 use switchyard_trace::predicate::ExpectationTarget;
 
-/// The most nodes, those that the script adds included.
+/// Maximum number of nodes, including those that the script adds.
 pub const NODES: usize = 10_000;
-/// The most tasks written out, those that the script submits included: the longest public logs have six million.
+/// Maximum number of explicitly listed tasks, including those that the script submits. The longest public workload logs have six million.
 pub const TASKS: usize = 10_000_000;
-/// The most steps of a script.
+/// Maximum number of steps in a script.
 pub const STEPS: usize = 10_000;
-/// The most sources of tasks.
+/// Maximum number of task sources.
 pub const SOURCES: usize = 1_000;
-/// The most services.
+/// Maximum number of services.
 pub const SERVICES: usize = 500;
-/// The most containers of all services together.
+/// Maximum total number of containers across all services.
 pub const CONTAINERS: usize = 5_000;
-/// The most entries of a log at the start.
+/// Maximum number of entries in a control node's initial log.
 const LOG_MAX: usize = 1_000;
-/// The most characters of a name.
+/// Maximum length of a name, in characters.
 const NAME_MAX: usize = 4_000;
 
-/// The most characters of a message.
+/// Maximum length of an error message, in characters.
 const MESSAGE_MAX: usize = 600;
 
-/// What is wrong with a scenario.
+/// Maximum number of valid names that an error message lists.
+pub(crate) const LISTED_NAMES_MAX: usize = 24;
+
+/// A validation error in a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// What it is about, such as `nodes.0.cpu`; empty for the whole.
+    /// Path of the invalid setting, such as `nodes.0.cpu`. Empty if the error concerns the whole scenario.
     pub path: String,
-    /// What is wrong and what was expected.
+    /// Description of the problem and of what was expected.
     pub message: String,
 }
 
 impl Problem {
     pub(crate) fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
-        // It may quote a scenario from anywhere, whose names may be of any length.
+        // Truncate the message, because it may quote arbitrarily long names from an untrusted scenario.
         Self { path: path.into(), message: hint::cut(&message.into(), MESSAGE_MAX) }
     }
 
-    /// The same, seen from the thing that holds `outer`.
+    /// Returns this problem with `outer` prepended to its path.
     fn within(self, outer: impl fmt::Display) -> Self {
         self.within_any(&outer)
     }
 
     #[cold]
-    fn within_any(mut self, outer: &dyn fmt::Display) -> Self {
+    /*>>within_dyn*/ fn within_any(mut self, outer: &dyn fmt::Display) -> Self {
         self.path = if self.path.is_empty() { outer.to_string() } else { format!("{outer}.{}", self.path) };
         self
     }
@@ -85,10 +87,10 @@ impl std::error::Error for Problem {}
 type CheckResult = Result<(), Problem>;
 
 impl Scenario {
-    /// Whether a world can be made of it.
+    /// Checks that the scenario is valid and can be simulated.
     ///
     /// # Errors
-    /// The first problem, with the path of what it is about.
+    /// Returns an error for the first invalid setting, with its path.
     pub fn check(&self) -> Result<(), Problem> {
         if self.version != VERSION {
             return Err(Problem::new("version", format!("this program reads format version {VERSION} only")));
@@ -109,8 +111,8 @@ impl Scenario {
         self.check_policies()?;
         let largest = LargestNodes::of(self);
         let mut tasks = 0;
-        for (place, source) in self.workload.iter().enumerate() {
-            source.check(self, &largest, &regions, &mut tasks).map_err(|p| p.within(place).within("workload"))?;
+        for (index, source) in self.workload.iter().enumerate() {
+            source.check(self, &largest, &regions, &mut tasks).map_err(|problem| problem.within(index).within("workload"))?;
         }
         if let Some(spec) = &self.batch {
             batch::check(self, spec, &largest, &regions)?;
@@ -120,24 +122,24 @@ impl Scenario {
         self.check_graph()?;
         self.check_faults()?;
         resilience::check(self, &names)?;
-        let steps = |steps| script::check(self, steps, (names.clone(), controls.clone()), &largest, &regions, tasks);
-        steps(&self.script).map_err(|problem| problem.within("script"))?;
-        for (place, alarm) in self.alarms.iter().enumerate() {
-            steps(&alarm.then).map_err(|problem| problem.within("then").within(place).within("alarms"))?;
+        let check_steps = |steps| script::check(self, steps, names.clone(), controls.clone(), &largest, &regions, tasks);
+        check_steps(&self.script).map_err(|problem| problem.within("script"))?;
+        for (index, alarm) in self.alarms.iter().enumerate() {
+            check_steps(&alarm.then).map_err(|problem| problem.within("then").within(index).within("alarms"))?;
         }
         self.check_expectations()
     }
 
     fn check_logs(&self, controls: &[String]) -> CheckResult {
         for (name, terms) in &self.logs {
-            let fault = |message: String| Err(Problem::new("", message).within(name).within("logs"));
+            let fail = |message: String| Err(Problem::new("", message).within(name).within("logs"));
             if !controls.contains(name) {
-                let known: Vec<_> = controls.iter().map(String::as_str).collect();
-                return fault(format!("there is no control node {name:?}{}", hint(name, &known)));
+                let candidates: Vec<_> = controls.iter().map(String::as_str).collect();
+                return fail(format!("there is no control node {name:?}{}", hint(name, &candidates)));
             } else if terms.len() > LOG_MAX {
-                return fault(format!("{} entries: expected at most {LOG_MAX}", terms.len()));
+                return fail(format!("{} entries: expected at most {LOG_MAX}", terms.len()));
             } else if !terms.iter().all(|term| (1..=1_000_000).contains(term)) || !terms.is_sorted() {
-                return fault("expected terms from 1 on, none smaller than the one before".to_owned());
+                return fail("expected terms from 1 on, none smaller than the one before".to_owned());
             }
         }
         Ok(())
@@ -151,14 +153,14 @@ impl Scenario {
 
     fn check_faults(&self) -> CheckResult {
         let Some(faults) = &self.faults else { return Ok(()) };
-        let fault = |path: &str, message: &str| Err(Problem::new(format!("faults.{path}"), message));
+        let fail = |path: &str, message: &str| Err(Problem::new(format!("faults.{path}"), message));
         if let Some((name, _)) = faults.random.named().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate)) {
-            return fault(&format!("random.{name}"), "expected 0 to 100 faults per second");
+            return fail(&format!("random.{name}"), "expected 0 to 100 faults per second");
         }
         if faults.until == Time::ZERO || faults.until.0 > LONGEST {
-            fault("until", "expected a time after the start")
+            fail("until", "expected a time after the start")
         } else if faults.length.is_zero() || faults.length.0 > LONGEST {
-            fault("length", "expected more than 0 s")
+            fail("length", "expected more than 0 s")
         } else {
             Ok(())
         }
@@ -179,17 +181,17 @@ impl Scenario {
     }
 
     fn check_sizes(&self) -> CheckResult {
-        let bounded = |path: &str, len: usize, most: usize| {
-            if len > most { Err(Problem::new(path, format!("{len} entries: expected at most {most}"))) } else { Ok(()) }
+        let check_len = |path: &str, len: usize, max: usize| {
+            if len > max { Err(Problem::new(path, format!("{len} entries: expected at most {max}"))) } else { Ok(()) }
         };
-        bounded("workload", self.workload.len(), SOURCES)?;
-        bounded("services", self.services.len(), SERVICES)?;
-        bounded("script", self.script.len(), STEPS)?;
-        bounded("alarms", self.alarms.len(), 100)?;
-        bounded("alarms", self.alarms.iter().map(|alarm| alarm.then.len()).sum(), STEPS)?;
-        bounded("lanes", self.lanes.len(), 6)?;
-        bounded("notes", self.notes.len(), 10_000)?;
-        bounded("expect", self.expect.len(), 500)?;
+        check_len("workload", self.workload.len(), SOURCES)?;
+        check_len("services", self.services.len(), SERVICES)?;
+        check_len("script", self.script.len(), STEPS)?;
+        check_len("alarms", self.alarms.len(), 100)?;
+        check_len("alarms", self.alarms.iter().map(|alarm| alarm.then.len()).sum(), STEPS)?;
+        check_len("lanes", self.lanes.len(), 6)?;
+        check_len("notes", self.notes.len(), 10_000)?;
+        check_len("expect", self.expect.len(), 500)?;
         if self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {
             Err(Problem::new("nodes", "a scenario needs at least one node"))
         } else {
@@ -199,18 +201,18 @@ impl Scenario {
 
     fn check_nodes(&self) -> Result<Vec<String>, Problem> {
         let mut names = Vec::new();
-        let mut known = BTreeSet::new();
-        for (place, spec) in self.nodes.iter().enumerate() {
-            let fault = |problem: Problem| problem.within(place).within("nodes");
-            spec.check().map_err(fault)?;
+        let mut seen = BTreeSet::new();
+        for (index, spec) in self.nodes.iter().enumerate() {
+            let add_path = |problem: Problem| problem.within(index).within("nodes");
+            spec.check().map_err(add_path)?;
             if names.len() + usize::from(spec.count) > NODES {
-                return Err(fault(Problem::new("count", format!("more than {NODES} nodes in all"))));
+                return Err(add_path(Problem::new("count", format!("more than {NODES} nodes in all"))));
             }
             let first = names.len();
             spec.name_into(&mut names);
             for name in &names[first..] {
-                if !known.insert(name.clone()) {
-                    return Err(fault(Problem::new("name", format!("two nodes are called {name:?}"))));
+                if !seen.insert(name.clone()) {
+                    return Err(add_path(Problem::new("name", format!("two nodes are called {name:?}"))));
                 }
             }
         }
@@ -219,91 +221,91 @@ impl Scenario {
 
     fn check_network(&self, regions: &Regions) -> CheckResult {
         let network = &self.network;
-        let fault = |problem: Problem| problem.within("network");
+        let add_path = |problem: Problem| problem.within("network");
         if let Some(latency) = &network.latency {
             parts::check_distribution("network.latency", latency)?;
         }
         // Lost messages are sent again until one arrives: at 1 none ever would.
-        parts::check_range("loss", network.loss, 0.0, 0.9).map_err(fault)?;
-        parts::check_range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12).map_err(fault)?;
+        parts::check_range("loss", network.loss, 0.0, 0.9).map_err(add_path)?;
+        parts::check_range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12).map_err(add_path)?;
         for (from, row) in &network.regions {
             regions.check_used(from).map_err(|problem| problem.within(from).within("network.regions"))?;
             for (to, latency) in row {
-                let fault = |problem: Problem| problem.within(to).within(from).within("network.regions");
-                regions.check_used(to).map_err(fault)?;
-                let back = network.regions.get(to).and_then(|row| row.get(from));
-                if back.is_some_and(|back| back != latency) {
-                    return Err(fault(Problem::new("", format!("not the same as from {to} to {from}: write it once"))));
+                let add_path = |problem: Problem| problem.within(to).within(from).within("network.regions");
+                regions.check_used(to).map_err(add_path)?;
+                let reverse = network.regions.get(to).and_then(|row| row.get(from));
+                if reverse.is_some_and(|reverse| reverse != latency) {
+                    return Err(add_path(Problem::new("", format!("not the same as from {to} to {from}: write it once"))));
                 }
             }
         }
-        for (region, place) in &network.places {
-            let fault = |problem: Problem| problem.within(region).within("network.places");
-            regions.check_used(region).map_err(fault)?;
-            parts::check_range("latitude", place.latitude, -90.0, 90.0).map_err(fault)?;
-            parts::check_range("longitude", place.longitude, -180.0, 180.0).map_err(fault)?;
+        for (region, coordinates) in &network.places {
+            let add_path = |problem: Problem| problem.within(region).within("network.places");
+            regions.check_used(region).map_err(add_path)?;
+            parts::check_range("latitude", coordinates.latitude, -90.0, 90.0).map_err(add_path)?;
+            parts::check_range("longitude", coordinates.longitude, -180.0, 180.0).map_err(add_path)?;
         }
-        regions.check("region", network.region.as_deref(), RegionRule::Used).map_err(fault)
+        regions.check("region", network.region.as_deref(), RegionRule::Used).map_err(add_path)
     }
 
-    /// The names of the control nodes.
+    /// Checks the control plane, and returns the names of its nodes.
     fn check_control(&self, workers: &[String]) -> Result<Vec<String>, Problem> {
-        let fault = |path: &str, message: String| Err(Problem::new(path, message));
+        let fail = |path: &str, message: String| Err(Problem::new(path, message));
         let plan = self.control.as_ref().map_or(Plan::None, |control| *control.build());
         if let Err((param, message)) = plan.check() {
             let key = self.control.as_ref().map_or("", |control| control.key());
             return Err(Problem::new(param, message).within(key).within("control"));
         }
         let count = plan.nodes();
-        let names: Vec<_> = (1..=count).map(|place| format!("n{place}")).collect();
+        let names: Vec<_> = (1..=count).map(|number| format!("n{number}")).collect();
         if let Some(name) = workers
             .iter()
             .find(|name| names.contains(name) || count > 0 && ["gateway", super::LEADER].contains(&name.as_str()))
         {
-            return fault("nodes", format!("a worker is called {name:?}, as a control node or the gateway is"));
+            return fail("nodes", format!("a worker is called {name:?}, as a control node or the gateway is"));
         }
         if self.network.control.len() > count {
             let listed = self.network.control.len();
-            return fault("network.control", format!("{listed} regions for {count} control nodes"));
+            return fail("network.control", format!("{listed} regions for {count} control nodes"));
         }
         if count > 0 && self.until.is_none() {
-            return fault("until", "control nodes never stop: set until to end the run".to_owned());
+            return fail("until", "control nodes never stop: set until to end the run".to_owned());
         }
         Ok(names)
     }
 
     fn check_policies(&self) -> CheckResult {
-        let fault = |problem: Problem| problem.within("policies");
+        let add_path = |problem: Problem| problem.within("policies");
         if let Some(detect) = &self.policies.detect {
-            let fault = |path: &str, message: &str| Err(Problem::new(path, message).within("policies.detect"));
+            let fail = |path: &str, message: &str| Err(Problem::new(path, message).within("policies.detect"));
             if detect.heartbeat.is_zero() {
-                return fault("heartbeat", "expected a length of time above 0");
+                return fail("heartbeat", "expected a length of time above 0");
             }
             if detect.timeout <= detect.heartbeat {
-                return fault("timeout", "expected more than one heartbeat, or every node is declared dead");
+                return fail("timeout", "expected more than one heartbeat, or every node is declared dead");
             }
         }
-        self.policies.check_place_policy(&self.policies.place).map_err(|problem| fault(problem.within("place")))
+        self.policies.check_place_policy(&self.policies.place).map_err(|problem| add_path(problem.within("place")))
     }
 
     fn check_expectations(&self) -> CheckResult {
         for (name, bounds) in &self.expect {
-            let fault = |message: String| Err(Problem::new("", message).within(name).within("expect"));
+            let fail = |message: String| Err(Problem::new("", message).within(name).within("expect"));
             if let Err(message) = self.has_metric(name) {
-                // One word is a figure or nothing; more are a sentence.
+                // A single word can only be a metric name. Several words are a condition, so report that parser's error.
                 match ExpectationTarget::parse(name).and_then(|subject| subject.check(&self.names())) {
-                    Err(mistake) if name.trim().contains(' ') => return fault(mistake.to_string()),
-                    Err(_) => return fault(message),
+                    Err(error) if name.trim().contains(' ') => return fail(error.to_string()),
+                    Err(_) => return fail(message),
                     Ok(()) => {}
                 }
             }
             match (bounds.min, bounds.max) {
-                (None, None) => return fault("expected min, max or both".to_owned()),
+                (None, None) => return fail("expected min, max or both".to_owned()),
                 (min, max) if min.into_iter().chain(max).any(|bound| !bound.is_finite()) => {
-                    return fault("expected finite bounds".to_owned());
+                    return fail("expected finite bounds".to_owned());
                 }
                 (Some(min), Some(max)) if min > max => {
-                    return fault(format!("min {min} is above max {max}: nothing lies between them"));
+                    return fail(format!("min {min} is above max {max}: nothing lies between them"));
                 }
                 _ => {}
             }
@@ -313,13 +315,13 @@ impl Scenario {
 }
 
 impl Policies {
-    /// Whether a placement rule can be in force beside these.
+    /// Checks that the placement `policy` is compatible with the binding mode. All but the default policy need late binding.
     #[doc(hidden)]
-    pub fn check_place_policy(&self, place: &PlacePolicy) -> CheckResult {
-        if place.index() == 0 || self.binding == Binding::Late {
+    pub fn check_place_policy(&self, policy: &PlacePolicy) -> CheckResult {
+        if policy.index() == 0 || self.binding == Binding::Late {
             return Ok(());
         }
-        let why = "chooses among nodes with room, so tasks must wait until one has: say binding: late";
-        Err(Problem::new("", format!("{} {why}", place.key())))
+        let reason = "chooses among nodes with room, so tasks must wait until one has: say binding: late";
+        Err(Problem::new("", format!("{} {reason}", policy.key())))
     }
 }

@@ -1,4 +1,4 @@
-//! Protocol comparison: the lanes that a scenario names, and the probe client that measures them.
+//! Protocol comparison: the consensus protocols that a scenario runs side by side, and the probe client that measures them.
 
 use super::{Input, Step};
 use serde::{Deserialize, Serialize};
@@ -29,20 +29,19 @@ impl Default for Compare {
 }
 
 impl super::Scenario {
-    /// The control planes that it compares, its own first; none if it names no others.
+    /// Returns the control planes to compare, starting with the scenario's main one. The list is empty if the scenario names no others.
     pub fn compared(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
-        let Some(own) = self.control.as_ref().filter(|_| !others.is_empty()) else { return Vec::new() };
-        std::iter::once(own.clone()).chain(others.iter().map(|other| other.clone().with_settings_of(own))).collect()
+        let Some(current) = self.control.as_ref().filter(|_| !others.is_empty()) else { return Vec::new() };
+        std::iter::once(current.clone()).chain(others.iter().map(|other| other.clone().with_settings_of(current))).collect()
     }
 
-    /// The same load and faults under other protocols: one alone, or several side by side, in which n1 leads first. Its
-    /// summary and claims are left out, and so is what one of the protocols does not support.
+    /// Returns this scenario with the same load and faults under `protocols`. Several protocols run side by side, and `n1` becomes the first leader unless the script already forces an election. The summary and expectations are removed, as is anything that one of the protocols does not support.
     #[must_use]
-    pub fn under(&self, protocols: &[ControlPolicy]) -> Self {
+    /*>>with_protocols*/ pub fn under(&self, protocols: &[ControlPolicy]) -> Self {
         let Some((first, others)) = protocols.split_first() else { return self.clone() };
-        let control = match self.control.as_ref().filter(|own| own.key() != first.key()) {
-            Some(own) => first.clone().with_settings_of(own),
+        let control = match self.control.as_ref().filter(|current| current.key() != first.key()) {
+            Some(current) => first.clone().with_settings_of(current),
             None => first.clone(),
         };
         let compare = self.compare.clone().or((!others.is_empty()).then(Compare::default));

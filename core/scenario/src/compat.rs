@@ -1,7 +1,6 @@
-//! The released encoding of the autoscaler's script: it rides in the predictor, since [`Policies`] has no field for it.
+//! Backward-compatible storage of the autoscaler's script. [`Policies`] has no field for it, so it is stored inside the predictor policy.
 //!
-//! `Scenario::parse` followed by `World::new` must go on running that script, and links keep the policies of their lanes so.
-//! Nothing else reads the rider, and no new key gets one: see [`crate::RunConfig`].
+//! `Scenario::parse` followed by `World::new` must keep running that script, and shared links store the policies of their side-by-side runs in this form. Nothing else reads this slot, and new keys must not be stored this way: see [`crate::RunConfig`].
 
 use crate::Policies;
 use switchyard_policies::predict::PredictPolicy;

@@ -1,11 +1,8 @@
 //! The whole configuration of a run: a [`Scenario`], and the keys that the format has gained since that type was released.
 //!
-//! A struct of public fields cannot grow without breaking its users. So a new key is a field of [`Additions`], whose structs
-//! mirror the scenario's, and a line of `config/tree.rs`. In a file it stands among the others. There is no `Deref`: a coercion
-//! to `&Scenario` would drop the additions silently.
+//! A struct with public fields cannot gain a field without breaking its users. A new key therefore becomes a field of [`Additions`], whose structs mirror the scenario's, and gets an entry in `config/tree.rs`. In a file it appears alongside the other keys. There is no `Deref`, because a coercion to `&Scenario` would silently drop the additions.
 //!
-//! Three released keys have gained forms: `calls`, `service` and the `by` of a scale-up. Their old fields then hold what their
-//! types can say (the first call, the mean and 255 %), so that the [`Scenario`] alone is still a sound one.
+//! Three released keys accept new forms: `calls`, `service` and the `by` of a scale-up. Their old fields then hold the closest value that their types can represent (the first call, the mean and 255 %), so that the [`Scenario`] alone is still valid.
 
 pub(crate) mod scale_up;
 pub(crate) mod tree;
@@ -16,7 +13,7 @@ use serde::{Deserialize, Serialize, Serializer};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::parse_own;
 
-/// Everything that a scenario file can say.
+/// The complete contents of a scenario file.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -30,7 +27,7 @@ use switchyard_base::yaml::parse_own;
 pub struct RunConfig {
     /// The keys of version 0.1.0.
     pub scenario: Scenario,
-    /// The later ones.
+    /// The keys added after version 0.1.0.
     pub additions: Additions,
 }
 
@@ -48,7 +45,7 @@ pub struct Additions {
     /// wasted work, utilisation and cost cover the whole run. Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub warm_up: Duration,
-    /// By source, up to the last that has additions.
+    /// The additions of each source, indexed like `Scenario::workload`. Trailing sources without additions are omitted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub workload: Vec<SourceAdditions>,
@@ -85,7 +82,7 @@ pub struct SourceAdditions {
     /// Default: no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub patience: Option<Distribution>,
-    /// By task, up to the last that has additions.
+    /// The additions of each task, indexed like `Source::tasks`. Trailing tasks without additions are omitted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub tasks: Vec<TaskAdditions>,
@@ -97,7 +94,7 @@ pub struct SourceAdditions {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct TaskAdditions {
-    /// I/O bursts at given points of the task's work, in their order; they take the place of its source's `io`. Default: none.
+    /// I/O bursts at given points of the task's work, in order. They replace the `io` of its source. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub io_bursts: Vec<IoBurst>,
 }
@@ -119,12 +116,12 @@ pub struct IoBurst {
 }
 
 impl IoBurst {
-    /// A burst on `device`; an empty name means none.
+    /// Creates a burst on `device`. An empty name means no device.
     pub fn new(after: Duration, length: Duration, device: &str) -> Self {
         Self { after, length, device: device.to_owned() }
     }
 
-    /// False for a burst at the start or the end of a task's `work` under late binding, where no worker has the task then.
+    /// Returns whether the burst is allowed under `binding`. Late binding forbids a burst at the very start or end of a task's `work`, because the task is on no worker then.
     #[doc(hidden)]
     pub fn suits(&self, binding: Binding, work: Duration) -> bool {
         binding == Binding::Early || !(self.after.is_zero() || self.after == work)
@@ -138,65 +135,65 @@ impl From<Scenario> for RunConfig {
 }
 
 impl RunConfig {
-    /// Joins the two parts; [`RunConfig::check`] says whether they fit.
+    /// Combines a scenario with its additions. Use [`RunConfig::check`] to verify that they are consistent.
     pub fn new(mut scenario: Scenario, additions: Additions) -> Self {
-        for (source, own) in scenario.workload.iter_mut().zip(&additions.workload) {
-            source.calls = own.calls.first().map(|call| call.class.clone()).or(source.calls.take());
+        for (source, added) in scenario.workload.iter_mut().zip(&additions.workload) {
+            source.calls = added.calls.first().map(|call| call.class.clone()).or(source.calls.take());
             source.service =
-                own.service.as_ref().map(|time| Distribution::Fixed(time.mean())).or(source.service.take());
-            if own.patience.is_some() && !source.has_clients() {
+                added.service.as_ref().map(|time| Distribution::Fixed(time.mean())).or(source.service.take());
+            if added.patience.is_some() && !source.has_clients() {
                 source.clients = Some(1);
             }
         }
         Self { scenario, additions }
     }
 
-    /// Its additions, with a variant of its scenario.
+    /// Returns a configuration with the same additions and a different `scenario`.
     #[must_use]
     pub fn with_scenario(&self, scenario: Scenario) -> Self {
         Self::new(scenario, self.additions.clone())
     }
 
-    /// Its scenario, if that says everything.
+    /// Returns the scenario if it is the complete configuration, that is, if there are no additions.
     pub fn as_scenario(&self) -> Option<&Scenario> {
         self.additions.is_empty().then_some(&self.scenario)
     }
 
-    /// Whether a world can be made of it.
+    /// Checks that the configuration is valid and can be simulated.
     ///
     /// # Errors
-    /// The first problem, with the path of what it is about.
+    /// Returns an error for the first invalid setting, with its path.
     pub fn check(&self) -> Result<(), Problem> {
         self.scenario.check()?;
         crate::check::additions::check(&self.additions, &self.scenario)
     }
 
-    /// Writes it so that [`RunConfig::parse`] reads an equal one.
+    /// Returns YAML that [`RunConfig::parse`] reads back as an equal configuration.
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }
 }
 
 impl Additions {
-    /// True when no key is set.
+    /// Returns whether no key is set.
     pub fn is_empty(&self) -> bool {
         is_default(self)
     }
 
-    /// The additions of a source.
+    /// Returns the additions of the source at index `source`, creating them if necessary.
     pub fn source_mut(&mut self, source: usize) -> &mut SourceAdditions {
         self.workload.resize(self.workload.len().max(source + 1), SourceAdditions::default());
         &mut self.workload[source]
     }
 
-    /// The service and the class of each source that has `served_by`.
+    /// Returns the service name and the class of each source that has `served_by`.
     #[doc(hidden)]
     pub fn served_classes<'a>(&'a self, scenario: &'a Scenario) -> impl Iterator<Item = (&'a String, &'a String)> {
         let sources = self.workload.iter().zip(&scenario.workload);
-        sources.filter_map(|(own, source)| Some((own.served_by.as_ref()?, &source.class)))
+        sources.filter_map(|(added, source)| Some((added.served_by.as_ref()?, &source.class)))
     }
 
-    /// Gives a task of a source its I/O bursts.
+    /// Sets the I/O bursts of the task at index `task` in the source at index `source`. Does nothing if `bursts` is empty.
     pub fn set_io_bursts(&mut self, source: usize, task: usize, bursts: Vec<IoBurst>) {
         if bursts.is_empty() {
             return;
@@ -206,12 +203,12 @@ impl Additions {
         tasks[task].io_bursts = bursts;
     }
 
-    /// The I/O bursts of a task of a source.
+    /// Returns the I/O bursts of the task at index `task` in the source at index `source`.
     pub fn io_bursts(&self, source: usize, task: usize) -> &[IoBurst] {
         self.workload.get(source).and_then(|source| source.tasks.get(task)).map_or(&[], |task| &task.io_bursts)
     }
 
-    /// The same without the entries at the ends of lists that say nothing, so that equal runs are equal values.
+    /// Removes trailing default entries from the lists, so that equivalent configurations compare equal.
     #[doc(hidden)]
     #[must_use]
     pub fn trimmed(mut self) -> Self {
@@ -222,21 +219,21 @@ impl Additions {
         self
     }
 
-    /// The document that has these and the keys of `scenario`.
+    /// Returns a value that serialises as one document with the keys of `scenario` and of these additions.
     #[doc(hidden)]
     pub fn merged_with<'a>(&'a self, scenario: &'a Scenario) -> impl Serialize + 'a {
-        Document(scenario, self)
+        Document { scenario, additions: self }
     }
 }
 
-struct Document<'a>(&'a Scenario, &'a Additions);
+struct Document<'a>{ scenario: &'a Scenario, additions: &'a Additions }
 
 impl Serialize for Document<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.1.is_empty() {
-            return self.0.serialize(serializer);
+        if self.additions.is_empty() {
+            return self.scenario.serialize(serializer);
         }
-        let texts = [serde_json::to_string(self.0), serde_json::to_string(self.1)];
+        let texts = [serde_json::to_string(self.scenario), serde_json::to_string(self.additions)];
         let [scenario, additions] = texts.map(|json| escape_json(&json.expect("both have text keys")).into_owned());
         let mut root = parse_own(&scenario);
         tree::ROOT.merge(&mut root, parse_own(&additions));

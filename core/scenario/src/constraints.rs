@@ -6,21 +6,21 @@ use switchyard_algorithms::kube::{
     SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
 };
 
-/// A template with nothing but the rules. A spread that names no labels counts the pods that `own` selects.
+/// Converts the placement rules of `spec` into a pod template with no other fields set. A spread constraint without labels uses `service_selector`.
 ///
 /// # Errors
-/// When a key is empty, or the values are not what their operator wants.
-pub fn pod_template(spec: &ServiceSpec, own: &Selector) -> Result<PodTemplate, Invalid> {
+/// Returns an error if a label key is empty, or if its values are not valid for the operator.
+pub fn pod_template(spec: &ServiceSpec, service_selector: &Selector) -> Result<PodTemplate, Invalid> {
     let affinity = &spec.affinity;
-    let required = affinity.node.required.iter().map(|all| node_term(all));
+    let required = affinity.node.required.iter().map(|expressions| node_term(expressions));
     let required: Vec<NodeTerm> = required.collect::<Result<_, _>>()?;
     let preferred = affinity
         .node
         .preferred
         .iter()
-        .map(|it| Ok(Weighted { weight: it.weight.into(), term: node_term(&it.labels)? }));
-    let terms = |of: &crate::PodAffinity| of.required.iter().map(pod_term).collect::<Result<_, _>>();
-    let preferences = |of: &crate::PodAffinity| of.preferred.iter().map(preference).collect::<Result<_, _>>();
+        .map(|preference| Ok(Weighted { weight: preference.weight.into(), term: node_term(&preference.labels)? }));
+    let terms = |rules: &crate::PodAffinity| rules.required.iter().map(pod_term).collect::<Result<_, _>>();
+    let preferences = |rules: &crate::PodAffinity| rules.preferred.iter().map(preference).collect::<Result<_, _>>();
     Ok(PodTemplate {
         node_selector: spec.node_selector.clone(),
         node_affinity: NodeAffinity {
@@ -32,7 +32,7 @@ pub fn pod_template(spec: &ServiceSpec, own: &Selector) -> Result<PodTemplate, I
         anti_affinity: terms(&affinity.anti)?,
         preferred_affinity: preferences(&affinity.pod)?,
         preferred_anti_affinity: preferences(&affinity.anti)?,
-        spread: spec.spread.iter().map(|it| spread(it, own)).collect::<Result<_, _>>()?,
+        spread: spec.spread.iter().map(|constraint| spread(constraint, service_selector)).collect::<Result<_, _>>()?,
         ..PodTemplate::default()
     })
 }
@@ -61,8 +61,8 @@ fn toleration(toleration: &crate::Toleration) -> Toleration {
     }
 }
 
-fn requirement(one: &Expression) -> Result<Requirement, Invalid> {
-    let operator = match one.operator {
+fn requirement(expression: &Expression) -> Result<Requirement, Invalid> {
+    let operator = match expression.operator {
         crate::Operator::In => Operator::In,
         crate::Operator::NotIn => Operator::NotIn,
         crate::Operator::Exists => Operator::Exists,
@@ -70,15 +70,15 @@ fn requirement(one: &Expression) -> Result<Requirement, Invalid> {
         crate::Operator::Gt => Operator::Gt,
         crate::Operator::Lt => Operator::Lt,
     };
-    Requirement::new(one.key.clone(), operator, one.values.clone())
+    Requirement::new(expression.key.clone(), operator, expression.values.clone())
 }
 
-fn selector(all: &[Expression]) -> Result<Selector, Invalid> {
-    all.iter().map(requirement).collect()
+fn selector(expressions: &[Expression]) -> Result<Selector, Invalid> {
+    expressions.iter().map(requirement).collect()
 }
 
-fn node_term(all: &[Expression]) -> Result<NodeTerm, Invalid> {
-    Ok(NodeTerm { labels: selector(all)?, fields: Selector::default() })
+fn node_term(expressions: &[Expression]) -> Result<NodeTerm, Invalid> {
+    Ok(NodeTerm { labels: selector(expressions)?, fields: Selector::default() })
 }
 
 fn pod_term(term: &crate::PodTerm) -> Result<PodTerm, Invalid> {
@@ -97,8 +97,8 @@ fn preference(preference: &crate::PodPreference) -> Result<Weighted<PodTerm>, In
     Ok(Weighted { weight: weight.into(), term })
 }
 
-fn spread(spread: &crate::Spread, own: &Selector) -> Result<SpreadConstraint, Invalid> {
-    let selector = spread.labels.as_deref().map_or_else(|| Ok(own.clone()), selector)?;
+fn spread(spread: &crate::Spread, service_selector: &Selector) -> Result<SpreadConstraint, Invalid> {
+    let selector = spread.labels.as_deref().map_or_else(|| Ok(service_selector.clone()), selector)?;
     Ok(SpreadConstraint {
         max_skew: u32::from(spread.max_skew),
         topology_key: spread.topology.clone(),

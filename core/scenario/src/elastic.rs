@@ -256,12 +256,12 @@ pub struct Data {
 }
 
 impl Scenario {
-    /// True when it has autoscalers or data.
+    /// Returns whether the scenario has autoscalers or sharded data.
     pub fn is_elastic(&self) -> bool {
         self.autoscale.is_some() || self.data.is_some()
     }
 
-    /// Its node pools.
+    /// Returns the node pools of the node autoscaler.
     pub fn pools(&self) -> &[Pool] {
         self.autoscale.as_ref().map_or(&[], |autoscale| &autoscale.pools)
     }

@@ -79,7 +79,7 @@ pub struct FaultRates {
 }
 
 impl FaultRates {
-    /// Each with its name.
+    /// Returns the name and rate of each kind of fault.
     pub fn named(&self) -> [(&'static str, f64); 17] {
         [
             ("crash", self.crash),

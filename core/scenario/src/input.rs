@@ -34,10 +34,10 @@ pub const CONTROL: &str = "control";
 /// The name for all peers of the other end of an impaired link.
 pub const ALL: &str = "all";
 
-/// The prefix to a class that names the client that sends its tasks: `client/web`.
+/// The prefix that turns a class name into the name of its client, as in `client/web`.
 pub const CLIENT: &str = "client/";
 
-/// Why a protocol without [`Abilities::corruption`] takes no corrupting disk.
+/// The error message for corrupting a disk under a protocol without [`Abilities::corruption`].
 pub(super) const NO_CORRUPTION: &str = "unsupported: only the log of Raft can be corrupted";
 
 /// Script step: an input and its time, written as one map such as `{at: 12s, crash: w3}`.
@@ -222,7 +222,7 @@ pub enum Input {
 }
 
 impl Input {
-    /// How a script spells it, if it is about clients, detectors, healing or spares.
+    /// Returns the input's key in a script if it concerns clients, detectors, healing or spares.
     pub fn resilience_key(&self) -> Option<&'static str> {
         Some(match self {
             Self::SetClient(_) => "set_client",
@@ -240,7 +240,7 @@ impl Input {
         })
     }
 
-    /// True when it gives the run clients that wait for answers.
+    /// Returns whether the input requires simulated clients that wait for responses.
     pub fn needs_clients(&self) -> bool {
         matches!(
             self,
@@ -248,10 +248,10 @@ impl Input {
         )
     }
 
-    /// Whether a protocol with these abilities can do it.
+    /// Checks that a consensus protocol with `abilities` supports this input.
     ///
     /// # Errors
-    /// What the protocol lacks.
+    /// Returns an error that names the missing feature if the protocol does not support the input.
     pub fn is_supported(&self, abilities: Abilities) -> Result<(), &'static str> {
         match self {
             Self::SetReplicas { .. } | Self::AddLearner(_) | Self::Promote(_) | Self::RemoveMember(_)
@@ -295,12 +295,12 @@ pub struct Slow {
 }
 
 impl Slow {
-    /// A worker that works at `factor` of the speed that it was made with.
+    /// Creates a change that sets a worker's speed to `factor` times its original speed.
     pub fn worker(node: String, factor: f64) -> Self {
         Self { node, factor: Some(factor), delay: None }
     }
 
-    /// A control node that takes `delay` over everything that it handles.
+    /// Creates a change that makes a control node take `delay` to handle each message and timer.
     pub fn control(node: String, delay: Duration) -> Self {
         Self { node, factor: None, delay: Some(delay) }
     }

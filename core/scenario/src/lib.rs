@@ -1,14 +1,10 @@
 //! The scenario format: everything that determines a run.
 //!
-//! Scenarios are YAML (JSON is YAML too). These types define the format; `read.rs` parses it and
-//! `check.rs` validates it. They cannot grow: new keys go into [`RunConfig`]. Quantities are in the scenario's units (seconds, CPU cores), which the world converts
-//! to integers.
+//! Scenarios are YAML, which includes JSON. These types define the format; `read.rs` parses it and `check.rs` validates it. The types are released and cannot gain fields, so new keys go into [`RunConfig`]. Quantities are in the scenario's units (seconds, CPU cores), which the simulation converts to integers.
 //!
-//! Doc comments of these types become the JSON Schema's descriptions and the manual's reference of fields. Each names the
-//! unit of a plain number and has no Rust links; where the schema has no default for an optional field, it ends with one.
+//! The doc comments of these types become the JSON Schema's descriptions and the manual's field reference. Each must give the unit of a plain number and contain no Rust links. If the schema has no default for an optional field, the comment ends with the default.
 //!
-//! It must not know how a scenario runs, or any other format.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on how a scenario runs, or on any other file format. Programs use it through the crate `switchyard`, whose documentation gives an overview of the crates. Used directly, it makes no compatibility promise.
 
 mod batch;
 mod bounds;
@@ -96,15 +92,14 @@ use switchyard_base::graph::Graph;
 use switchyard_consensus::ControlPolicy;
 use switchyard_policies::retry::RetryPolicy;
 
-// The released names.
+// Aliases that keep the names from earlier releases available.
 pub use self::{DirectedLink as Way, TimedCondition as Spell};
 
 /// The format version that this program writes.
 pub const VERSION: u32 = 1;
 
-/// Adds the task attributes to a struct; `$default` opens the sentence that documents each default. Not
-/// `#[serde(flatten)]`: that would lose the position of an error.
-macro_rules! with_traits {
+/// Adds the task attributes to a struct. `$default` starts the sentence that documents each default. `#[serde(flatten)]` is not used, because it would lose the position of an error.
+macro_rules! with_task_attributes {
     ($default:literal, $(#[$meta:meta])* pub struct $name:ident { $($body:tt)* }) => {
         $(#[$meta])*
         #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -163,7 +158,7 @@ macro_rules! with_traits {
         }
 
         impl $name {
-            /// The task attributes that are set here.
+            /// Returns the task attributes that this value sets.
             pub fn traits(&self) -> TaskTraits<'_> {
                 TaskTraits {
                     priority: self.priority,
@@ -276,12 +271,12 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// True when the control plane is more than one node that never fails.
+    /// Returns whether the control plane runs a replication protocol, instead of being a single node that never fails.
     pub fn is_replicated(&self) -> bool {
         self.control.as_ref().is_some_and(|control| control.index() > 0)
     }
 
-    /// True when `other` differs at most in title and summary, which may be corrected after a copy was stored.
+    /// Returns whether `other` differs at most in title and summary, which may be corrected after a copy was stored.
     #[doc(hidden)]
     pub fn runs_like(&self, other: &Self) -> bool {
         Self { title: other.title.clone(), summary: other.summary.clone(), ..self.clone() } == *other
@@ -338,7 +333,7 @@ pub struct NodeSpec {
     pub extended: BTreeMap<String, u64>,
 }
 
-with_traits! {
+with_task_attributes! {
 "Default: ",
 /// Task source: a list of `tasks`, or tasks generated from `arrivals` (or `think`) and `service`.
 pub struct Source {
@@ -414,7 +409,7 @@ pub struct TaskTraits<'a> {
 }
 
 impl TaskTraits<'_> {
-    /// These attributes, with `defaults` for those that are not set.
+    /// Returns these attributes, taking the unset ones from `defaults`.
     #[must_use]
     pub fn or(self, defaults: Self) -> Self {
         Self {
@@ -445,7 +440,7 @@ pub struct Io {
     pub length: Duration,
 }
 
-with_traits! {
+with_task_attributes! {
 "Default: that of its source, or else ",
 /// Task that is listed explicitly.
 pub struct TaskSpec {
@@ -484,7 +479,7 @@ pub enum Binding {
 }
 
 impl Binding {
-    /// True when the queue discipline with this key chooses the nodes, in place of the balancer and the placement policy.
+    /// Returns whether the queue discipline with key `queue` chooses the nodes under this binding, instead of the balancer and the placement policy.
     #[doc(hidden)]
     pub fn reserves_nodes(self, queue: &str) -> bool {
         self == Self::Late && ["easy", "conservative"].contains(&queue)
@@ -546,19 +541,19 @@ impl Network {
     /// The latency in a scenario that has a replicated control plane and gives no latency.
     pub const REPLICATED_LATENCY: Duration = Duration::from_millis(1);
 
-    /// The region of the control node at this index.
+    /// Returns the region of the control node at `index`.
     #[doc(hidden)]
     pub fn control_region(&self, index: usize) -> Option<&str> {
         self.control.get(index).or(self.region.as_ref()).map(String::as_str)
     }
 
-    /// True when no field is set.
+    /// Returns whether no field is set.
     pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }
 
-with_traits! {
+with_task_attributes! {
 "Default: that of the class's source, or else ",
 /// Tasks that a script step submits.
 pub struct Submit {
@@ -606,32 +601,32 @@ impl Default for NodeSpec {
 }
 
 impl Scenario {
-    /// The dependency graph of the tasks; `None` without dependencies.
+    /// Returns the dependency graph of the tasks, or `None` if no task has dependencies.
     ///
     /// # Errors
-    /// The place of the source and of the task in it whose `after` is at fault, and what is wrong with it.
+    /// Returns an error if a task's `after` list is invalid. The error holds the source's index, the task's index within that source, and a message.
     pub fn graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
         let tasks = || self.workload.iter().flat_map(|source| &source.tasks);
         if tasks().all(|task| task.after.is_empty()) {
             return Ok(None);
         }
         let vertices: Vec<_> = tasks().map(|task| (task.name.as_deref(), &task.after[..])).collect();
-        Graph::new(&vertices).map(Some).map_err(|fault| {
-            let mut place = fault.vertex;
-            for (number, source) in self.workload.iter().enumerate() {
-                match place.checked_sub(source.tasks.len()) {
-                    Some(beyond) => place = beyond,
-                    None => return (number, place, fault.message),
+        Graph::new(&vertices).map(Some).map_err(|error| {
+            let mut task_index = error.vertex;
+            for (source_index, source) in self.workload.iter().enumerate() {
+                match task_index.checked_sub(source.tasks.len()) {
+                    Some(rest) => task_index = rest,
+                    None => return (source_index, task_index, error.message),
                 }
             }
-            (0, 0, fault.message)
+            (0, 0, error.message)
         })
     }
 }
 
 impl Source {
-    /// A source of tasks written out.
-    pub fn written(class: String, tasks: Vec<TaskSpec>) -> Self {
+    /// Creates a source with an explicit list of `tasks`.
+    /*>>from_tasks*/ pub fn written(class: String, tasks: Vec<TaskSpec>) -> Self {
         Self { class, tasks, ..Self::default() }
     }
 }

@@ -5,23 +5,23 @@ use std::collections::BTreeSet;
 use switchyard_trace::predicate::{MetricValidator, Names};
 
 impl Scenario {
-    /// The classes of its tasks, in the order in which it names them.
+    /// Returns the distinct task classes, in order of first appearance.
     pub fn classes(&self) -> Vec<&str> {
-        let mut known = BTreeSet::new();
-        let all = self.workload.iter().flat_map(|source| {
-            let own = source.tasks.iter().filter_map(|task| task.class.as_deref());
-            std::iter::once(source.class.as_str()).chain(own)
+        let mut seen = BTreeSet::new();
+        let workload_classes = self.workload.iter().flat_map(|source| {
+            let task_classes = source.tasks.iter().filter_map(|task| task.class.as_deref());
+            std::iter::once(source.class.as_str()).chain(task_classes)
         });
-        let of_jobs = self.batch.iter().flat_map(|batch| batch.classes());
-        all.chain(of_jobs).filter(|class| known.insert(*class)).collect()
+        let batch_classes = self.batch.iter().flat_map(|batch| batch.classes());
+        workload_classes.chain(batch_classes).filter(|class| seen.insert(*class)).collect()
     }
 
-    /// What a run begins with, and what its script adds.
+    /// Returns the names of the workers, control nodes and tasks, including the nodes that the script adds, with a validator for metric names.
     pub fn names(&self) -> Names<'_> {
         let mut workers = self.node_names();
         let nodes = self.control.as_ref().map_or(0, |control| control.build().nodes());
         let mut control: Vec<_> = (1..=nodes).map(|number| format!("n{number}")).collect();
-        let mut join = |name: &String| {
+        let mut add_control = |name: &String| {
             if !control.contains(name) {
                 control.push(name.clone());
             }
@@ -29,13 +29,13 @@ impl Scenario {
         for step in &self.script {
             match &step.input {
                 Input::AddNode(spec) => spec.name_into(&mut workers),
-                Input::SetReplicas { voters, .. } => voters.iter().for_each(&mut join),
-                Input::AddLearner(name) => join(name),
+                Input::SetReplicas { voters, .. } => voters.iter().for_each(&mut add_control),
+                Input::AddLearner(name) => add_control(name),
                 _ => {}
             }
         }
         let tasks = self.workload.iter().flat_map(|source| &source.tasks).filter_map(|task| task.name.clone());
-        let figures: MetricValidator = Box::new(|name| self.has_metric(name));
-        Names { workers, control, tasks: tasks.collect(), figures: Some(figures) }
+        let validator: MetricValidator = Box::new(|name| self.has_metric(name));
+        Names { workers, control, tasks: tasks.collect(), figures: Some(validator) }
     }
 }

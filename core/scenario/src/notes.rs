@@ -1,8 +1,6 @@
 //! Notes about settings that a scenario accepts and its run ignores, or that are most likely a mistake.
 //!
-//! A setting gets a note when the rest of the scenario rules its effect out, whatever the seed. Two kinds get none: a setting
-//! that waits for an event, as a disruption budget does for a drain, and an attribute that another policy would read, as a task's
-//! priority under `fcfs`. The law of effect, `tests/suite/effect`, holds the rules against runs.
+//! A setting gets a note if the rest of the scenario prevents it from having any effect, whatever the seed. Two kinds get no note: a setting that waits for an event, such as a disruption budget without a drain, and an attribute that another policy would read, such as a task's priority under `fcfs`. The tests in `tests/suite/effect` check these rules against actual runs.
 
 mod fields;
 mod policies;
@@ -16,10 +14,10 @@ use serde::Serialize;
 use std::fmt;
 use switchyard_base::clock::Time;
 
-/// The most notes of a scenario; further ones are dropped.
+/// Maximum number of notes for one scenario. Further ones are dropped.
 const NOTES_MAX: usize = 50;
 
-/// Each adds the notes of one kind.
+/// The functions that produce notes, one for each kind.
 const RULES: &[fn(&Context, &mut Vec<Note>)] =
     &[policies::notes, quantum::notes, fields::notes, scripts::notes, timeouts::notes];
 
@@ -30,7 +28,7 @@ const RULES: &[fn(&Context, &mut Vec<Note>)] =
 pub struct Note {
     /// Path of the setting, such as `policies.place`; empty for the input as a whole.
     pub path: String,
-    /// What is ignored, and why.
+    /// Explanation of what is ignored, and why.
     pub reason: String,
 }
 
@@ -52,7 +50,7 @@ impl fmt::Display for Note {
 }
 
 impl Scenario {
-    /// The settings that have no effect on its run, each with the reason; at most 50.
+    /// Returns up to 50 notes on the settings that have no effect on the run, each with the reason.
     ///
     /// ```
     /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -66,12 +64,12 @@ impl Scenario {
 }
 
 impl RunConfig {
-    /// As [`Scenario::notes`], for all keys.
+    /// Returns notes like [`Scenario::notes`], but also covers the keys in `additions`.
     pub fn notes(&self) -> Vec<Note> {
         Context::new(&self.scenario, &self.additions, &self.scenario.policies, self.scenario.steps()).notes()
     }
 
-    /// The parameters of the queue discipline that are set and never read.
+    /// Returns the parameters of the queue discipline that are set but never read.
     #[doc(hidden)]
     pub fn unread_queue_params(&self) -> Vec<&'static str> {
         let cx = Context::new(&self.scenario, &self.additions, &self.scenario.policies, std::iter::empty());
@@ -79,7 +77,7 @@ impl RunConfig {
         policies::unread_params(&cx, &queue).map(|(param, _)| param).collect()
     }
 
-    /// As [`RunConfig::notes`], for one moment of a run that took `inputs`: of the policies that steps set, only those in force count.
+    /// Returns notes like [`RunConfig::notes`] for time `now` of a run that received `inputs`. Policies set by steps count only if they are active at that time.
     #[doc(hidden)]
     pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
         let scenario = &self.scenario;
@@ -94,23 +92,23 @@ impl RunConfig {
 
 const NO_TASKS: &str = "it applies only to the tasks of workload, and there are none";
 
-/// What the rules know of a run. A fact that begins with `has` is true if it is so at any time.
+/// The facts about a run that the note rules use. A `has_*` flag is true if it holds at any time during the run.
 struct Context<'a> {
     scenario: &'a Scenario,
     additions: &'a Additions,
     policies: &'a Policies,
     steps: Vec<(StepPath, &'a Input)>,
-    /// Every policy that is ever in force.
+    /// Every policy that is active at some time.
     policy_uses: Vec<policies::PolicyUse<'a>>,
-    /// Tasks that pass the queue discipline and the balancer, which those of batch jobs do not.
+    /// Whether any tasks go through the queue discipline and the balancer. Tasks of batch jobs do not.
     has_tasks: bool,
     has_io: bool,
     has_clients: bool,
     has_detector: bool,
     has_retries: bool,
-    /// The balancer is asked: `policies.place` leaves the choice to it.
+    /// Whether `policies.place` delegates the choice of node to the balancer.
     has_balancer: bool,
-    /// The central queue always reserves a node for each task.
+    /// Whether the central queue always reserves a node for each task (backfilling).
     backfills: bool,
 }
 
@@ -122,16 +120,16 @@ impl<'a> Context<'a> {
         steps: impl Iterator<Item = (StepPath, &'a Input)>,
     ) -> Self {
         let steps: Vec<_> = steps.collect();
-        let has_step = |is: fn(&Input) -> bool| steps.iter().any(|(_, input)| is(input));
+        let has_step = |predicate: fn(&Input) -> bool| steps.iter().any(|(_, input)| predicate(input));
         let has_tasks = !scenario.workload.is_empty() || has_step(|input| matches!(input, Input::Submit(_)));
         let has_clients = scenario.has_clients() || policies.has_clients() || has_step(Input::needs_clients);
         let does_io = |source: &crate::Source| source.io.is_some() || source.tasks.iter().any(|task| task.io.is_some());
         let has_io = scenario.workload.iter().any(does_io)
-            || additions.workload.iter().any(|own| !own.tasks.is_empty())
+            || additions.workload.iter().any(|source| !source.tasks.is_empty())
             || has_step(|input| matches!(input, Input::Submit(task) if task.io.is_some()));
         let policy_uses = policies::policy_uses(scenario, policies, &steps);
-        let has =
-            |family, is: &dyn Fn(&str) -> bool| policy_uses.iter().any(|used| used.family == family && is(used.key));
+        let has_policy =
+            |family, predicate: &dyn Fn(&str) -> bool| policy_uses.iter().any(|policy| policy.family == family && predicate(policy.key));
         Self {
             scenario,
             additions,
@@ -139,10 +137,10 @@ impl<'a> Context<'a> {
             has_tasks,
             has_io,
             has_clients,
-            has_detector: policies.detect.is_some() || has("detect", &|_| true),
-            has_retries: has("retry", &|key| key != "none"),
-            has_balancer: has("place", &|key| key == "balancer"),
-            backfills: !has("queue", &|key| !policies.binding.reserves_nodes(key)),
+            has_detector: policies.detect.is_some() || has_policy("detect", &|_| true),
+            has_retries: has_policy("retry", &|key| key != "none"),
+            has_balancer: has_policy("place", &|key| key == "balancer"),
+            backfills: !has_policy("queue", &|key| !policies.binding.reserves_nodes(key)),
             policy_uses,
             steps,
         }

@@ -1,4 +1,4 @@
-//! The policies of a scenario. `detect` has two spellings, which are two fields here.
+//! The policies of a scenario. The key `detect` has two forms, which [`Policies`] stores in two fields.
 
 use super::{Binding, Client, Detect, Input};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
@@ -18,7 +18,7 @@ use switchyard_policies::retry::RetryPolicy;
 use switchyard_policies::script::autoscaler::AutoscalerFamily;
 use switchyard_policies::standby::StandbyPolicy;
 
-/// Makes [`Policies`] and its written form from one list of the fields that they share.
+/// Defines [`Policies`] and its serialised form, `Written`, from one list of their shared fields.
 macro_rules! policies {
     ($($(#[doc = $doc:literal])+ $field:ident: $kind:ty $(, unless $skip:literal)?;)+ detect
      $($(#[doc = $later_doc:literal])+ $later:ident: $later_kind:ty, unless $later_skip:literal;)+) => {
@@ -27,9 +27,9 @@ macro_rules! policies {
         #[serde(from = "Written", into = "Written")]
         pub struct Policies {
             $($(#[doc = $doc])+ pub $field: $kind,)+
-            /// `detect` as heartbeat and timeout.
+            /// The failure detector, if the key `detect` gives a heartbeat and a timeout.
             pub detect: Option<Detect>,
-            /// `detect` as a policy of its family. It goes before the other.
+            /// The failure detector, if the key `detect` gives a detector policy. It takes precedence over the field `detect`.
             pub detector: Option<DetectPolicy>,
             $($(#[doc = $later_doc])+ pub $later: $later_kind,)+
         }
@@ -104,7 +104,7 @@ policies! {
 }
 
 impl Policies {
-    /// Takes the policy that an input sets; false for any other input.
+    /// Applies `input` if it sets a policy, and returns whether it does.
     pub fn set(&mut self, input: &Input) -> bool {
         match input.clone() {
             Input::SetQueue(policy) => self.queue = policy,
@@ -126,32 +126,32 @@ impl Policies {
         true
     }
 
-    /// Whether an input would change them.
+    /// Returns whether `input` would change these policies.
     pub fn is_changed_by(&self, input: &Input) -> bool {
         let mut changed = self.clone();
         changed.set(input) && changed != *self
     }
 
-    /// True when one of them gives the run clients that wait for answers.
+    /// Returns whether any of the policies requires simulated clients that wait for responses.
     pub(super) fn has_clients(&self) -> bool {
         self.client.is_some() || self.retry.is_some() || !(self.guard.is_empty() && self.admit.is_empty())
     }
 
-    /// The inputs that set each of these policies.
+    /// Returns the inputs that set each of these policies.
     pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
-        let mut own = self.clone();
-        own.replace_autoscaler(None);
-        let Self { queue, balance, place, predict, detector, client, retry, guard, admit, heal, standby, .. } = own;
-        let always =
-            [Input::SetQueue(queue), Input::SetBalance(balance), Input::SetPlace(place), Input::SetPredict(predict)];
-        let chosen = [
+        let mut policies = self.clone();
+        policies.replace_autoscaler(None);
+        let Self { queue, balance, place: placement, predict, detector, client, retry, guard, admit, heal, standby, .. } = policies;
+        let required =
+            [Input::SetQueue(queue), Input::SetBalance(balance), Input::SetPlace(placement), Input::SetPredict(predict)];
+        let optional = [
             detector.map(Input::SetDetect),
             client.map(Input::SetClient),
             retry.map(Input::SetRetry),
             standby.map(Input::SetStandby),
         ];
         let stacks = [Input::SetGuard(guard), Input::SetAdmit(admit), Input::SetHeal(heal)];
-        always.into_iter().chain(chosen.into_iter().flatten()).chain(stacks)
+        required.into_iter().chain(optional.into_iter().flatten()).chain(stacks)
     }
 }
 
@@ -199,7 +199,7 @@ enum DetectSpec {
     Policy(DetectPolicy),
 }
 
-/// The first key tells the spellings apart. An untagged enum would lose the place of an error.
+/// Chooses the variant by the first key. An untagged enum would lose the position of an error.
 impl<'de> Deserialize<'de> for DetectSpec {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_any(FirstKey)
@@ -208,13 +208,14 @@ impl<'de> Deserialize<'de> for DetectSpec {
 
 struct FirstKey;
 
+/// The keys that a `detect` map may start with: the two fields of `Detect`, then all detector policies.
 const FIRST_KEYS: [&str; 2 + Detection::TABLE.len()] = {
     let mut keys = ["timeout"; 2 + Detection::TABLE.len()];
-    let mut place = 2;
+    let mut index = 2;
     keys[0] = "heartbeat";
-    while place < keys.len() {
-        keys[place] = Detection::TABLE[place - 2].key;
-        place += 1;
+    while index < keys.len() {
+        keys[index] = Detection::TABLE[index - 2].key;
+        index += 1;
     }
     keys
 };
@@ -224,7 +225,7 @@ impl<'de> DeserializeSeed<'de> for FirstKey {
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
         let key = String::deserialize(deserializer)?;
-        FIRST_KEYS.into_iter().find(|known| *known == key).ok_or_else(|| de::Error::unknown_field(&key, &FIRST_KEYS))
+        FIRST_KEYS.into_iter().find(|candidate| *candidate == key).ok_or_else(|| de::Error::unknown_field(&key, &FIRST_KEYS))
     }
 }
 
@@ -241,16 +242,16 @@ impl<'de> Visitor<'de> for FirstKey {
 
     fn visit_map<A: MapAccess<'de>>(self, mut rest: A) -> Result<DetectSpec, A::Error> {
         let first = rest.next_key_seed(self)?;
-        let whole = MapAccessDeserializer::new(Reread { first, rest });
+        let map = MapAccessDeserializer::new(Reread { first, rest });
         match first.and_then(DetectPolicy::new) {
-            Some(_) => DetectPolicy::deserialize(whole).map(DetectSpec::Policy),
-            None => Detect::deserialize(whole).map(DetectSpec::Timeout),
+            Some(_) => DetectPolicy::deserialize(map).map(DetectSpec::Policy),
+            None => Detect::deserialize(map).map(DetectSpec::Timeout),
         }
     }
 }
 
 /// A map whose first key was read already.
-struct Reread<A> {
+/*>>PeekedMap*/ struct Reread<A> {
     first: Option<&'static str>,
     rest: A,
 }

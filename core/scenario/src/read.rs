@@ -1,8 +1,6 @@
-//! Parsing of scenarios: a scenario, or one error with its position and what was expected.
+//! Parsing of scenarios. The result is a scenario, or one error with its position and what was expected.
 //!
-//! The text becomes a tree that knows its places, overrides are written into the tree, the tree becomes the types,
-//! and the types are checked ([`Scenario::check`]). Whatever goes wrong on the way has a path, and the tree turns
-//! every path into a line and a column.
+//! The text is parsed into a tree with source positions. Overrides are applied to the tree, which is then deserialised and validated ([`Scenario::check`]). Every error has a path, which the tree maps to a line and column.
 
 use super::config::tree::ROOT;
 use super::repair::{escape_json, repair_yaml};
@@ -13,24 +11,24 @@ use std::fmt;
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{self, Mark, Node, Pair, ReadError, Reader, Value};
 
-/// The longest text that is read, in bytes.
+/// Maximum length of a scenario text, in bytes.
 pub const TEXT_LIMIT: usize = 10_000_000;
 
-/// What is wrong with a text, and where.
+/// An error in a scenario text, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScenarioError {
-    /// Counted from 1; 0 when the error stands in no line, such as one in an override.
+    /// The line number, from 1. It is 0 if the error has no position, for example in an override.
     pub line: u32,
-    /// Counted from 1, in characters; 0 with line 0.
+    /// The column in characters, from 1. It is 0 if `line` is 0.
     pub column: u32,
-    /// What the error is about, such as `policies.queue`; empty for the whole.
+    /// Path of the invalid setting, such as `policies.queue`. Empty if the error concerns the whole text.
     pub path: String,
-    /// What is wrong and what was expected.
+    /// Description of the problem and of what was expected.
     pub message: String,
 }
 
 impl ScenarioError {
-    /// An error about the whole of a text.
+    /// Creates an error that concerns the whole text.
     pub fn without_position(message: impl Into<String>) -> Self {
         Self { line: 0, column: 0, path: String::new(), message: message.into() }
     }
@@ -67,48 +65,47 @@ impl Scenario {
     /// ```
     ///
     /// # Errors
-    /// The first thing that is wrong, with its line, column and path, and what was expected instead.
+    /// Returns an error for the first problem, with its line, column and path, and what was expected.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
         Self::parse_with(text, &[])
     }
 
-    /// Reads a scenario and leaves the checks to the constructor of the world.
+    /// Parses a scenario without validating it. `World::new` validates it later.
     ///
     /// # Errors
-    /// As for [`Scenario::parse`], as far as the types can tell.
+    /// Returns an error if the text is not valid YAML or does not match the scenario's types.
     pub fn read(text: &str) -> Result<Self, ScenarioError> {
         read_with(&mut parse_tree(&repair_yaml(text))?, &[], Keys::Released).map(|config| config.scenario)
     }
 
-    /// The same as `parse` with some values replaced: pairs of a path such as `nodes.0.count` and a value in YAML.
+    /// Parses a scenario like [`Scenario::parse`], applying `overrides`: pairs of a path such as `nodes.0.count` and a YAML value.
     ///
     /// # Errors
-    /// As for [`Scenario::parse`]; errors in an override have a path and no line.
-    pub fn parse_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(parse_tree(&repair_yaml(text))?, sets, Keys::Released).map(|config| config.scenario)
+    /// Returns an error if the text or an override is invalid. An error in an override has a path but no line.
+    pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        finish(parse_tree(&repair_yaml(text))?, overrides, Keys::Released).map(|config| config.scenario)
     }
 
-    /// The same for a text that may be longer than [`TEXT_LIMIT`].
+    /// Parses a scenario like [`Scenario::parse_with`], but accepts a text longer than [`TEXT_LIMIT`].
     #[doc(hidden)]
-    pub fn parse_long(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(yaml::parse_long(&repair_yaml(text))?, sets, Keys::Released).map(|config| config.scenario)
+    pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        finish(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::Released).map(|config| config.scenario)
     }
 
-    /// This scenario with some values replaced, as in [`Scenario::parse_with`].
+    /// Returns a copy of this scenario with `overrides` applied, as in [`Scenario::parse_with`].
     ///
     /// # Errors
-    /// As there.
-    pub fn with(&self, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        self.clone().changed(sets)
+    /// Returns an error if an override or the resulting scenario is invalid. The error has a path but no line.
+    pub fn with(&self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        self.clone().changed(overrides)
     }
 
-    /// The same, of a scenario that is passed by value: a log of a million tasks is not copied, unless an override is about
-    /// them.
+    /// Applies `overrides` like [`Scenario::with`], but consumes the scenario. Its task lists, which may have millions of entries, are not copied unless an override targets `workload`.
     ///
     /// # Errors
-    /// As there.
-    pub fn changed(self, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        change(self.into(), sets, Keys::Released).map(|config| config.scenario)
+    /// Returns an error if an override or the resulting scenario is invalid. The error has a path but no line.
+    pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        change(self.into(), overrides, Keys::Released).map(|config| config.scenario)
     }
 }
 
@@ -116,58 +113,59 @@ impl RunConfig {
     /// Reads and checks a scenario file in YAML or JSON.
     ///
     /// # Errors
-    /// As for [`Scenario::parse`].
+    /// Returns an error for the first problem, with its line, column and path, and what was expected.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
         Self::parse_with(text, &[])
     }
 
-    /// The same with some values replaced.
+    /// Parses a scenario file like [`RunConfig::parse`], applying `overrides`: pairs of a path and a YAML value.
     ///
     /// # Errors
-    /// As for [`Scenario::parse_with`].
-    pub fn parse_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(parse_tree(&repair_yaml(text))?, sets, Keys::All)
+    /// Returns an error if the text or an override is invalid. An error in an override has a path but no line.
+    pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        finish(parse_tree(&repair_yaml(text))?, overrides, Keys::All)
     }
 
-    /// The same for a text that may be longer than [`TEXT_LIMIT`].
+    /// Parses a scenario file like [`RunConfig::parse_with`], but accepts a text longer than [`TEXT_LIMIT`].
     #[doc(hidden)]
-    pub fn parse_long(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(yaml::parse_long(&repair_yaml(text))?, sets, Keys::All)
+    pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        finish(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::All)
     }
 
-    /// Whether the text has the shape of a scenario file, whatever the checks would say.
+    /// Returns whether `text` deserialises as a scenario file, without validating it.
     #[doc(hidden)]
     pub fn is_readable(text: &str) -> bool {
         parse_tree(&repair_yaml(text)).and_then(|mut root| read_with(&mut root, &[], Keys::All)).is_ok()
     }
 
-    /// It with some values replaced.
+    /// Returns this configuration with `overrides` applied, as in [`Scenario::changed`].
     ///
     /// # Errors
-    /// As for [`Scenario::changed`].
-    pub fn changed(self, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        change(self, sets, Keys::All)
+    /// Returns an error if an override or the resulting configuration is invalid. The error has a path but no line.
+    pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        change(self, overrides, Keys::All)
     }
 }
 
-/// The keys that the caller has a place for.
+/// The keys that the caller accepts: only those of `Scenario`, or all those of `RunConfig`.
 #[derive(Clone, Copy, PartialEq)]
 enum Keys {
     Released,
     All,
 }
 
-fn change(mut config: RunConfig, sets: &[(&str, &str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
-    let keeps_tasks = sets.iter().all(|(path, _)| !path.starts_with("workload"));
+/*>>apply_overrides*/ fn change(mut config: RunConfig, overrides: &[(&str, &str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+    // Set the task lists aside if possible, so that they skip the round trip through JSON.
+    let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
     let take = |source: &mut Source| std::mem::take(&mut source.tasks);
-    let kept = keeps_tasks.then(|| {
+    let set_aside = keeps_tasks.then(|| {
         let tasks: Vec<_> = config.scenario.workload.iter_mut().map(take).collect();
         (tasks, std::mem::take(&mut config.additions.workload))
     });
     let json = serde_json::to_string(&config).expect("scenarios have text keys");
     let json = escape_json(&json);
-    let changed = read_with(&mut yaml::parse_own(&json), sets, keys).and_then(|mut config| {
-        if let Some((tasks, additions)) = kept {
+    let changed = read_with(&mut yaml::parse_own(&json), overrides, keys).and_then(|mut config| {
+        if let Some((tasks, additions)) = set_aside {
             config.scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
             config.additions.workload = additions;
         }
@@ -179,29 +177,29 @@ fn change(mut config: RunConfig, sets: &[(&str, &str)], keys: Keys) -> Result<Ru
     changed.map_err(|error| ScenarioError { line: 0, column: 0, ..error })
 }
 
-/// From the tree of a text to a configuration that was checked.
-fn finish<'a>(mut root: Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
-    let config = read_with(&mut root, sets, keys)?;
-    config.check().map_err(|problem| locate_problem(problem, &root, sets))?;
+/// Applies `overrides` to a YAML tree, then deserialises and validates it.
+/*>>read_and_check*/ fn finish<'a>(mut root: Node<'a>, overrides: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+    let config = read_with(&mut root, overrides, keys)?;
+    config.check().map_err(|problem| locate_problem(problem, &root, overrides))?;
     Ok(config)
 }
 
-fn locate_problem(Problem { path, message }: Problem, root: &Node, sets: &[(&str, &str)]) -> ScenarioError {
-    let replaced = sets.iter().any(|(set, _)| covers(set, &path));
+fn locate_problem(Problem { path, message }: Problem, root: &Node, overrides: &[(&str, &str)]) -> ScenarioError {
+    let replaced = overrides.iter().any(|(override_path, _)| covers(override_path, &path));
     let Mark { line, column } = if replaced { Mark::default() } else { root.mark_at(&path) };
     ScenarioError { line, column, path, message }
 }
 
-/// From the tree to a configuration, with some values replaced.
-fn read_with<'a>(root: &mut Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
-    for (path, value) in sets {
+/// Applies `overrides` to a YAML tree and deserialises it.
+fn read_with<'a>(root: &mut Node<'a>, overrides: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+    for (path, value) in overrides {
         set(root, path, value)?;
     }
     migrate(root)?;
     let added = ROOT.split(root);
     let scenario = Scenario::deserialize(Reader(root)).map_err(|error| {
-        let more = ROOT.keys_at(&error.path());
-        error.also_expecting(more)
+        let added_keys = ROOT.keys_at(&error.path());
+        error.also_expecting(added_keys)
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
     if keys == Keys::Released {
@@ -210,48 +208,48 @@ fn read_with<'a>(root: &mut Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> R
         return Err(ReadError::at(*key_mark, message).into());
     }
     let additions = Additions::deserialize(Reader(&added))?.trimmed();
-    // Later problems find their lines in the whole tree.
+    // Restore the full tree, so that validation errors can be mapped to their lines.
     ROOT.merge(root, added);
     Ok(RunConfig::new(scenario, additions))
 }
 
-/// Reads plain data that has scenarios or parts of them in it, and checks no more than the types do.
+/// Deserialises YAML or JSON data that contains scenarios or parts of them, without validating it.
 ///
 /// # Errors
-/// The first thing that is not as the types have it.
+/// Returns an error at the first point where `text` is not valid YAML or does not match `T`.
 pub fn from_text<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, ScenarioError> {
     Ok(T::deserialize(Reader(&parse_tree(&repair_yaml(text))?))?)
 }
 
-/// The same with some values replaced, and with `check`'s problem at its place.
+/// Deserialises `text` with `overrides` applied, and validates it with `check`. A problem is reported with its position in `text`.
 #[doc(hidden)]
 pub fn read_checked<T: serde::de::DeserializeOwned>(
     text: &str,
-    sets: &[(&str, &str)],
+    overrides: &[(&str, &str)],
     check: impl FnOnce(&T) -> Result<(), Problem>,
 ) -> Result<T, ScenarioError> {
     let text = repair_yaml(text);
     let mut root = parse_tree(&text)?;
-    for (path, value) in sets {
+    for (path, value) in overrides {
         set(&mut root, path, value)?;
     }
     migrate(&root)?;
-    let read = T::deserialize(Reader(&root))?;
-    check(&read).map_err(|problem| locate_problem(problem, &root, sets))?;
-    Ok(read)
+    let parsed = T::deserialize(Reader(&root))?;
+    check(&parsed).map_err(|problem| locate_problem(problem, &root, overrides))?;
+    Ok(parsed)
 }
 
-/// Reads a text that is not too long.
+/// Parses `text` into a YAML tree, unless it exceeds `TEXT_LIMIT`.
 fn parse_tree(text: &str) -> Result<Node<'_>, ScenarioError> {
     if text.len() > TEXT_LIMIT {
-        let has = text.len() / 1_000_000;
-        let takes = TEXT_LIMIT / 1_000_000;
-        return Err(ScenarioError::without_position(format!("the text has {has} MB: expected at most {takes} MB")));
+        let size_mb = text.len() / 1_000_000;
+        let limit_mb = TEXT_LIMIT / 1_000_000;
+        return Err(ScenarioError::without_position(format!("the text has {size_mb} MB: expected at most {limit_mb} MB")));
     }
     Ok(yaml::parse(text)?)
 }
 
-/// Brings a tree of an older format version to this one. Only version 1 exists yet, so this only looks.
+/// Migrates a tree to the current format version. Only version 1 exists so far, so this only checks the version.
 fn migrate(root: &Node) -> Result<(), ReadError> {
     if !matches!(root.value, Value::Map(_)) {
         return Err(ReadError::at(root.mark, "a scenario was expected: a map that begins with version: 1"));
@@ -269,42 +267,42 @@ fn migrate(root: &Node) -> Result<(), ReadError> {
     }
 }
 
-/// `nodes.0.count` for `nodes[0].count` too.
+/// Converts bracket indices to dotted ones, so `nodes[0].count` becomes `nodes.0.count`.
 fn normalise_path(path: &str) -> String {
     path.replace('[', ".").replace(']', "")
 }
 
-/// True when what `path` names is inside of what `set` replaced.
-fn covers(set: &str, path: &str) -> bool {
-    path.strip_prefix(&normalise_path(set)).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+/// Returns whether `path` equals `override_path` or lies below it.
+fn covers(override_path: &str, path: &str) -> bool {
+    path.strip_prefix(&normalise_path(override_path)).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
-/// Writes `value` to the place that `path` names, making the maps on the way that are not there.
+/// Writes the YAML `value` at `path`, creating any missing maps along the path.
 fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
-    let wrong = |message: String| ScenarioError { path: short(path), ..ScenarioError::without_position(message) };
-    let mut value = yaml::parse(value).map_err(|error| wrong(format!("{:?}: {error}", short(value))))?;
+    let to_error = |message: String| ScenarioError { path: short(path), ..ScenarioError::without_position(message) };
+    let mut value = yaml::parse(value).map_err(|error| to_error(format!("{:?}: {error}", short(value))))?;
     clear_positions(&mut value);
     let dotted = normalise_path(path);
     let mut rest = dotted.as_str();
     if rest.split('.').any(str::is_empty) {
-        return Err(wrong("an override needs a path, such as policies.queue=sjf".to_owned()));
+        return Err(to_error("an override needs a path, such as policies.queue=sjf".to_owned()));
     }
-    let mut here = root;
+    let mut current = root;
     while !rest.is_empty() {
-        if !matches!(here.value, Value::Map(_) | Value::List(_)) {
-            // What stands here is replaced by a map: `policies.queue: fcfs` by `policies.queue.round_robin.quantum`.
-            here.value = Value::Map(Vec::new());
+        if !matches!(current.value, Value::Map(_) | Value::List(_)) {
+            // Replace a scalar with a map, as when `policies.queue.round_robin.quantum` overrides `policies.queue: fcfs`.
+            current.value = Value::Map(Vec::new());
         }
-        let step = here.split_path(rest);
-        here = match &mut here.value {
+        let step = current.split_path(rest);
+        current = match &mut current.value {
             Value::Map(pairs) => match step {
-                Some((place, left)) => {
-                    rest = left;
-                    &mut pairs[place].node
+                Some((index, remainder)) => {
+                    rest = remainder;
+                    &mut pairs[index].node
                 }
                 None => {
-                    let (key, left) = rest.split_once('.').unwrap_or((rest, ""));
-                    rest = left;
+                    let (key, remainder) = rest.split_once('.').unwrap_or((rest, ""));
+                    rest = remainder;
                     let mark = Mark::default();
                     let key_mark = Mark::default();
                     let key = Cow::Owned(key.to_owned());
@@ -313,23 +311,23 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
                 }
             },
             Value::List(items) => {
-                let Some((place, left)) = step else {
-                    let word = rest.split('.').next().unwrap_or(rest);
+                let Some((index, remainder)) = step else {
+                    let segment = rest.split('.').next().unwrap_or(rest);
                     let count = items.len();
-                    let message = format!("{:?} is not an index in a list of {count}: indexes start at 0", short(word));
-                    return Err(wrong(message));
+                    let message = format!("{:?} is not an index in a list of {count}: indexes start at 0", short(segment));
+                    return Err(to_error(message));
                 };
-                rest = left;
-                &mut items[place]
+                rest = remainder;
+                &mut items[index]
             }
             _ => unreachable!("made a map above"),
         };
     }
-    *here = value;
+    *current = value;
     Ok(())
 }
 
-/// Takes away the places of an override's value: they would be lines of another text.
+/// Clears the source positions in an override's value, because they do not refer to the scenario's text.
 fn clear_positions(node: &mut Node) {
     node.mark = Mark::default();
     match &mut node.value {

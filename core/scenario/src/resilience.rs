@@ -144,21 +144,21 @@ impl AlarmRule {
 }
 
 impl Source {
-    /// True when it says anything about its clients.
+    /// Returns whether the source has any setting that requires simulated clients.
     pub fn has_clients(&self) -> bool {
-        let said = [
+        let is_set = [
             self.clients.is_some(),
             self.think.is_some(),
             self.calls.is_some(),
             self.timeout.is_some(),
             self.retry.is_some(),
         ];
-        said.contains(&true) || !self.nodes.is_empty() || self.poison > 0.0
+        is_set.contains(&true) || !self.nodes.is_empty() || self.poison > 0.0
     }
 }
 
 impl Scenario {
-    /// True when its tasks are, from the start, attempts of clients that wait for answers.
+    /// Returns whether the run has clients from the start. Each task is then one attempt by a client that waits for a response.
     pub fn has_clients(&self) -> bool {
         self.policies.has_clients()
             || self.errors.is_some()
@@ -166,14 +166,14 @@ impl Scenario {
             || self.alarms.iter().any(AlarmRule::counts_requests)
     }
 
-    /// True when a detector, a healing rule, an alarm or a failure of units is due for as long as the run lasts.
+    /// Returns whether the scenario has a detector policy, healing rules, alarms or redundancy, all of which schedule events until the run ends.
     pub fn is_supervised(&self) -> bool {
         self.policies.detector.is_some()
             || self.redundancy.is_some()
             || !(self.policies.heal.is_empty() && self.alarms.is_empty())
     }
 
-    /// The place of the source that this one calls.
+    /// Returns the index in `workload` of the source that `source` calls.
     pub fn callee(&self, source: &Source) -> Option<usize> {
         let class = source.calls.as_ref()?;
         self.workload.iter().position(|other| other.class == *class)

@@ -1,5 +1,4 @@
-//! The JSON Schema of scenarios, for editors and other programs: from the types where they say it all, by hand where
-//! the text differs from the type (portions, images, steps).
+//! The JSON Schema of scenarios, for editors and other programs. It is derived from the types, except where the file syntax differs from the type (`Portion`, `Image`, `Step`).
 
 use super::{
     Additions, Call, Distribution, EvictionDelay, Image, Input, Portion, RunConfig, Scenario, ServiceTime,
@@ -10,7 +9,7 @@ use serde_json::{Value, json};
 use std::borrow::Cow;
 use switchyard_base::clock::{Duration, Time};
 
-/// The schema of a whole scenario, as of this version of the program.
+/// Returns the JSON Schema of a scenario file for this version of the program.
 pub fn schema() -> Value {
     let mut schema =
         schemars::generate::SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<RunConfig>();
@@ -25,30 +24,30 @@ impl JsonSchema for RunConfig {
         Scenario::schema_name()
     }
 
-    /// The released types, each with the properties of its additions.
+    /// Returns the schema of `Scenario`, extended at each level with the properties of its additions.
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        let mut whole = Scenario::json_schema(generator);
-        add_properties(whole.get_mut("properties"), &Additions::json_schema(generator));
-        let of_task = TaskAdditions::json_schema(generator);
-        add_properties(generator.definitions_mut()["TaskSpec"].get_mut("properties"), &of_task);
-        let of_source = SourceAdditions::json_schema(generator);
-        add_properties(generator.definitions_mut()["Source"].get_mut("properties"), &of_source);
-        whole
+        let mut schema = Scenario::json_schema(generator);
+        add_properties(schema.get_mut("properties"), &Additions::json_schema(generator));
+        let task_schema = TaskAdditions::json_schema(generator);
+        add_properties(generator.definitions_mut()["TaskSpec"].get_mut("properties"), &task_schema);
+        let source_schema = SourceAdditions::json_schema(generator);
+        add_properties(generator.definitions_mut()["Source"].get_mut("properties"), &source_schema);
+        schema
     }
 }
 
-fn add_properties(properties: Option<&mut Value>, more: &Schema) {
+fn add_properties(properties: Option<&mut Value>, additions: &Schema) {
     let properties = properties.and_then(Value::as_object_mut).expect("a struct has properties");
-    properties.extend(more.get("properties").and_then(Value::as_object).cloned().unwrap_or_default());
+    properties.extend(additions.get("properties").and_then(Value::as_object).cloned().unwrap_or_default());
 }
 
-/// The schema of a source's `calls`, in the released form and the later one.
+/// Returns the schema of a source's `calls`: a single class name (the released form), or a list of calls.
 pub(super) fn calls(generator: &mut SchemaGenerator) -> Schema {
     let call = json!({"anyOf": [{"type": "string"}, generator.subschema_for::<Call>()]});
     json_schema!({"anyOf": [{"type": "string"}, {"type": "array", "items": call}, {"type": "null"}]})
 }
 
-/// The same for its `service`.
+/// Returns the schema of a source's `service`: a `Distribution` (the released form), or a `ServiceTime`.
 pub(super) fn service(generator: &mut SchemaGenerator) -> Schema {
     let forms = [generator.subschema_for::<Distribution>(), generator.subschema_for::<ServiceTime>()];
     json_schema!({"anyOf": [forms[0], forms[1], {"type": "null"}]})
@@ -70,7 +69,7 @@ impl JsonSchema for Portion {
     }
 }
 
-/// The schema of a change of the replicas: a portion, or a percentage up to 1000000%.
+/// Returns the schema of a change in replicas: a `Portion`, or a percentage up to 1000000%.
 pub(super) fn change(generator: &mut SchemaGenerator) -> Schema {
     let portion = generator.subschema_for::<Portion>().to_value();
     json_schema!({"anyOf": [portion, {"type": "string", "pattern": "^([1-9][0-9]{2,5}|1000000)%$"}]})
@@ -130,7 +129,7 @@ impl JsonSchema for Step {
         "Step".into()
     }
 
-    /// Each input with `at` beside it.
+    /// Returns the schema of `Input`, with a required `at` property added to each variant.
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let mut at = generator.subschema_for::<Time>().to_value();
         at["description"] = json!("Time of the step.");

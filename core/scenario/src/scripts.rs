@@ -1,4 +1,4 @@
-//! The scripts of a scenario: which it has, and how one is put in force.
+//! User-written policy scripts in a scenario: listing them and installing them.
 
 use super::steps::StepPath;
 use super::{Binding, Input, Policies, Scenario};
@@ -6,7 +6,7 @@ use switchyard_base::policy::{Family, Policy};
 use switchyard_policies::script::{Role, Script};
 
 impl Policies {
-    /// The script that decides in this role, if one does.
+    /// Returns the script that implements the policy for `role`, if there is one.
     pub fn script(&self, role: Role) -> Option<&Script> {
         match role {
             Role::Queue => self.queue.script(),
@@ -17,12 +17,12 @@ impl Policies {
         }
     }
 
-    /// True when one of them is a script.
+    /// Returns whether any of the policies is a script.
     pub fn has_script(&self) -> bool {
         Role::ALL.into_iter().any(|role| self.script(role).is_some())
     }
 
-    /// Puts a script in force. One that places brings late binding, and one that balances is given the choice of nodes.
+    /// Installs `script` as the policy for `role`. A placement script also enables late binding, and a balancer script also resets the placement policy so that the balancer chooses the nodes.
     pub fn set_script(&mut self, role: Role, script: Script) {
         fn scripted<F: Family>(script: Script) -> Policy<F> {
             Policy::scripted(script).expect("the family of a role takes scripts")
@@ -39,7 +39,7 @@ impl Policies {
         }
     }
 
-    /// What [`Self::set_script`] sets beside the script, as an override of a file.
+    /// Returns the extra setting that [`Self::set_script`] changes for `role`, as a path and value for overriding a file.
     #[doc(hidden)]
     pub fn script_override(role: Role) -> Option<(&'static str, &'static str)> {
         Prerequisite::of(role).map(|prerequisite| prerequisite.as_override)
@@ -53,19 +53,19 @@ struct Prerequisite {
 }
 
 impl Prerequisite {
-    fn of(role: Role) -> Option<Self> {
+    /*>>for_role*/ fn of(role: Role) -> Option<Self> {
         Some(match role {
             Role::Balance => {
-                Self { as_override: ("policies.place", "balancer"), apply: |it| it.place = Policies::default().place }
+                Self { as_override: ("policies.place", "balancer"), apply: |policies| policies.place = Policies::default().place }
             }
-            Role::Place => Self { as_override: ("policies.binding", "late"), apply: |it| it.binding = Binding::Late },
+            Role::Place => Self { as_override: ("policies.binding", "late"), apply: |policies| policies.binding = Binding::Late },
             _ => return None,
         })
     }
 }
 
 impl Input {
-    /// The role whose policy it replaces, and the new policy's script.
+    /// Returns the role whose policy this input replaces, and the new policy's script if it has one.
     #[doc(hidden)]
     pub fn replaced_role(&self) -> Option<(Role, Option<&Script>)> {
         match self {
@@ -84,7 +84,7 @@ impl Input {
 }
 
 impl Scenario {
-    /// The same with a script in force for the whole run. What it expects of its own policies is left out.
+    /// Returns a copy of the scenario that uses `script` for `role` during the whole run. The expectations are removed, because they describe the original policies.
     #[must_use]
     pub fn scripted(&self, role: Role, script: Script) -> Self {
         let mut scenario = self.clone();
@@ -97,7 +97,7 @@ impl Scenario {
         scenario
     }
 
-    /// True when a script of this role would have something to decide.
+    /// Returns whether a script for `role` would have any decision to make in this scenario.
     pub fn suits(&self, role: Role) -> bool {
         let scales = self.autoscale.as_ref().is_some_and(|autoscale| !autoscale.services.is_empty());
         let has_choice = self.nodes.iter().map(|node| u64::from(node.count)).sum::<u64>() > 1;
@@ -112,34 +112,34 @@ impl Scenario {
             && (role != Role::Place || self.scripted(role, Script::default()).check().is_ok())
     }
 
-    /// True when a script decides at some time of its run.
+    /// Returns whether a policy script is active at some time during the run.
     pub fn has_script(&self) -> bool {
         self.scripts().next().is_some()
     }
 
-    /// Every script that is in force at some time of its run.
+    /// Returns every policy script that is active at some time during the run.
     #[doc(hidden)]
     pub fn scripts(&self) -> impl Iterator<Item = &Script> {
         self.scripts_under(&self.policies, self.steps()).map(|(.., script)| script)
     }
 
-    /// The same under other policies and steps, each with the path that puts it in force and its role.
+    /// Returns the scripts in `policies`, in the sources and in `steps`, each with the path that activates it and its role.
     pub(super) fn scripts_under<'a>(
         &'a self,
         policies: &'a Policies,
         steps: impl Iterator<Item = (StepPath, &'a Input)>,
     ) -> impl Iterator<Item = (String, Role, &'a Script)> {
-        let first = Role::ALL
+        let initial = Role::ALL
             .into_iter()
             .filter_map(|role| policies.script(role).map(|script| (format!("policies.{}", role.key()), role, script)));
-        let of_sources = self.workload.iter().enumerate().filter_map(|(index, source)| {
+        let from_sources = self.workload.iter().enumerate().filter_map(|(index, source)| {
             let script = source.retry.as_ref()?.script()?;
             Some((format!("workload.{index}.retry"), Role::Retry, script))
         });
-        let later = steps.filter_map(|(path, input)| {
+        let from_steps = steps.filter_map(|(path, input)| {
             let (role, script) = input.replaced_role()?;
             script.map(|script| (format!("{path}.set_{}", role.key()), role, script))
         });
-        first.chain(of_sources).chain(later)
+        initial.chain(from_sources).chain(from_steps)
     }
 }

@@ -9,8 +9,8 @@ use super::{
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::order::Gather as _;
 
-/// The labels of Kubernetes that have a short key, as in `switchyard cluster`.
-const SHORT: [(&str, &str); 2] = [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
+/// Short aliases for Kubernetes label keys, as in `switchyard cluster`.
+/*>>LABEL_ALIASES*/ const SHORT: [(&str, &str); 2] = [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
 
 #[derive(Clone, Copy)]
 #[doc(hidden)]
@@ -26,23 +26,23 @@ pub enum Selector<'a> {
 #[doc(hidden)]
 pub struct NodeGroup {
     name: Option<String>,
-    /// `web1` for a group of one: a fault of its first node holds for every `count`.
+    /// The numbered name, such as `web1`, for a group of one node. It keeps a fault on the first node valid for every `count`.
     alias: Option<String>,
 }
 
 impl NodeGroup {
-    pub fn of(spec: &NodeSpec) -> Self {
-        let is_alone = |name: &&String| spec.count == 1 && !name.ends_with(|last: char| last.is_ascii_digit());
-        Self { name: spec.name.clone(), alias: spec.name.as_ref().filter(is_alone).map(|name| format!("{name}1")) }
+    /*>>from_spec*/ pub fn of(spec: &NodeSpec) -> Self {
+        let needs_alias = |name: &&String| spec.count == 1 && !name.ends_with(|last: char| last.is_ascii_digit());
+        Self { name: spec.name.clone(), alias: spec.name.as_ref().filter(needs_alias).map(|name| format!("{name}1")) }
     }
 
     fn is_named(&self, name: &str) -> bool {
-        [&self.name, &self.alias].into_iter().flatten().any(|own| own == name)
+        [&self.name, &self.alias].into_iter().flatten().any(|candidate| candidate == name)
     }
 }
 
 impl<'a> Selector<'a> {
-    /// `None` for the words that mean a control node or another site.
+    /// Parses a selector. Returns `None` for control node names and reserved words such as `leader` and `gateway`.
     pub fn parse(text: &'a str) -> Option<Self> {
         let is_control = text.strip_prefix('n').is_some_and(|number| number.parse::<usize>().is_ok());
         match text.split_once('=') {
@@ -52,12 +52,12 @@ impl<'a> Selector<'a> {
         }
     }
 
-    /// Whether it selects a worker of this group with these labels.
+    /// Returns whether the selector matches a worker in `group` with `labels`.
     pub fn matches(self, group: &NodeGroup, labels: &BTreeMap<String, String>) -> bool {
         self.is_given_by(group, &|key| labels.get(key).map(String::as_str))
     }
 
-    /// The same for the worker of this name, with the labels that its name and region imply.
+    /// Returns whether the selector matches worker `name` of `spec`, including the labels implied by its name and region.
     pub fn matches_node(self, name: &str, spec: &NodeSpec) -> bool {
         self.is_given_by(&NodeGroup::of(spec), &|key| match (spec.labels.get(key), key) {
             (Some(value), _) => Some(value),
@@ -67,12 +67,12 @@ impl<'a> Selector<'a> {
         })
     }
 
-    /// Whether it selects a control node in this region.
+    /// Returns whether the selector matches a control node in `region`.
     pub fn matches_control(self, region: Option<&str>) -> bool {
         matches!(self, Self::Name(name) if region == Some(name))
     }
 
-    fn is_given_by<'b>(self, group: &NodeGroup, value_of: &dyn Fn(&str) -> Option<&'b str>) -> bool {
+    /*>>matches_with*/ fn is_given_by<'b>(self, group: &NodeGroup, value_of: &dyn Fn(&str) -> Option<&'b str>) -> bool {
         match self {
             Self::Label(key, value) => {
                 let long = || SHORT.iter().find(|(short, _)| *short == key).and_then(|(_, long)| value_of(long));
@@ -84,19 +84,19 @@ impl<'a> Selector<'a> {
 }
 
 impl Scenario {
-    /// The indexes of the first workers that these names or selectors mean. `names` are [`Scenario::node_names`].
+    /// Returns the indices of the initial workers that the names or selectors in `texts` refer to. `names` must be [`Scenario::node_names`].
     ///
     /// # Errors
-    /// The first text that means none.
+    /// Returns the first of `texts` that matches no worker, if there is one.
     #[doc(hidden)]
     pub fn select_workers<'t>(&self, names: &[String], texts: &'t [String]) -> Result<BTreeSet<usize>, &'t String> {
         // Each text that is not the name of a worker costs a pass over the workers.
-        let mut others: BTreeSet<&String> = texts.iter().gather();
-        let mut selected: BTreeSet<usize> = (0..names.len()).filter(|index| others.remove(&names[*index])).gather();
-        for text in texts.iter().filter(|text| others.remove(text)) {
+        let mut unresolved: BTreeSet<&String> = texts.iter().gather();
+        let mut selected: BTreeSet<usize> = (0..names.len()).filter(|index| unresolved.remove(&names[*index])).gather();
+        for text in texts.iter().filter(|text| unresolved.remove(text)) {
             let selector = Selector::parse(text).ok_or(text)?;
             let specs = self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
-            let mut found = specs.enumerate().filter(|(at, spec)| selector.matches_node(&names[*at], spec)).peekable();
+            let mut found = specs.enumerate().filter(|(index, spec)| selector.matches_node(&names[*index], spec)).peekable();
             found.peek().ok_or(text)?;
             selected.extend(found.map(|(index, _)| index));
         }
@@ -105,7 +105,7 @@ impl Scenario {
 }
 
 impl Input {
-    /// The name in it that is a selector, of an input that is done to one node at a time.
+    /// Returns the node name in this input if `is_selector` accepts it. Only inputs that apply to one node at a time have such a name.
     #[doc(hidden)]
     pub fn selector_mut(&mut self, is_selector: &dyn Fn(&str) -> bool) -> Option<&mut String> {
         let name = match self {
@@ -133,9 +133,9 @@ impl Input {
         is_selector(name).then_some(name)
     }
 
-    /// True when it is the same fault for a control node as for a worker.
+    /// Returns whether the input is a fault that applies in the same way to control nodes and workers.
     #[doc(hidden)]
-    pub fn strikes_any_node(&self) -> bool {
+    /*>>applies_to_any_node*/ pub fn strikes_any_node(&self) -> bool {
         matches!(self, Self::Crash(_) | Self::Restart(_) | Self::Pause(_) | Self::Resume(_))
             || matches!(self, Self::Isolate(_) | Self::Partition(_) | Self::Cut(_) | Self::Impair(_))
     }

@@ -1,8 +1,6 @@
 //! Services: sets of containers, with their dependencies and their handling of failures.
 //!
-//! A service is a number of containers alike. Those of a service are made once everything that it depends on is as far
-//! as it asks for; they are restarted when they fail, replaced a few at a time when the service gets another image, and
-//! placed on the nodes that their needs allow. The words are those of the field, so that other formats map onto these.
+//! A service is a set of identical containers. They are created once every dependency has reached its required condition, and placed on nodes that meet their constraints. They are restarted when they fail, and replaced a few at a time when the service gets a new image. The terms are the standard ones of container orchestration, so that other formats map onto them.
 
 mod eviction;
 mod health;
@@ -134,7 +132,7 @@ pub struct ServiceSpec {
 }
 
 impl Default for ServiceSpec {
-    /// What a scenario that says nothing means, except that there is no name and no container.
+    /// Returns the defaults of the file format, except that the name is empty and there are no replicas.
     fn default() -> Self {
         Self {
             name: String::new(),
@@ -172,20 +170,19 @@ impl Default for ServiceSpec {
 }
 
 impl super::Scenario {
-    /// True when containers reserve processors. These count as busy whether they are used or not, so the utilisation of
-    /// such a run tells what is reserved.
+    /// Returns whether any containers reserve CPU. Reserved CPU counts as busy even when unused, so the utilisation of such a run shows reservations.
     pub fn reserves_cpu(&self) -> bool {
         self.services.iter().any(|service| service.requests.cpu.or(service.limits.cpu).is_some_and(|cpu| cpu > 0.0))
     }
 }
 
 impl ServiceSpec {
-    /// What each container holds of whatever else nodes have a number of.
+    /// Returns the extended resources, such as GPUs, that each container holds: its requests, or its limits if it has no such requests.
     pub fn extended(&self) -> &BTreeMap<String, u64> {
         if self.requests.extended.is_empty() { &self.limits.extended } else { &self.requests.extended }
     }
 
-    /// Whether anything but its start decides when a container is ready.
+    /// Returns whether a health check, startup probe or readiness probe affects when a container is ready.
     pub fn has_readiness(&self) -> bool {
         self.health.is_some() || self.startup.is_some() || self.readiness.is_some()
     }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// A value behind a shared pointer, written and read as the value itself. What holds it stays small, and is cheap to copy.
+/// A value behind a shared pointer, which serialises as the value itself. It keeps the containing struct small and cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Shared<T>(Arc<T>);
 

@@ -19,7 +19,7 @@ use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
 use switchyard_policies::standby::StandbyPolicy;
 
-/// The same fields with the same names as [`Input`]'s variants, so that each error has its own place.
+/// The deserialised form of a step, with one field for each variant of [`Input`], so that each error has its exact position.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Fields {
@@ -163,7 +163,7 @@ impl<'de> Deserialize<'de> for Step {
             fields.slow_disk.map(|SlowDisk { node, sync }| Input::SlowDisk { node, sync }),
             fields.lying_disk.map(|LyingDisk { node, writes }| Input::LyingDisk { node, writes }),
             fields.snapshot.map(Input::Snapshot),
-            fields.set_replicas.map(|SetReplicas { voters, way }| Input::SetReplicas { voters, way }),
+            fields.set_replicas.map(|SetReplicas { voters, way: method }| Input::SetReplicas { voters, way: method }),
             fields.split_vote.map(Input::SplitVote),
             fields.align_timers.map(Input::AlignTimers),
             fields.spread_timers.map(Input::SpreadTimers),
@@ -177,7 +177,7 @@ impl<'de> Deserialize<'de> for Step {
             fields.uncordon.map(Input::Uncordon),
             fields.down.map(Input::Down),
             fields.up.map(Input::Up),
-            fields.read_as.map(|ReadAs { node, way }| Input::ReadAs { node, way }),
+            fields.read_as.map(|ReadAs { node, way: mode }| Input::ReadAs { node, way: mode }),
             fields.drop.map(Input::Drop),
             fields.hold.map(Input::Hold),
             fields.deliver.map(Input::Deliver),
@@ -224,7 +224,7 @@ impl Serialize for Step {
             Input::SetPlace(policy) => map.serialize_entry("set_place", policy)?,
             Input::SetPredict(policy) => map.serialize_entry("set_predict", policy)?,
             Input::Partition(groups) => map.serialize_entry("partition", groups)?,
-            Input::Cut(way) => map.serialize_entry("cut", way)?,
+            Input::Cut(link) => map.serialize_entry("cut", link)?,
             Input::Heal(all) => map.serialize_entry("heal", all)?,
             Input::Timeout(node) => map.serialize_entry("timeout", node)?,
             Input::Transfer(node) => map.serialize_entry("transfer", node)?,
@@ -242,8 +242,8 @@ impl Serialize for Step {
                 map.serialize_entry("lying_disk", &LyingDisk { node: node.clone(), writes: *writes })?;
             }
             Input::Snapshot(node) => map.serialize_entry("snapshot", node)?,
-            Input::SetReplicas { voters, way } => {
-                map.serialize_entry("set_replicas", &SetReplicas { voters: voters.clone(), way: *way })?;
+            Input::SetReplicas { voters, way: method } => {
+                map.serialize_entry("set_replicas", &SetReplicas { voters: voters.clone(), way: *method })?;
             }
             Input::SplitVote(all) => map.serialize_entry("split_vote", all)?,
             Input::AlignTimers(all) => map.serialize_entry("align_timers", all)?,
@@ -260,13 +260,13 @@ impl Serialize for Step {
             Input::Uncordon(node) => map.serialize_entry("uncordon", node)?,
             Input::Down(all) => map.serialize_entry("down", all)?,
             Input::Up(all) => map.serialize_entry("up", all)?,
-            Input::ReadAs { node, way } => {
-                map.serialize_entry("read_as", &ReadAs { node: node.clone(), way: *way })?;
+            Input::ReadAs { node, way: mode } => {
+                map.serialize_entry("read_as", &ReadAs { node: node.clone(), way: *mode })?;
             }
             Input::Drop(message) => map.serialize_entry("drop", message)?,
             Input::Hold(message) => map.serialize_entry("hold", message)?,
             Input::Deliver(message) => map.serialize_entry("deliver", message)?,
-            Input::Write(letter) => map.serialize_entry("write", letter)?,
+            Input::Write(ch) => map.serialize_entry("write", ch)?,
             Input::SetClient(value) => map.serialize_entry("set_client", value)?,
             Input::SetRetry(value) => map.serialize_entry("set_retry", value)?,
             Input::SetGuard(value) => map.serialize_entry("set_guard", value)?,

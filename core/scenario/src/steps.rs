@@ -5,10 +5,10 @@ use std::borrow::Borrow;
 use std::fmt;
 use switchyard_base::order::sort_by_key;
 
-/// Where a step stands in a scenario.
+/// The location of a step in a scenario.
 #[derive(Clone, Copy)]
 pub(super) struct StepPath {
-    /// The index of its alarm; `None` in the script.
+    /// The index of the alarm that contains the step, or `None` for a step in the script.
     alarm: Option<usize>,
     index: usize,
 }
@@ -27,7 +27,7 @@ impl Scenario {
         self.script_steps(&[]).chain(self.alarm_steps())
     }
 
-    /// Those of the script, continued by a user's `inputs`.
+    /// Returns the steps of the script, followed by the user's `inputs`.
     pub(super) fn script_steps<'a>(&'a self, inputs: &'a [Step]) -> impl Iterator<Item = (StepPath, &'a Input)> {
         numbered(None, self.script.iter().chain(inputs))
     }
@@ -45,7 +45,7 @@ fn numbered<'a>(
 }
 
 impl Step {
-    /// Steps of the same time keep their order.
+    /// Sorts `steps` by time. Steps with the same time keep their order.
     #[doc(hidden)]
     pub fn sort_by_time(steps: &mut [impl Borrow<Self>]) {
         sort_by_key(steps, |step| (step.borrow().at.0, 0));
@@ -53,7 +53,7 @@ impl Step {
 }
 
 impl Input {
-    /// True for those that [`Policies::set`] takes.
+    /// Returns whether this input sets a policy, so that [`Policies::set`] applies it.
     #[doc(hidden)]
     pub fn sets_policy(&self) -> bool {
         Policies::default().set(self)

@@ -1,6 +1,6 @@
 //! YAML output of a scenario: short maps on one line, everything else one entry per line.
 //!
-//! What is written reads back to an equal scenario.
+//! Parsing the output gives an equal scenario.
 
 use super::Scenario;
 use super::repair::escape_json;
@@ -8,17 +8,17 @@ use serde::Serialize;
 use std::fmt::Write;
 use switchyard_base::yaml::{Node, Value, parse, parse_own};
 
-/// A map or list that fits into so many columns, indentation included, stands in one line.
+/// Maximum width, including indentation, of a map or list that is written on one line.
 const WIDTH_MAX: usize = 110;
 
 impl Scenario {
-    /// Writes it so that [`Scenario::parse`] reads an equal one.
+    /// Returns YAML that [`Scenario::parse`] reads back as an equal scenario.
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }
 }
 
-/// Writes any plain data. JSON is YAML, so serde's JSON read back as a tree is the tree to write.
+/// Serialises `data` as YAML. It is first written as JSON, which is valid YAML, and then parsed into the tree to format.
 #[doc(hidden)]
 pub fn to_yaml(data: &impl Serialize) -> String {
     let json = serde_json::to_string(data).expect("scenarios have text keys and finite numbers");
@@ -36,7 +36,7 @@ pub fn to_yaml(data: &impl Serialize) -> String {
     out
 }
 
-/// The same on one line.
+/// Serialises `data` as YAML on a single line.
 #[doc(hidden)]
 pub fn to_inline_yaml(data: &impl Serialize) -> String {
     flow(&parse_own(&escape_json(&serde_json::to_string(data).expect("plain data has text keys"))))
@@ -44,14 +44,14 @@ pub fn to_inline_yaml(data: &impl Serialize) -> String {
 
 #[derive(Clone, Copy, PartialEq)]
 enum Layout {
-    /// One entry a line, even when all would fit in one.
-    Open,
-    /// In one line when it fits.
-    Tight,
+    /// One entry per line, even if all would fit on one.
+    /*>>Block*/ Open,
+    /// A single line if the value fits.
+    /*>>Compact*/ Tight,
 }
 
 /// Writes `key: value` from the current column on, and ends the line.
-fn entry(out: &mut String, indent: usize, key: &str, node: &Node, layout: Layout) {
+/*>>write_entry*/ fn entry(out: &mut String, indent: usize, key: &str, node: &Node, layout: Layout) {
     let key = format_string(key);
     if (layout == Layout::Tight || is_leaf(node))
         && let Some(line) = in_one_line(node, indent + key.len() + 2)
@@ -63,8 +63,8 @@ fn entry(out: &mut String, indent: usize, key: &str, node: &Node, layout: Layout
     block(out, indent + 2, node);
 }
 
-/// Writes a map or list, one entry a line, each indented.
-fn block(out: &mut String, indent: usize, node: &Node) {
+/// Writes a map or list with one indented entry per line.
+/*>>write_block*/ fn block(out: &mut String, indent: usize, node: &Node) {
     let pad = " ".repeat(indent);
     match &node.value {
         Value::Map(pairs) => {
@@ -80,7 +80,7 @@ fn block(out: &mut String, indent: usize, node: &Node) {
                     (_, Some(line)) => {
                         let _ = writeln!(out, "{line}");
                     }
-                    // The first entry follows the dash, the others stand below it.
+                    // The first entry goes on the dash's line, so remove its indentation.
                     (Value::Map(_), None) => {
                         let start = out.len();
                         block(out, indent + 2, item);
@@ -98,7 +98,7 @@ fn block(out: &mut String, indent: usize, node: &Node) {
     }
 }
 
-/// The value in one line when it is simple and short enough to be read there.
+/// Returns `node` formatted on one line if it is a leaf, or if it is simple and fits after `column`.
 fn in_one_line(node: &Node, column: usize) -> Option<String> {
     if is_leaf(node) {
         return Some(flow(node));
@@ -118,7 +118,7 @@ fn is_leaf(node: &Node) -> bool {
     }
 }
 
-/// A map of leaves, or a map with one entry that is one: `{round_robin: {quantum: 1s}}`; or a list of numbers.
+/// Returns whether `node` may be written on one line: a map of leaves, a single-entry map with a simple value such as `{round_robin: {quantum: 1s}}`, or a list of leaves that are not strings.
 fn is_simple(node: &Node) -> bool {
     match &node.value {
         Value::Map(pairs) if pairs.len() == 1 => is_leaf(&pairs[0].node) || is_simple(&pairs[0].node),
@@ -128,7 +128,7 @@ fn is_simple(node: &Node) -> bool {
     }
 }
 
-fn flow(node: &Node) -> String {
+/*>>format_flow_style*/ fn flow(node: &Node) -> String {
     match &node.value {
         Value::Null => "null".to_owned(),
         Value::Bool(value) => value.to_string(),
@@ -144,23 +144,23 @@ fn flow(node: &Node) -> String {
     }
 }
 
-/// The shortest form that reads back to the same bits; whole numbers without a point.
+/// Returns the shortest text that parses back to the same bits. Whole numbers have no decimal point.
 fn format_float(value: f64) -> String {
-    let shown = format!("{value:?}");
-    match shown.strip_suffix(".0") {
-        Some(whole) => whole.to_owned(),
-        None => shown,
+    let text = format!("{value:?}");
+    match text.strip_suffix(".0") {
+        Some(integer) => integer.to_owned(),
+        None => text,
     }
 }
 
-/// Plain when nothing else could be read there, else in double quotes as JSON writes it.
+/// Returns `value` unquoted if YAML can only read it as that string, and otherwise double-quoted as in JSON.
 fn format_string(value: &str) -> String {
-    let ordinary = |c: char| c.is_alphanumeric() || "_-./()+' ".contains(c);
-    let plain = value.starts_with(|c: char| c.is_ascii_alphanumeric())
-        && value.chars().all(|c| ordinary(c) || "°µσ×–→".contains(c))
+    let is_safe = |c: char| c.is_alphanumeric() || "_-./()+' ".contains(c);
+    let can_omit_quotes = value.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && value.chars().all(|c| is_safe(c) || "°µσ×–→".contains(c))
         && !value.ends_with(' ')
         && matches!(parse(value), Ok(Node { value: Value::Text(_), .. }));
-    if plain {
+    if can_omit_quotes {
         value.to_owned()
     } else {
         escape_json(&serde_json::to_string(value).expect("text is JSON")).into_owned()

@@ -1,4 +1,4 @@
-//! Checks of the keys that were added to the released scenario.
+//! Checks of the scenario keys that were added after the first release (see `Additions`).
 
 use super::parts::{check_distribution, check_range, distribution_problem};
 use super::{CheckResult, Problem};
@@ -15,41 +15,41 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     if additions.workload.len() > scenario.workload.len() {
         return Err(Problem::new("workload", "there is no such source"));
     }
-    for (source, own) in additions.workload.iter().enumerate() {
-        check_source(own, &scenario.workload[source])
+    for (source, source_additions) in additions.workload.iter().enumerate() {
+        check_source(source_additions, &scenario.workload[source])
             .and_then(|()| check_served_by(additions, scenario, source))
             .map_err(|problem| problem.within(source).within("workload"))?;
-        for (index, own) in own.tasks.iter().enumerate().filter(|(_, own)| !own.io_bursts.is_empty()) {
+        for (index, task_additions) in source_additions.tasks.iter().enumerate().filter(|(_, task_additions)| !task_additions.io_bursts.is_empty()) {
             let task = scenario.workload.get(source).and_then(|source| source.tasks.get(index));
             task.ok_or_else(|| Problem::new("", "there is no such task"))
-                .and_then(|task| check_bursts(&own.io_bursts, task, scenario.policies.binding))
+                .and_then(|task| check_bursts(&task_additions.io_bursts, task, scenario.policies.binding))
                 .map_err(|problem| problem.within(format_args!("workload.{source}.tasks.{index}")))?;
         }
     }
-    if additions.workload.iter().any(|own| !own.calls.is_empty()) {
+    if additions.workload.iter().any(|source_additions| !source_additions.calls.is_empty()) {
         CallGraph::new(scenario, additions)?;
     }
     Ok(())
 }
 
-fn check_source(own: &SourceAdditions, source: &Source) -> CheckResult {
-    if !source.has_clients() && (own.patience.is_some() || !own.calls.is_empty()) {
+fn check_source(source_additions: &SourceAdditions, source: &Source) -> CheckResult {
+    if !source.has_clients() && (source_additions.patience.is_some() || !source_additions.calls.is_empty()) {
         return Err(Problem::new("", "calls and patience need clients: join the parts with RunConfig::new"));
     }
-    for (index, call) in own.calls.iter().enumerate() {
+    for (index, call) in source_additions.calls.iter().enumerate() {
         check_range(&format!("calls.{index}.probability"), call.probability, 0.0, 1.0)?;
     }
-    if let Some(time) = &own.service {
-        time.sampler().map_err(|fault| distribution_problem(fault, time.kind()).within("service"))?;
+    if let Some(time) = &source_additions.service {
+        time.sampler().map_err(|error| distribution_problem(error, time.kind()).within("service"))?;
     }
-    own.patience.as_ref().map_or(Ok(()), |patience| check_distribution("patience", patience))
+    source_additions.patience.as_ref().map_or(Ok(()), |patience| check_distribution("patience", patience))
 }
 
 fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> CheckResult {
     let Some(name) = &additions.workload[index].served_by else { return Ok(()) };
     let Source { class, .. } = &scenario.workload[index];
     let scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
-    let mut pairs = additions.served_classes(scenario).chain(scalers.map(|it| (&it.service, &it.class)));
+    let mut pairs = additions.served_classes(scenario).chain(scalers.map(|scaler| (&scaler.service, &scaler.class)));
     let message = match scenario.services.iter().find(|service| service.name == *name) {
         None => format!("there is no service {name:?}"),
         Some(service) if service.kind == ServiceKind::Job => "a job serves no requests".to_owned(),
@@ -66,11 +66,11 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
     if task.io.is_some() {
         return Err(Problem::new("io_bursts", "a task has io or io_bursts, not both"));
     }
-    let mut before = None;
+    let mut previous = None;
     for (index, burst @ &IoBurst { after, length, .. }) in bursts.iter().enumerate() {
         let path = format!("io_bursts.{index}.after");
-        if let Some(before) = before.replace(after).filter(|before| after <= *before) {
-            return Err(Problem::new(path, format!("{after} is out of order: expected more than {before}")));
+        if let Some(previous) = previous.replace(after).filter(|previous| after <= *previous) {
+            return Err(Problem::new(path, format!("{after} is out of order: expected more than {previous}")));
         }
         if after > task.work {
             return Err(Problem::new(path, format!("{after} is more than the task's work of {}", task.work)));

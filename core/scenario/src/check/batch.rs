@@ -9,7 +9,7 @@ use switchyard_base::hint::hint;
 pub(super) const JOBS_MAX: f64 = 2_000.0;
 const STAGES_MAX: f64 = 32.0;
 const QUEUES_MAX: f64 = 200.0;
-/// The most tasks of all jobs together.
+/// Maximum total number of tasks across all jobs.
 const TASKS_MAX: f64 = 1_000_000.0;
 
 pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> CheckResult {
@@ -19,23 +19,23 @@ pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, 
     if batch.speculate && scenario.until.is_none() {
         return Err(Problem::new("until", "speculation runs while a job is open: set until to end the run"));
     }
-    check_rules(batch).and_then(|()| check_jobs(scenario, batch, largest, regions)).map_err(|it| it.within("batch"))
+    check_rules(batch).and_then(|()| check_jobs(scenario, batch, largest, regions)).map_err(|problem| problem.within("batch"))
 }
 
 fn check_rules(batch: &Batch) -> CheckResult {
     check_range("queues", batch.queues.len() as f64, 0.0, QUEUES_MAX)?;
-    for (place, queue) in batch.queues.iter().enumerate() {
+    for (index, queue) in batch.queues.iter().enumerate() {
         let check = || {
             check_name("name", Some(&queue.name))?;
-            if batch.queue(Some(&queue.name)) != Some(place) {
+            if batch.queue(Some(&queue.name)) != Some(index) {
                 return Err(Problem::new("name", "another queue has this name"));
             }
-            if queue.parent.is_some() && batch.queue(queue.parent.as_deref()).is_none_or(|parent| parent >= place) {
+            if queue.parent.is_some() && batch.queue(queue.parent.as_deref()).is_none_or(|parent| parent >= index) {
                 return Err(Problem::new("parent", "expected a queue listed before this one"));
             }
             check_range("weight", queue.weight.into(), 1.0, 1e6).and(check_range("max", queue.max, 0.0, 1.0))
         };
-        check().map_err(|problem| problem.within(place).within("queues"))?;
+        check().map_err(|problem| problem.within(index).within("queues"))?;
     }
     check_range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
     check_range("late.slow", batch.late.slow, 0.0, 1.0)?;
@@ -49,25 +49,25 @@ fn check_rules(batch: &Batch) -> CheckResult {
 fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> CheckResult {
     check_range("jobs", batch.jobs.len() as f64, 1.0, JOBS_MAX)?;
     let mut tasks = 0.0;
-    for (place, job) in batch.jobs.iter().enumerate() {
-        let within = |problem: Problem| problem.within(place).within("jobs");
-        check_job(batch, job, &batch.jobs[..place]).map_err(within)?;
-        for (place, stage) in job.stages.iter().enumerate() {
-            let traits = job.traits_of(stage);
+    for (index, job) in batch.jobs.iter().enumerate() {
+        let add_path = |problem: Problem| problem.within(index).within("jobs");
+        check_job(batch, job, &batch.jobs[..index]).map_err(add_path)?;
+        for (stage_index, stage) in job.stages.iter().enumerate() {
+            let attributes = job.traits_of(stage);
             check_range("tasks", stage.tasks.into(), 1.0, TASKS_MAX - tasks)
-                .and_then(|()| check_traits(&traits, regions))
-                .and_then(|()| largest.check(&traits))
+                .and_then(|()| check_traits(&attributes, regions))
+                .and_then(|()| largest.check(&attributes))
                 .and_then(|()| check_stage(scenario, stage))
-                .map_err(|problem| within(problem.within(place).within("stages")))?;
+                .map_err(|problem| add_path(problem.within(stage_index).within("stages")))?;
             tasks += f64::from(stage.tasks);
         }
     }
     Ok(())
 }
 
-fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> CheckResult {
+fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckResult {
     check_name("name", Some(&job.name))?;
-    if before.iter().any(|other| other.name == job.name) {
+    if earlier_jobs.iter().any(|other| other.name == job.name) {
         return Err(Problem::new("name", "another job has this name"));
     }
     if job.arrival.0 > LONGEST {
@@ -83,8 +83,8 @@ fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> CheckResult 
         };
     };
     if batch.queue(Some(name)).is_none() {
-        let known: Vec<_> = batch.queues.iter().map(|queue| queue.name.as_str()).collect();
-        return Err(Problem::new("queue", format!("there is no queue {name:?}{}", hint(name, &known))));
+        let candidates: Vec<_> = batch.queues.iter().map(|queue| queue.name.as_str()).collect();
+        return Err(Problem::new("queue", format!("there is no queue {name:?}{}", hint(name, &candidates))));
     }
     if batch.queues.iter().any(|queue| queue.parent == job.queue) {
         Err(Problem::new("queue", "this queue has child queues: name one of them"))
@@ -108,16 +108,16 @@ fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
         check_positive("checkpoint.every", checkpoint.every)?;
         check_range("checkpoint.cost", checkpoint.cost.as_secs_f64(), 0.0, checkpoint.every.as_secs_f64())?;
     }
-    // A hair above the quotient, so that 0.3 holds three of 0.1.
-    let fit = |has: f64, needs: f64| if needs > 0.0 { (has / needs + 1e-9).floor() } else { TASKS_MAX };
-    let on_nodes = scenario
+    // The epsilon offsets rounding errors, so that a capacity of 0.3 holds three tasks of 0.1.
+    let tasks_that_fit = |capacity: f64, demand: f64| if demand > 0.0 { (capacity / demand + 1e-9).floor() } else { TASKS_MAX };
+    let counts = scenario
         .nodes
         .iter()
-        .map(|node| f64::from(node.count) * fit(node.cpu, stage.cpu).min(fit(node.memory, stage.memory)));
-    let most = on_nodes.sum::<f64>();
+        .map(|node| f64::from(node.count) * tasks_that_fit(node.cpu, stage.cpu).min(tasks_that_fit(node.memory, stage.memory)));
+    let max_tasks = counts.sum::<f64>();
     let may_grow = !(scenario.script.is_empty() && scenario.pools().is_empty());
-    if f64::from(stage.gang) > most && !may_grow {
-        Err(Problem::new("gang", format!("all nodes together hold {most} of these tasks")))
+    if f64::from(stage.gang) > max_tasks && !may_grow {
+        Err(Problem::new("gang", format!("all nodes together hold {max_tasks} of these tasks")))
     } else {
         Ok(())
     }

@@ -1,11 +1,11 @@
-//! Checks of the protocols that a scenario compares, and of what it asks of its own.
+//! Checks that the scenario's consensus protocol, and those that it is compared with, support the features that the scenario uses. Each compared protocol runs in a separate simulation, called a lane.
 
 use super::{CheckResult, Problem, parts};
 use crate::input::NO_CORRUPTION;
 use crate::{Compare, Scenario};
 use switchyard_consensus::ControlPolicy;
 
-/// The most protocols beside the scenario's own. A race has at most six lanes.
+/// Maximum number of protocols besides the scenario's main one. At most six run side by side.
 const OTHERS_MAX: usize = 5;
 
 pub(super) fn check(scenario: &Scenario) -> CheckResult {
@@ -23,8 +23,8 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
         if !scenario.logs.is_empty() && !abilities.logs {
             return Err(Problem::new("logs", "unsupported: this protocol starts with empty logs"));
         }
-        for (place, step) in scenario.script.iter().enumerate() {
-            step.input.is_supported(abilities).map_err(|why| Problem::new("", why).within(place).within("script"))?;
+        for (index, step) in scenario.script.iter().enumerate() {
+            step.input.is_supported(abilities).map_err(|reason| Problem::new("", reason).within(index).within("script"))?;
         }
     }
     scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, abilities.is_some()))
@@ -42,9 +42,9 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
         parts::check_range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
     }
     parts::check_range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
-    for (place, other) in scenario.compared().iter().skip(1).enumerate() {
-        let fault = |(param, why)| Problem::new(param, why).within(other.key()).within(place).within("compare.with");
-        other.build().check().map_err(fault)?;
+    for (index, other) in scenario.compared().iter().skip(1).enumerate() {
+        let to_problem = |(param, reason)| Problem::new(param, reason).within(other.key()).within(index).within("compare.with");
+        other.build().check().map_err(to_problem)?;
         // A lane may lack a node that the script names, or an ability that it needs.
         let lane = Scenario { control: Some(other.clone()), compare: Some(Compare::default()), ..scenario.clone() };
         lane.check()?;

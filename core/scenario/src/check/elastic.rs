@@ -8,11 +8,11 @@ use crate::{
 };
 use switchyard_base::clock::Duration;
 
-/// The most nodes that hold data; nodes that join beyond that get none.
+/// Maximum number of nodes that hold sharded data. Nodes that join beyond this limit get none.
 pub const DATA_NODES: usize = 256;
-/// The most pools, autoscalers, policies of a direction, or entries of a schedule.
+/// Maximum number of pools, autoscalers, scaling policies per direction, or schedule entries.
 const LIST_MAX: usize = 100;
-/// The most looks of an autoscaler in a window, a period or a season: it remembers them all.
+/// Maximum number of autoscaler evaluations in a window, period or season. The autoscaler stores all of them.
 const SAMPLES_MAX: f64 = 100_000.0;
 
 pub(super) fn check(scenario: &Scenario, workers: usize) -> CheckResult {
@@ -26,22 +26,22 @@ pub(super) fn check(scenario: &Scenario, workers: usize) -> CheckResult {
     check_data(scenario, data, workers).map_err(|problem| problem.within("data"))
 }
 
-/// Checks each place of a list.
+/// Checks that the list at `path` is not too long, and calls `check` with each of its indices.
 fn check_each(path: &str, length: usize, check: &dyn Fn(usize) -> CheckResult) -> CheckResult {
     if length > LIST_MAX {
         return Err(Problem::new(path, format!("{length} entries: expected at most {LIST_MAX}")));
     }
-    (0..length).try_for_each(|place| check(place).map_err(|problem| problem.within(place).within(path)))
+    (0..length).try_for_each(|index| check(index).map_err(|problem| problem.within(index).within(path)))
 }
 
 fn check_autoscale(scenario: &Scenario, autoscale: &Autoscale, workers: usize) -> CheckResult {
     let Autoscale { services, pools, nodes } = autoscale;
-    check_each("services", services.len(), &|place| check_horizontal(scenario, &services[place], &services[..place]))?;
-    check_each("pools", pools.len(), &|place| check_pool(&pools[place], &pools[..place], workers))?;
+    check_each("services", services.len(), &|index| check_horizontal(scenario, &services[index], &services[..index]))?;
+    check_each("pools", pools.len(), &|index| check_pool(&pools[index], &pools[..index], workers))?;
     check_nodes(nodes).map_err(|problem| problem.within("nodes"))
 }
 
-fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizontal]) -> CheckResult {
+fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, earlier: &[Horizontal]) -> CheckResult {
     let Horizontal { service: name, every, schedule, .. } = scaler;
     let Some(service) = scenario.services.iter().find(|service| service.name == *name) else {
         return Err(Problem::new("service", format!("there is no service {name:?}")));
@@ -50,23 +50,23 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizont
         return Err(Problem::new("service", "jobs and daemons are not scaled"));
     }
     check_routed(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
-    if before.iter().any(|other| other.service == *name || other.class == scaler.class) {
+    if earlier.iter().any(|other| other.service == *name || other.class == scaler.class) {
         return Err(Problem::new("", "a service has one autoscaler, and a class one service"));
     }
     if scaler.metric == ScaleMetric::Cpu && service.requests.cpu.or(service.limits.cpu).is_none_or(|cpu| cpu < 0.001) {
         return Err(Problem::new("metric", "the service requests no cpu, so it has no utilisation"));
     }
     let others = scenario.services.iter().filter(|other| other.name != *name).map(|other| other.replicas);
-    let taken: f64 = others.chain(before.iter().map(|other| other.max)).map(f64::from).sum();
-    check_range("max", scaler.max.into(), 1.0, (CONTAINERS as f64 - taken).max(1.0))?;
+    let reserved: f64 = others.chain(earlier.iter().map(|other| other.max)).map(f64::from).sum();
+    check_range("max", scaler.max.into(), 1.0, (CONTAINERS as f64 - reserved).max(1.0))?;
     check_range("min", scaler.min.into(), 1.0, scaler.max.into())?;
     check_range("target", scaler.target, if scaler.metric == ScaleMetric::Cpu { 1.0 } else { 0.001 }, 1e6)?;
     check_range("tolerance", scaler.tolerance, 0.0, 1.0)?;
     check_range("every", every.as_secs_f64(), 0.1, 1e6)?;
     check_pace(&scaler.up, *every, u8::MAX).map_err(|problem| problem.within("up"))?;
     check_pace(&scaler.down, *every, 100).map_err(|problem| problem.within("down"))?;
-    check_each("schedule", schedule.len(), &|place| {
-        let entry = &schedule[place];
+    check_each("schedule", schedule.len(), &|index| {
+        let entry = &schedule[index];
         check_positive("for", entry.length)?;
         check_positive("every", entry.every.unwrap_or(entry.length))?;
         check_range("min", entry.min.into(), 1.0, scaler.max.into())
@@ -76,10 +76,10 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizont
     check_window("predict.season", predict.season.unwrap_or(*every), *every)
 }
 
-fn check_pace(pace: &Pace, every: Duration, percent_max: u8) -> CheckResult {
-    check_window("window", pace.window.unwrap_or_default(), every)?;
-    check_each("policies", pace.policies.len(), &|place| {
-        let PacePolicy { by, per } = pace.policies[place];
+/*>>check_scaling_behavior*/ fn check_pace(behavior: &Pace, every: Duration, percent_max: u8) -> CheckResult {
+    check_window("window", behavior.window.unwrap_or_default(), every)?;
+    check_each("policies", behavior.policies.len(), &|index| {
+        let PacePolicy { by, per } = behavior.policies[index];
         if let Portion::Percent(percent) = by {
             check_range("by", percent.into(), 0.0, percent_max.into())?;
         }
@@ -91,7 +91,7 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
     check_range(path, length.as_secs_f64(), 0.0, every.as_secs_f64() * SAMPLES_MAX)
 }
 
-/// A class whose tasks run only on some nodes.
+/// Checks that `class` exists and that its tasks can be routed to specific nodes, which needs early binding.
 pub(super) fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
     if !scenario.classes().contains(&class) {
         Err(Problem::new("", format!("there is no class {class:?}")))
@@ -102,17 +102,17 @@ pub(super) fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
     }
 }
 
-fn check_pool(pool: &Pool, before: &[Pool], workers: usize) -> CheckResult {
+fn check_pool(pool: &Pool, earlier: &[Pool], workers: usize) -> CheckResult {
     check_name("name", Some(&pool.name))?;
-    if before.iter().any(|other| other.name == pool.name) {
+    if earlier.iter().any(|other| other.name == pool.name) {
         return Err(Problem::new("name", "another pool has this name"));
     }
     if pool.node.name.is_some() || pool.node.count != 1 {
         return Err(Problem::new("node", "a pool names and counts its nodes: leave name and count out"));
     }
     pool.node.check().map_err(|problem| problem.within("node"))?;
-    let taken = workers + before.iter().map(|other| usize::from(other.max)).sum::<usize>();
-    check_range("max", pool.max.into(), 0.0, NODES.saturating_sub(taken) as f64)?;
+    let reserved = workers + earlier.iter().map(|other| usize::from(other.max)).sum::<usize>();
+    check_range("max", pool.max.into(), 0.0, NODES.saturating_sub(reserved) as f64)?;
     check_range("min", pool.min.into(), 0.0, pool.max.into())?;
     pool.spot.map_or(Ok(()), |spot| check_positive("spot.lifetime", spot.lifetime))
 }
@@ -139,5 +139,5 @@ fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
     check_range("points", data.points.into(), 1.0, 4_096.0)?;
     check_range("size", data.size, 0.001, 1e12)?;
     check_range("rate", data.rate, 0.001, scenario.network.bandwidth.unwrap_or(1e12))?;
-    check_each("read_by", data.read_by.len(), &|place| check_routed(scenario, &data.read_by[place]))
+    check_each("read_by", data.read_by.len(), &|index| check_routed(scenario, &data.read_by[index]))
 }

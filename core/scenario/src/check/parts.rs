@@ -7,13 +7,13 @@ use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::dist::Fault;
 use switchyard_base::hint::hint;
 
-/// The most of one resource, and the most of it that a task needs: the world counts thousandths in 32 bits.
+/// Maximum capacity or demand of one resource. The simulation stores amounts as 32-bit thousandths.
 pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
-/// The most keys of one source.
+/// Maximum number of routing keys of one source.
 const KEYS_MAX: f64 = 100_000.0;
-/// Priorities lie between minus this and this.
+/// Maximum absolute value of a priority.
 const PRIORITY_MAX: i32 = 1_000_000;
-/// Weights of tasks lie between 1 and this.
+/// Maximum weight of a task. The minimum is 1.
 const WEIGHT_MAX: u32 = 1_000_000;
 
 pub(super) fn check_range(path: &str, value: f64, min: f64, max: f64) -> CheckResult {
@@ -59,7 +59,7 @@ impl NodeSpec {
 }
 
 impl Source {
-    /// `tasks` counts the written ones over all sources.
+    /// Checks this source, and adds its explicitly listed tasks to the running total `tasks`.
     pub(super) fn check(
         &self,
         scenario: &Scenario,
@@ -70,7 +70,7 @@ impl Source {
         check_name("class", Some(&self.class))?;
         let defaults = self.traits();
         check_traits(&defaults, regions)?;
-        // A scenario knows only the first of a source's calls. A tier that none reaches gets a note.
+        // `Scenario` stores only the first of a source's calls, so any caller might reach this source. One that is never called gets a note instead of an error.
         let is_called = || scenario.workload.iter().any(|other| other.calls.is_some());
         match (&self.arrivals, self.tasks.is_empty()) {
             (None, true) if self.think.is_some() || is_called() => {
@@ -96,7 +96,7 @@ impl Source {
             (Some(arrivals), true) => {
                 largest.check(&defaults)?;
                 self.check_keys()?;
-                arrivals.check().map_err(|fault| distribution_problem(fault, arrivals.kind()).within("arrivals"))?;
+                arrivals.check().map_err(|error| distribution_problem(error, arrivals.kind()).within("arrivals"))?;
                 self.check_generated(scenario.until)
             }
         }
@@ -109,14 +109,14 @@ impl Source {
         regions: &Regions,
         tasks: &mut usize,
     ) -> CheckResult {
-        let drawn = [
+        let generator_fields = [
             ("service", self.service.is_some()),
             ("keys", self.keys.is_some()),
             ("limit", self.limit.is_some()),
             ("start", self.start != Time::ZERO),
             ("end", self.end.is_some()),
         ];
-        if let Some((key, _)) = drawn.iter().find(|(_, said)| *said) {
+        if let Some((key, _)) = generator_fields.iter().find(|(_, is_set)| *is_set) {
             return Err(Problem::new(
                 *key,
                 format!("{key} belongs to arrivals, and this source has its tasks written out"),
@@ -126,22 +126,22 @@ impl Source {
         if *tasks > TASKS {
             return Err(Problem::new("tasks", format!("more than {TASKS} tasks in all")));
         }
-        let mut last = None;
-        for (place, task) in self.tasks.iter().enumerate() {
-            let fault = |problem: Problem| problem.within(place).within("tasks");
-            check_name("name", task.name.as_deref()).map_err(fault)?;
-            check_name("class", task.class.as_deref()).map_err(fault)?;
+        let mut last_demand = None;
+        for (index, task) in self.tasks.iter().enumerate() {
+            let add_path = |problem: Problem| problem.within(index).within("tasks");
+            check_name("name", task.name.as_deref()).map_err(add_path)?;
+            check_name("class", task.class.as_deref()).map_err(add_path)?;
             if task.arrival.0 > LONGEST || task.work.0 > LONGEST {
-                return Err(fault(Problem::new("", "a time beyond 285 years")));
+                return Err(add_path(Problem::new("", "a time beyond 285 years")));
             }
-            check_range("output", task.output, 0.0, 1e12).map_err(fault)?;
-            let traits = task.traits();
-            check_traits(&traits, regions).map_err(fault)?;
-            let traits = traits.or(*defaults);
-            let need = (traits.cpu, traits.memory, traits.disk);
-            if last != Some(need) {
-                largest.check(&traits).map_err(fault)?;
-                last = Some(need);
+            check_range("output", task.output, 0.0, 1e12).map_err(add_path)?;
+            let attributes = task.traits();
+            check_traits(&attributes, regions).map_err(add_path)?;
+            let attributes = attributes.or(*defaults);
+            let demand = (attributes.cpu, attributes.memory, attributes.disk);
+            if last_demand != Some(demand) {
+                largest.check(&attributes).map_err(add_path)?;
+                last_demand = Some(demand);
             }
         }
         Ok(())
@@ -182,43 +182,43 @@ impl Source {
     }
 }
 
-/// What [`Distribution::check`] says, with its place.
+/// Runs [`Distribution::check`], and reports its error under `path`.
 pub(super) fn check_distribution(path: &str, distribution: &Distribution) -> CheckResult {
-    distribution.check().map_err(|fault| distribution_problem(fault, distribution.kind()).within(path))
+    distribution.check().map_err(|error| distribution_problem(error, distribution.kind()).within(path))
 }
 
 pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
     Problem::new(param, message).within(kind)
 }
 
-/// Checks what is said of tasks; whether a node can hold them is [`LargestNodes::check`].
-pub(super) fn check_traits(traits: &TaskTraits, regions: &Regions) -> CheckResult {
-    for (path, amount) in [("cpu", traits.cpu), ("memory", traits.memory), ("disk", traits.disk)] {
+/// Checks the values of task attributes. [`LargestNodes::check`] checks whether such a task fits on a node.
+/*>>check_attributes*/ pub(super) fn check_traits(attributes: &TaskTraits, regions: &Regions) -> CheckResult {
+    for (path, amount) in [("cpu", attributes.cpu), ("memory", attributes.memory), ("disk", attributes.disk)] {
         check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX)?;
     }
-    let priority = traits.priority.unwrap_or(0);
+    let priority = attributes.priority.unwrap_or(0);
     check_range("priority", priority.into(), (-PRIORITY_MAX).into(), PRIORITY_MAX.into())?;
-    check_positive("deadline", traits.deadline.unwrap_or(Duration::SECOND))?;
-    check_positive("estimate", traits.estimate.unwrap_or(Duration::SECOND))?;
-    check_positive("period", traits.period.unwrap_or(Duration::SECOND))?;
-    if let Some(io) = traits.io {
+    check_positive("deadline", attributes.deadline.unwrap_or(Duration::SECOND))?;
+    check_positive("estimate", attributes.estimate.unwrap_or(Duration::SECOND))?;
+    check_positive("period", attributes.period.unwrap_or(Duration::SECOND))?;
+    if let Some(io) = attributes.io {
         check_positive("io.every", io.every)?;
         if io.length.0 > LONGEST {
             return Err(Problem::new("io.length", "a time beyond 285 years"));
         }
     }
-    check_range("weight", traits.weight.unwrap_or(1).into(), 1.0, WEIGHT_MAX.into())?;
-    check_name("tenant", traits.tenant)?;
-    check_name("key", traits.key)?;
-    regions.check("region", traits.region, RegionRule::Known)
+    check_range("weight", attributes.weight.unwrap_or(1).into(), 1.0, WEIGHT_MAX.into())?;
+    check_name("tenant", attributes.tenant)?;
+    check_name("key", attributes.key)?;
+    regions.check("region", attributes.region, RegionRule::Known)
 }
 
-/// The largest nodes: those of which no other has as much of everything.
+/// The `[cpu, memory, disk]` capacities of the largest nodes: those that no other node matches or exceeds in every resource.
 pub(super) struct LargestNodes(Vec<[f64; 3]>);
 
 impl LargestNodes {
-    /// The room of all nodes, those that the script and the pools add included.
-    pub fn of(scenario: &Scenario) -> Self {
+    /// Collects the capacities from all nodes, including those that the script and the pools add.
+    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Self {
         let mut sizes: Vec<[f64; 3]> = Vec::new();
         for node in all_nodes(scenario) {
             let size = [node.cpu, node.memory, node.disk];
@@ -230,26 +230,26 @@ impl LargestNodes {
         Self(sizes)
     }
 
-    /// Whether some node can hold such a task.
-    pub fn check(&self, traits: &TaskTraits) -> CheckResult {
-        let need = [traits.cpu.unwrap_or(1.0), traits.memory.unwrap_or(0.0), traits.disk.unwrap_or(0.0)];
-        if self.0.iter().any(|size| holds(size, &need)) {
+    /// Checks that a task with `attributes` fits on at least one node.
+    pub fn check(&self, attributes: &TaskTraits) -> CheckResult {
+        let demand = [attributes.cpu.unwrap_or(1.0), attributes.memory.unwrap_or(0.0), attributes.disk.unwrap_or(0.0)];
+        if self.0.iter().any(|size| holds(size, &demand)) {
             return Ok(());
         }
-        for (place, resource) in ["cpu", "memory", "disk"].into_iter().enumerate() {
-            let most = self.0.iter().map(|size| size[place]).fold(0.0, f64::max);
-            if need[place] > most {
-                let message = format!("no node can ever hold {}: the largest has {most}", need[place]);
+        for (index, resource) in ["cpu", "memory", "disk"].into_iter().enumerate() {
+            let max = self.0.iter().map(|size| size[index]).fold(0.0, f64::max);
+            if demand[index] > max {
+                let message = format!("no node can ever hold {}: the largest has {max}", demand[index]);
                 return Err(Problem::new(resource, message));
             }
         }
-        let [cpu, memory, disk] = need;
+        let [cpu, memory, disk] = demand;
         Err(Problem::new("", format!("no node has cpu {cpu}, memory {memory} and disk {disk} together")))
     }
 }
 
-fn holds(size: &[f64; 3], need: &[f64; 3]) -> bool {
-    size.iter().zip(need).all(|(size, need)| size >= need)
+fn holds(size: &[f64; 3], demand: &[f64; 3]) -> bool {
+    size.iter().zip(demand).all(|(size, demand)| size >= demand)
 }
 
 fn all_nodes(scenario: &Scenario) -> impl Iterator<Item = &NodeSpec> {
@@ -266,31 +266,31 @@ fn added_node(step: &Step) -> Option<&NodeSpec> {
 
 /// The names of regions.
 pub(super) struct Regions {
-    /// Those where something is: a node, the control plane, a client.
+    /// Regions that contain a node, the control plane or a client.
     used: BTreeSet<String>,
-    /// Those that the table of latencies names, and those of the nodes and the control plane.
-    known: BTreeSet<String>,
+    /// Regions that appear in the latency table, or that contain a node or the control plane.
+    /*>>declared*/ known: BTreeSet<String>,
 }
 
 #[derive(Clone, Copy)]
 pub(super) enum RegionRule {
-    /// One where nodes are or that the latency table names.
-    Known,
-    /// Any: naming it makes it one.
-    Used,
+    /// The region must contain a node or the control plane, or appear in the latency table.
+    /*>>Declared*/ Known,
+    /// Any valid name is accepted, because using it creates the region.
+    /*>>Any*/ Used,
 }
 
 impl Regions {
-    pub fn of(scenario: &Scenario) -> Self {
+    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Self {
         let nodes = all_nodes(scenario);
-        let places = nodes.filter_map(|node| node.region.clone()).chain(scenario.network.region.clone());
-        let places = places.chain(scenario.network.control.iter().cloned());
+        let hosting_regions = nodes.filter_map(|node| node.region.clone()).chain(scenario.network.region.clone());
+        let hosting_regions = hosting_regions.chain(scenario.network.control.iter().cloned());
         let mut used = BTreeSet::new();
-        used.extend(places);
+        used.extend(hosting_regions);
         let table = &scenario.network.regions;
         let listed = table.keys().chain(table.values().flat_map(|row| row.keys())).cloned();
-        let mut known = used.clone();
-        known.extend(listed);
+        let mut declared = used.clone();
+        declared.extend(listed);
         for source in &scenario.workload {
             used.extend(source.region.clone());
             used.extend(source.tasks.iter().filter_map(|task| task.region.clone()));
@@ -299,13 +299,13 @@ impl Regions {
             Input::Submit(submit) => submit.region.clone(),
             _ => None,
         }));
-        Self { used, known }
+        Self { used, known: declared }
     }
 
-    /// Whether `region` may stand at `path`.
-    pub fn check(&self, path: &str, region: Option<&str>, which: RegionRule) -> CheckResult {
+    /// Checks that `region`, the value at `path`, is a valid name and satisfies `rule`.
+    pub fn check(&self, path: &str, region: Option<&str>, rule: RegionRule) -> CheckResult {
         check_name(path, region)?;
-        match (region, which) {
+        match (region, rule) {
             (Some(region), RegionRule::Known) if !self.known.contains(region) => {
                 Err(unknown(path, region, &self.known))
             }
@@ -313,14 +313,14 @@ impl Regions {
         }
     }
 
-    /// Whether something is in `region`, so that its latencies matter.
+    /// Checks that `region` contains a node, the control plane or a client, so that its latencies matter.
     pub fn check_used(&self, region: &str) -> CheckResult {
         if self.used.contains(region) { Ok(()) } else { Err(unknown("", region, &self.used)) }
     }
 }
 
-fn unknown(path: &str, region: &str, regions: &BTreeSet<String>) -> Problem {
-    let known: Vec<_> = regions.iter().map(String::as_str).take(24).collect();
-    let listed = if known.is_empty() { "none: no node has one".to_owned() } else { known.join(", ") };
-    Problem::new(path, format!("there is no region {region:?}: the regions are {listed}{}", hint(region, &known)))
+/*>>unknown_region*/ fn unknown(path: &str, region: &str, regions: &BTreeSet<String>) -> Problem {
+    let candidates: Vec<_> = regions.iter().map(String::as_str).take(super::LISTED_NAMES_MAX).collect();
+    let listed = if candidates.is_empty() { "none: no node has one".to_owned() } else { candidates.join(", ") };
+    Problem::new(path, format!("there is no region {region:?}: the regions are {listed}{}", hint(region, &candidates)))
 }

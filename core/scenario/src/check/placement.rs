@@ -5,12 +5,12 @@ use super::{CheckResult, Problem};
 use crate::{Expression, NodeSpec, Operator, PodAffinity, ServiceSpec, Toleration, TolerationOperator, Unsatisfied};
 use std::collections::BTreeMap;
 
-/// The most entries of one list.
+/// Maximum number of entries in one list.
 const ENTRIES_MAX: usize = 200;
-/// The most of an extended resource: huge pages are counted in bytes.
+/// Maximum amount of an extended resource. It is large because huge pages are counted in bytes.
 const EXTENDED_MAX: u64 = 1 << 50;
-/// What has a field of its own.
-const RESOURCES: [&str; 5] = ["cpu", "memory", "disk", "ephemeral-storage", "pods"];
+/// Resources that have a dedicated field, and so cannot be extended resources.
+/*>>BUILT_IN_RESOURCES*/ const RESOURCES: [&str; 5] = ["cpu", "memory", "disk", "ephemeral-storage", "pods"];
 
 pub(super) fn check_node(node: &NodeSpec) -> CheckResult {
     check_labels("labels", &node.labels)?;
@@ -19,7 +19,7 @@ pub(super) fn check_node(node: &NodeSpec) -> CheckResult {
     check_extended(&node.extended)
 }
 
-/// Amounts of what nodes have a number of, by names that are not those of the three resources.
+/// Checks the names and amounts of extended resources, such as GPUs.
 pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
     let check = |(name, amount): (&String, &u64)| {
         check_name("", Some(name))?;
@@ -42,13 +42,13 @@ pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     check_labels("node_selector", &service.node_selector)?;
     each("tolerations", &service.tolerations, check_toleration)?;
     let node = &service.affinity.node;
-    let within = |problem: Problem| problem.within("node").within("affinity");
-    each("required", &node.required, |labels| check_match("", labels, true)).map_err(within)?;
+    let add_path = |problem: Problem| problem.within("node").within("affinity");
+    each("required", &node.required, |labels| check_match("", labels, true)).map_err(add_path)?;
     each("preferred", &node.preferred, |preference| {
         check_weight(preference.weight)?;
         check_match("labels", &preference.labels, true)
     })
-    .map_err(within)?;
+    .map_err(add_path)?;
     for (path, affinity) in [("pod", &service.affinity.pod), ("anti", &service.affinity.anti)] {
         check_pod_affinity(affinity).map_err(|problem| problem.within(path).within("affinity"))?;
     }
@@ -103,34 +103,34 @@ fn check_weight(weight: u8) -> CheckResult {
     }
 }
 
-/// `numbers` tells whether labels may be compared as numbers.
-fn check_match(path: &str, labels: &[Expression], numbers: bool) -> CheckResult {
-    let within = |problem: Problem| if path.is_empty() { problem } else { problem.within(path) };
-    each_in(labels, |expression| check_expression(expression, numbers)).map_err(within)
+/// Checks a label selector. `allow_numeric` permits the operators `gt` and `lt`.
+fn check_match(path: &str, labels: &[Expression], allow_numeric: bool) -> CheckResult {
+    let add_path = |problem: Problem| if path.is_empty() { problem } else { problem.within(path) };
+    each_in(labels, |expression| check_expression(expression, allow_numeric)).map_err(add_path)
 }
 
-fn check_expression(expression: &Expression, numbers: bool) -> CheckResult {
+fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult {
     check_name("key", Some(&expression.key))?;
-    let fault = |message: String| Err(Problem::new("values", message));
+    let fail = |message: String| Err(Problem::new("values", message));
     let values = &expression.values;
     match expression.operator {
-        Operator::In | Operator::NotIn if values.is_empty() => fault("expected at least one value".to_owned()),
+        Operator::In | Operator::NotIn if values.is_empty() => fail("expected at least one value".to_owned()),
         Operator::Exists | Operator::DoesNotExist if !values.is_empty() => {
-            fault("whether a label is there has nothing to do with its value: leave them out".to_owned())
+            fail("whether a label is there has nothing to do with its value: leave them out".to_owned())
         }
-        Operator::Gt | Operator::Lt if !numbers => Err(Problem::new(
+        Operator::Gt | Operator::Lt if !allow_numeric => Err(Problem::new(
             "operator",
             "labels of containers are not compared as numbers: expected in, not_in, exists or does_not_exist",
         )),
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
-            fault("expected one whole number, in quotes".to_owned())
+            fail("expected one whole number, in quotes".to_owned())
         }
-        _ if values.len() > ENTRIES_MAX => fault(format!("{} values: expected at most {ENTRIES_MAX}", values.len())),
+        _ if values.len() > ENTRIES_MAX => fail(format!("{} values: expected at most {ENTRIES_MAX}", values.len())),
         _ => Ok(()),
     }
 }
 
-/// The names of labels.
+/// Checks a list of label keys.
 fn check_keys(path: &str, keys: &[String]) -> CheckResult {
     each(path, keys, |key| check_name("", Some(key)))
 }
@@ -142,13 +142,13 @@ fn check_labels(path: &str, labels: &BTreeMap<String, String>) -> CheckResult {
     labels.keys().try_for_each(|key| check_name("", Some(key))).map_err(|problem| problem.within(path))
 }
 
-fn each<T>(path: &str, items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
+/*>>check_list_at*/ fn each<T>(path: &str, items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
     each_in(items, check).map_err(|problem| problem.within(path))
 }
 
-fn each_in<T>(items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
+/*>>check_list*/ fn each_in<T>(items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
     if items.len() > ENTRIES_MAX {
         return Err(Problem::new("", format!("{} entries: expected at most {ENTRIES_MAX}", items.len())));
     }
-    items.iter().enumerate().try_for_each(|(place, item)| check(item).map_err(|problem| problem.within(place)))
+    items.iter().enumerate().try_for_each(|(index, item)| check(item).map_err(|problem| problem.within(index)))
 }

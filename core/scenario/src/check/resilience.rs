@@ -1,4 +1,4 @@
-//! Checks of clients, chains, errors, detectors, alarms and redundancy.
+//! Checks of clients, call chains, error injection, failure detectors, alarms and redundancy.
 
 use super::parts::{check_name, check_positive, check_range};
 use super::{CheckResult, Problem};
@@ -8,17 +8,19 @@ use crate::{
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{Method, PEERS_MAX};
 
-/// The most clients of all sources together.
+/// Maximum total number of clients across all sources.
 const CLIENTS_MAX: f64 = 100_000.0;
-/// The most units of a redundant service.
+/// Maximum number of units (workers) of a redundant service.
 const UNITS_MAX: f64 = 1_000.0;
-const ENDLESS: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
-const DEPENDENT: &str = "clients cannot repeat tasks that wait for each other";
+/*>>NEEDS_END_TIME*/ const ENDLESS: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
+/*>>CLIENTS_WITH_DEPENDENCIES*/ const DEPENDENT: &str = "clients cannot repeat tasks that wait for each other";
 
-/// What decides whether a run takes an input about resilience.
+/// The facts about a run that determine whether it accepts an input about clients, detectors, healing or spares.
 #[doc(hidden)]
 pub struct ResilienceContext<'a> {
+    /// Whether the run has an end time.
     pub has_end: bool,
+    /// Whether some tasks depend on others.
     pub has_graph: bool,
     pub is_redundant: bool,
     pub workers: usize,
@@ -26,7 +28,7 @@ pub struct ResilienceContext<'a> {
 }
 
 impl ResilienceContext<'_> {
-    /// The path of a problem is that within the input.
+    /// Checks that the run can accept `input`. An error's path is relative to the input.
     pub fn check_input(&self, input: &Input) -> CheckResult {
         match input {
             _ if self.has_graph && input.needs_clients() => Err(Problem::new("", DEPENDENT)),
@@ -43,14 +45,14 @@ impl ResilienceContext<'_> {
                 check_optional("timeout", *timeout).and(check_optional("deadline", *deadline))
             }
             Input::SetErrors(Errors { rate, nodes, .. }) => {
-                let one = |(name, rate): (&String, &f64)| {
+                let check_node_rate = |(name, rate): (&String, &f64)| {
                     self.check_worker(name, name).and(check_range(name, *rate, 0.0, 1.0))
                 };
                 check_range("rate", *rate, 0.0, 1.0)
-                    .and(nodes.iter().try_for_each(one).map_err(|problem| problem.within("nodes")))
+                    .and(nodes.iter().try_for_each(check_node_rate).map_err(|problem| problem.within("nodes")))
             }
-            Input::Stall(spell) | Input::Warn(spell) => {
-                self.check_worker("node", &spell.node).and(check_positive("for", spell.length))
+            Input::Stall(condition) | Input::Warn(condition) => {
+                self.check_worker("node", &condition.node).and(check_positive("for", condition.length))
             }
             _ => Ok(()),
         }
@@ -82,12 +84,12 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     let is_worker = |name: &str| {
         workers.iter().any(|worker| worker == name) || scenario.select_workers(workers, &[name.to_owned()]).is_ok()
     };
-    let setting = scenario.resilience_context(workers.len(), &is_worker);
+    let context = scenario.resilience_context(workers.len(), &is_worker);
     let policies = &scenario.policies;
-    if scenario.is_supervised() && !setting.has_end {
+    if scenario.is_supervised() && !context.has_end {
         return Err(Problem::new("until", ENDLESS));
     }
-    if scenario.has_clients() && setting.has_graph {
+    if scenario.has_clients() && context.has_graph {
         return Err(Problem::new("workload", DEPENDENT));
     }
     for (path, input) in [
@@ -96,23 +98,23 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
         ("policies.standby", policies.standby.clone().map(Input::SetStandby)),
         ("errors", scenario.errors.clone().map(Input::SetErrors)),
     ] {
-        input.map_or(Ok(()), |input| setting.check_input(&input)).map_err(|problem| problem.within(path))?;
+        input.map_or(Ok(()), |input| context.check_input(&input)).map_err(|problem| problem.within(path))?;
     }
-    let mut largest = CLIENTS_MAX;
-    for (place, source) in scenario.workload.iter().enumerate() {
+    let mut clients_left = CLIENTS_MAX;
+    for (index, source) in scenario.workload.iter().enumerate() {
         let clients = f64::from(source.clients.unwrap_or(1));
-        let checked = check_range("clients", clients, 1.0, largest.max(1.0))
+        let checked = check_range("clients", clients, 1.0, clients_left.max(1.0))
             .and_then(|()| check_source(scenario, source, workers));
-        checked.map_err(|problem| problem.within(place).within("workload"))?;
-        largest -= clients;
+        checked.map_err(|problem| problem.within(index).within("workload"))?;
+        clients_left -= clients;
     }
     CallGraph::new(scenario, &Additions::default())?;
-    for (place, alarm) in scenario.alarms.iter().enumerate() {
-        check_alarm(alarm).map_err(|problem| problem.within(place).within("alarms"))?;
+    for (index, alarm) in scenario.alarms.iter().enumerate() {
+        check_alarm(alarm).map_err(|problem| problem.within(index).within("alarms"))?;
     }
     scenario
         .redundancy
-        .map_or(Ok(()), |it| check_redundancy(&it, workers.len()))
+        .map_or(Ok(()), |redundancy| check_redundancy(&redundancy, workers.len()))
         .map_err(|problem| problem.within("redundancy"))
 }
 

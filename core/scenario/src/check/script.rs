@@ -1,4 +1,4 @@
-//! Checks of the script: every step names a node that is there at that time, and a class that the scenario has.
+//! Checks of the scenario's script: every step must name nodes that exist at its time, and classes that the scenario has.
 
 use super::parts::{LargestNodes, Regions, check_range, check_traits};
 use super::services::{check_rollout, check_scale, service_named};
@@ -17,35 +17,34 @@ use switchyard_base::policy::Stack;
 use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
 use switchyard_policies::heal::Heal;
 
-/// The most writes that a disk that lies may owe.
-const LIES_MAX: f64 = 1e6;
+/// Maximum number of acknowledged writes that a `lying_disk` fault may lose in a crash.
+/*>>LOST_WRITES_MAX*/ const LIES_MAX: f64 = 1e6;
 
-/// A node's life as the script tells it.
+/// The times at which the script adds and removes a node.
 #[derive(Clone, Copy)]
 struct NodeLifetime {
     joined: Time,
     removed: Option<Time>,
 }
 
-/// Follows the steps in the order of their times: first who joins, then what is done to whom. `names` are the nodes of the start, `tasks` the tasks written out.
-/// `controls` are the control nodes.
+/// Checks `steps` in time order, in two passes: the first registers the nodes that join, and the second checks each action. `names` are the initial workers, `controls` the control nodes, and `tasks` the number of explicitly listed tasks.
 pub(super) fn check(
     scenario: &Scenario,
     steps: &[Step],
-    (names, controls): (Vec<String>, Vec<String>),
+    names: Vec<String>, controls: Vec<String>,
     largest: &LargestNodes,
     regions: &Regions,
     tasks: usize,
 ) -> CheckResult {
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
-    let stems = dynamic_prefixes(scenario);
+    let prefixes = dynamic_prefixes(scenario);
     let specs = scenario.nodes.iter().flat_map(|spec| repeat_n(spec, spec.count.into())).collect();
     let mut roster = Roster {
         names,
         controls,
         classes,
         lifetimes: BTreeMap::new(),
-        prefixes: stems.clone(),
+        prefixes: prefixes.clone(),
         specs,
         pools: scenario.pools(),
         network: &scenario.network,
@@ -55,10 +54,10 @@ pub(super) fn check(
     }
     let mut order: Vec<(usize, &Step)> = steps.iter().enumerate().collect();
     sort_by_key(&mut order, |(_, step)| (step.at.0, 0));
-    for &(place, step) in &order {
-        let fault = |problem: Problem| problem.within(place);
+    for &(index, step) in &order {
+        let add_path = |problem: Problem| problem.within(index);
         if step.at.0 > LONGEST {
-            return Err(fault(Problem::new("at", "a time beyond 285 years")));
+            return Err(add_path(Problem::new("at", "a time beyond 285 years")));
         }
         match &step.input {
             Input::SetReplicas { voters, .. } => roster.add_voters(voters),
@@ -66,14 +65,14 @@ pub(super) fn check(
             _ => {}
         }
         if let Input::AddNode(spec) = &step.input {
-            roster.add(spec, step.at).map_err(|problem| fault(problem.within("add_node")))?;
+            roster.add(spec, step.at).map_err(|problem| add_path(problem.within("add_node")))?;
         }
     }
     let mut tasks = tasks;
     let workers: BTreeSet<_> = roster.names.iter().cloned().gather();
-    let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &stems);
-    let setting = scenario.resilience_context(workers.len(), &is_worker);
-    for (place, step) in order {
+    let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &prefixes);
+    let resilience = scenario.resilience_context(workers.len(), &is_worker);
+    for (index, step) in order {
         match &step.input {
             Input::Crash(name) => roster.check_any("crash", name, step.at),
             Input::Restart(name) => roster.check_any("restart", name, step.at),
@@ -81,10 +80,10 @@ pub(super) fn check(
             Input::Resume(name) => roster.check_any("resume", name, step.at),
             Input::Timeout(name) => roster.check_control("timeout", name),
             Input::Transfer(name) => roster.check_control("transfer", name),
-            Input::Cut(way) => roster
-                .check_ends(&way.from, &way.to)
-                .and_then(|()| roster.check_site("from", &way.from, step.at))
-                .and_then(|()| roster.check_site("to", &way.to, step.at))
+            Input::Cut(link) => roster
+                .check_ends(&link.from, &link.to)
+                .and_then(|()| roster.check_site("from", &link.from, step.at))
+                .and_then(|()| roster.check_site("to", &link.to, step.at))
                 .map_err(|problem| problem.within("cut")),
             Input::Partition(groups) => roster.check_groups(groups, step.at),
             Input::Isolate(name) => roster.check_site("isolate", name, step.at),
@@ -112,8 +111,8 @@ pub(super) fn check(
             Input::Snapshot(name) => roster.check_control("snapshot", name),
             Input::Write(_) => roster.check_control("write", "n1"),
             Input::Read(name) => roster.check_control("read", name),
-            Input::ReadAs { node, way } => {
-                let lease = |()| check_lease(scenario, *way);
+            Input::ReadAs { node, way: mode } => {
+                let lease = |()| check_lease(scenario, *mode);
                 roster.check_control("node", node).and_then(lease).map_err(|problem| problem.within("read_as"))
             }
             Input::AddLearner(name) => roster.check_control("add_learner", name),
@@ -149,8 +148,8 @@ pub(super) fn check(
             Input::Cancel(class) if !roster.classes.contains(class) => {
                 Err(Problem::new("cancel", format!("there is no class {class:?}")))
             }
-            input @ (Input::Stall(spell) | Input::Warn(spell)) if roster.selector(&spell.node).is_some() => roster
-                .check("node", &spell.node, step.at)
+            input @ (Input::Stall(condition) | Input::Warn(condition)) if roster.selector(&condition.node).is_some() => roster
+                .check("node", &condition.node, step.at)
                 .and_then(|()| scenario.resilience_context(workers.len(), &|_| true).check_input(input))
                 .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
             input @ Input::SetErrors(_) => {
@@ -161,49 +160,49 @@ pub(super) fn check(
                 context.check_input(input).map_err(|problem| problem.within("set_errors"))
             }
             input => {
-                setting.check_input(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default()))
+                resilience.check_input(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default()))
             }
         }
-        .map_err(|problem| problem.within(place))?;
+        .map_err(|problem| problem.within(index))?;
     }
     Ok(())
 }
 
-/// The beginnings of the names that only a run can tell: those of the pools' nodes, and `w` where nodes are added without a
-/// name, whose numbers then depend on how far the pools have grown, or where healing replaces nodes.
+/// Returns the prefixes of node names that are only determined at run time. Each pool has one. `w` is included if healing replaces nodes, or if the script adds unnamed nodes whose numbers depend on how far the pools have grown.
 fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
-    let mut stems: Vec<_> = scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
+    let mut prefixes: Vec<_> = scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
     let is_unnamed = |step: &Step| matches!(&step.input, Input::AddNode(NodeSpec { name: None, .. }));
     let replaces = |rules: &Stack<Heal>| rules.0.iter().any(|rule| rule.key() == "replace");
     let is_replacing = |step: &Step| matches!(&step.input, Input::SetHeal(rules) if replaces(rules));
     let heals = replaces(&scenario.policies.heal) || scenario.script.iter().any(is_replacing);
-    if heals || !stems.is_empty() && scenario.script.iter().any(is_unnamed) {
-        stems.push("w".to_owned());
+    if heals || !prefixes.is_empty() && scenario.script.iter().any(is_unnamed) {
+        prefixes.push("w".to_owned());
     }
-    stems
+    prefixes
 }
 
-fn has_prefix(name: &str, stems: &[String]) -> bool {
-    stems.iter().any(|stem| name.strip_prefix(stem.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
+fn has_prefix(name: &str, prefixes: &[String]) -> bool {
+    prefixes.iter().any(|prefix| name.strip_prefix(prefix.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
 }
 
+/// The nodes and classes that script steps may refer to.
 struct Roster<'a> {
-    /// Every node there ever was, in the order in which they joined.
+    /// All workers, including removed ones, in the order in which they joined.
     names: Vec<String>,
     /// The control nodes.
     controls: Vec<String>,
     classes: Vec<String>,
     lifetimes: BTreeMap<String, NodeLifetime>,
-    /// A step about a node with one of these stems is taken; the run skips it if the node is not there.
+    /// Prefixes of node names that are generated at run time. Steps on such nodes are accepted, and the run skips them if the node does not exist.
     prefixes: Vec<String>,
-    /// What each of `names` was made from.
+    /// The specification of each node in `names`.
     specs: Vec<&'a NodeSpec>,
     pools: &'a [Pool],
     network: &'a crate::Network,
 }
 
 impl<'a> Roster<'a> {
-    /// The selector that a text is, unless a node has it as its name. A word that selects no worker is a mistyped name.
+    /// Parses `text` as a selector, unless it is a node's name. A bare word that selects no worker is treated as a mistyped name and gives `None`.
     fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
         let mut workers = self.names.iter().zip(&self.specs);
         Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
@@ -213,35 +212,35 @@ impl<'a> Roster<'a> {
         })
     }
 
-    /// The control nodes of the region that a text names.
+    /// Returns the control nodes in the region that `text` names.
     fn controls_in(&self, text: &str) -> impl Iterator<Item = &String> {
         let selector = Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text));
-        let is_in = move |index| selector.is_some_and(|it| it.matches_control(self.network.control_region(index)));
-        self.controls.iter().enumerate().filter(move |(index, _)| is_in(*index)).map(|(_, name)| name)
+        let is_in_region = move |index| selector.is_some_and(|selector| selector.matches_control(self.network.control_region(index)));
+        self.controls.iter().enumerate().filter(move |(index, _)| is_in_region(*index)).map(|(_, name)| name)
     }
 
-    /// The nodes in service at that time that a selector means.
+    /// Returns the workers that match `selector` and are in service at time `at`.
     fn selected(&self, selector: Selector, at: Time) -> impl Iterator<Item = &String> {
-        let is_there =
+        let is_in_service =
             move |name: &&String| self.lifetimes[*name].joined <= at && self.lifetimes[*name].removed.is_none();
         let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| selector.matches_node(name, spec));
-        nodes.map(|(name, _)| name).filter(is_there)
+        nodes.map(|(name, _)| name).filter(is_in_service)
     }
 
-    /// Whether the selector means a node at that time, or a pool may have such a node.
+    /// Checks that `selector` matches a worker at time `at`, or the node template of a pool.
     fn check_selector(&self, path: &str, text: &str, selector: Selector, at: Time) -> CheckResult {
         if self.selected(selector, at).next().is_some()
             || self.pools.iter().any(|pool| selector.matches_node("", &pool.node))
         {
             return Ok(());
         }
-        let all = self.specs.iter().flat_map(|spec| &spec.labels).map(|(key, value)| format!("{key}={value}"));
-        let all: Vec<_> = all.filter(|other| other != text).collect();
-        let near = hint(text, &all.iter().map(String::as_str).collect::<Vec<_>>());
-        Err(Problem::new(path, format!("at {at} no node has the label {text:?}{near}")))
+        let labels = self.specs.iter().flat_map(|spec| &spec.labels).map(|(key, value)| format!("{key}={value}"));
+        let labels: Vec<_> = labels.filter(|other| other != text).collect();
+        let suggestion = hint(text, &labels.iter().map(String::as_str).collect::<Vec<_>>());
+        Err(Problem::new(path, format!("at {at} no node has the label {text:?}{suggestion}")))
     }
 
-    /// Selectors at both ends would make a step for each pair of workers.
+    /// Checks that at most one end of a link is a selector. Two selectors would expand to one step for each pair of workers.
     fn check_ends(&self, from: &str, to: &str) -> CheckResult {
         if [from, to].iter().all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some()) {
             Err(Problem::new("to", "expected a label at one end only: a partition takes more"))
@@ -250,12 +249,12 @@ impl<'a> Roster<'a> {
         }
     }
 
-    /// Whether `name` stands for this role among the control nodes.
+    /// Returns whether `name` is the keyword for the control node `role`, rather than the name of a worker.
     fn is_role(&self, name: &str, role: &str) -> bool {
         name == role && !self.controls.is_empty() && !self.lifetimes.contains_key(name)
     }
 
-    /// Whether `name` is a node at that time.
+    /// Checks that `name` names or selects a worker at time `at`.
     fn check(&self, path: &str, name: &str, at: Time) -> CheckResult {
         if let Some(selector) = self.selector(name) {
             return self.check_selector(path, name, selector, at);
@@ -268,61 +267,60 @@ impl<'a> Roster<'a> {
             Some(NodeLifetime { joined, .. }) if *joined > at => format!("{name} joins only at {joined}"),
             Some(_) => return Ok(()),
             None => {
-                let known: Vec<_> = self.names.iter().map(String::as_str).collect();
-                let listed = match known.len() {
-                    0..=24 => known.join(", "),
-                    count => format!("{}, ... ({count} in all)", known[..24].join(", ")),
+                let candidates: Vec<_> = self.names.iter().map(String::as_str).collect();
+                let listed = match candidates.len() {
+                    0..=super::LISTED_NAMES_MAX => candidates.join(", "),
+                    count => format!("{}, ... ({count} in all)", candidates[..super::LISTED_NAMES_MAX].join(", ")),
                 };
-                format!("at {at} there is no node {name:?}: the nodes are {listed}{}", hint(name, &known))
+                format!("at {at} there is no node {name:?}: the nodes are {listed}{}", hint(name, &candidates))
             }
         };
         Err(Problem::new(path, message))
     }
 
-    /// Takes in the control nodes that a change of members makes.
+    /// Registers the control nodes that a membership change creates.
     fn add_voters(&mut self, voters: &[String]) {
-        let place = |name: &String| name.strip_prefix('n').and_then(|place| place.parse::<usize>().ok());
-        let most = voters.iter().filter_map(place).max().unwrap_or(0).min(CONTROL_NODES as usize);
+        let node_number = |name: &String| name.strip_prefix('n').and_then(|digits| digits.parse::<usize>().ok());
+        let highest = voters.iter().filter_map(node_number).max().unwrap_or(0).min(CONTROL_NODES as usize);
         if !self.controls.is_empty() {
-            self.controls.extend((self.controls.len() + 1..=most).map(|place| format!("n{place}")));
+            self.controls.extend((self.controls.len() + 1..=highest).map(|number| format!("n{number}")));
         }
     }
 
     fn check_voters(&self, voters: &[String]) -> CheckResult {
-        let each = voters.iter().enumerate();
-        let checked = |(place, name): (usize, &String)| {
-            if voters[..place].contains(name) {
+        let check_voter = |(index, name): (usize, &String)| {
+            if voters[..index].contains(name) {
                 Err(Problem::new("", format!("{name} is listed twice")))
             } else {
                 self.check_control("", name)
             }
         };
-        for (place, name) in each {
-            checked((place, name)).map_err(|problem| problem.within(place).within("voters"))?;
+        for (index, name) in voters.iter().enumerate() {
+            check_voter((index, name)).map_err(|problem| problem.within(index).within("voters"))?;
         }
         if voters.is_empty() { Err(Problem::new("voters", "expected at least one control node")) } else { Ok(()) }
     }
 
-    /// Whether `name` is a control node, or the word for the one that leads.
+    /// Checks that `name` is a control node, `leader` or `follower`.
     fn check_control(&self, path: &str, name: &str) -> CheckResult {
-        let known: Vec<_> = self.controls.iter().map(String::as_str).collect();
-        match (known.is_empty(), known.contains(&name) || name == LEADER || self.is_role(name, FOLLOWER)) {
+        let candidates: Vec<_> = self.controls.iter().map(String::as_str).collect();
+        match (candidates.is_empty(), candidates.contains(&name) || name == LEADER || self.is_role(name, FOLLOWER)) {
             (_, true) => Ok(()),
             (true, _) => Err(Problem::new(
                 path,
                 "there are no control nodes: the scenario has no control plane such as control: raft",
             )),
             (false, _) => {
-                let listed = known.join(", ");
-                let message = format!("there is no control node {name:?}: they are {listed}{}", hint(name, &known));
+                let listed = candidates.join(", ");
+                let message = format!("there is no control node {name:?}: they are {listed}{}", hint(name, &candidates));
                 Err(Problem::new(path, message))
             }
         }
     }
 
-    /// Whether `name` is a control node, or a worker at that time.
+    /// Checks that `name` is a control node, or a worker at time `at`.
     fn check_any(&self, path: &str, name: &str, at: Time) -> CheckResult {
-        if self.controls.iter().any(|known| known == name)
+        if self.controls.iter().any(|control| control == name)
             || name == LEADER && !self.controls.is_empty()
             || self.is_role(name, FOLLOWER)
             || self.controls_in(name).next().is_some()
@@ -333,51 +331,52 @@ impl<'a> Roster<'a> {
         }
     }
 
+    /// Checks that `name` is a network endpoint: the gateway, a client, a control node or a worker.
     fn check_site(&self, path: &str, name: &str, at: Time) -> CheckResult {
         let class = name.strip_prefix(CLIENT);
         match name {
             GATEWAY => Ok(()),
             CONTROL if self.controls.is_empty() => Ok(()),
-            _ if class.is_some_and(|class| self.classes.iter().any(|known| known == class)) => Ok(()),
+            _ if class.is_some_and(|class| self.classes.iter().any(|candidate| candidate == class)) => Ok(()),
             _ => self.check_any(path, name, at),
         }
     }
 
-    /// A worker has a factor, a control node a delay.
+    /// Checks a `slow` step, which needs a `factor` for a worker and a `delay` for a control node.
     fn check_slow(&self, slow: &Slow, at: Time) -> CheckResult {
         let Slow { node, factor, delay } = slow;
-        let expected = |path, what: &str| Err(Problem::new(path, what.to_owned()));
+        let fail = |path, message: &str| Err(Problem::new(path, message.to_owned()));
         if self.check_control("node", node).is_ok() && self.check("node", node, at).is_err() {
             return match (factor, delay) {
-                (Some(_), _) => expected("factor", "workers have a factor; a control node has a delay"),
-                (None, None) => expected("delay", "expected how long the control node takes over each message"),
+                (Some(_), _) => fail("factor", "workers have a factor; a control node has a delay"),
+                (None, None) => fail("delay", "expected how long the control node takes over each message"),
                 (None, Some(delay)) => check_range("delay", delay.as_secs_f64(), 0.0, 3_600.0),
             };
         }
         self.check("node", node, at)?;
         match (factor, delay) {
-            (_, Some(_)) => expected("delay", "control nodes have a delay; a worker has a factor"),
+            (_, Some(_)) => fail("delay", "control nodes have a delay; a worker has a factor"),
             (None, None) => {
-                expected("factor", "expected the worker's new speed, as a factor of the one it was made with")
+                fail("factor", "expected the worker's new speed, as a factor of the one it was made with")
             }
             (Some(factor), None) => check_range("factor", *factor, 0.001, 100.0),
         }
     }
 
-    /// Whether every name of a partition is a site, and stands in one group only.
+    /// Checks that a partition has at least two groups, and that every name is a network endpoint in only one of them.
     fn check_groups(&self, groups: &[Vec<String>], at: Time) -> CheckResult {
         let mut seen = BTreeMap::new();
-        for (place, group) in groups.iter().enumerate() {
+        for (index, group) in groups.iter().enumerate() {
             for (member, name) in group.iter().enumerate() {
-                let fault = |problem: Problem| problem.within(member).within(place).within("partition");
+                let add_path = |problem: Problem| problem.within(member).within(index).within("partition");
                 if !self.is_role(name, OTHERS) {
-                    self.check_site("", name, at).map_err(fault)?;
+                    self.check_site("", name, at).map_err(add_path)?;
                 }
                 // Selectors may overlap within a group.
                 let selected = self.selector(name).into_iter().flat_map(|selector| self.selected(selector, at));
                 for name in selected.chain(self.controls_in(name)).chain([name]) {
-                    if seen.insert(name, place).is_some_and(|other| other != place) {
-                        return Err(fault(Problem::new("", format!("{name} is in two groups"))));
+                    if seen.insert(name, index).is_some_and(|other| other != index) {
+                        return Err(add_path(Problem::new("", format!("{name} is in two groups"))));
                     }
                 }
             }
@@ -408,18 +407,18 @@ impl<'a> Roster<'a> {
         self.check("remove_node", name, at)?;
         let selected = self.selector(name).map(|selector| self.selected(selector, at).cloned().collect());
         for name in selected.unwrap_or_else(|| vec![name.to_owned()]) {
-            if let Some(life) = self.lifetimes.get_mut(&name) {
-                life.removed = Some(at);
+            if let Some(lifetime) = self.lifetimes.get_mut(&name) {
+                lifetime.removed = Some(at);
             }
         }
         Ok(())
     }
 }
 
-/// A leader holds a lease only where reads are set to rely on it.
-fn check_lease(scenario: &Scenario, way: ReadWay) -> CheckResult {
+/// Checks that a lease read is only requested from a control plane that is configured to use leases.
+fn check_lease(scenario: &Scenario, mode: ReadWay) -> CheckResult {
     let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else { return Ok(()) };
-    if way == ReadWay::Lease && !abilities.leases {
+    if mode == ReadWay::Lease && !abilities.leases {
         Err(Problem::new("way", "there are no leases: set reads: lease on the control plane"))
     } else {
         Ok(())
@@ -430,11 +429,11 @@ fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> CheckResult {
     roster.check_ends(&impair.from, &impair.to)?;
     match (impair.from == ALL, impair.to == ALL) {
         (true, true) => return Err(Problem::new("to", "expected one site at least: not all at both ends")),
-        (from, to) => {
-            if !from {
+        (from_all, to_all) => {
+            if !from_all {
                 roster.check_site("from", &impair.from, at)?;
             }
-            if !to {
+            if !to_all {
                 roster.check_site("to", &impair.to, at)?;
             }
         }
@@ -462,7 +461,7 @@ fn check_submit(
     if *tasks > TASKS {
         return Err(Problem::new("count", format!("more than {TASKS} tasks in all")));
     }
-    let traits = submit.traits();
-    check_traits(&traits, regions)?;
-    largest.check(&traits)
+    let attributes = submit.traits();
+    check_traits(&attributes, regions)?;
+    largest.check(&attributes)
 }

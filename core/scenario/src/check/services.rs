@@ -19,37 +19,37 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     if scenario.until.is_none() {
         return Err(Problem::new("until", "containers never stop: set until to end the run"));
     }
-    let mut known = BTreeMap::new();
+    let mut by_name = BTreeMap::new();
     let mut containers = 0;
     let nodes = scenario.node_names();
     let names: BTreeSet<&str> = nodes.iter().map(String::as_str).gather();
-    for (place, service) in services.iter().enumerate() {
-        let fault = |problem: Problem| problem.within(place).within("services");
-        service.check().map_err(fault)?;
-        service.check_placement(&names).map_err(fault)?;
+    for (index, service) in services.iter().enumerate() {
+        let add_path = |problem: Problem| problem.within(index).within("services");
+        service.check().map_err(add_path)?;
+        service.check_placement(&names).map_err(add_path)?;
         containers += match service.kind {
             ServiceKind::Daemon => nodes.len(),
             _ => usize::from(service.replicas),
         };
         if containers > CONTAINERS {
-            return Err(fault(Problem::new("replicas", format!("more than {CONTAINERS} containers in all"))));
+            return Err(add_path(Problem::new("replicas", format!("more than {CONTAINERS} containers in all"))));
         }
-        if known.insert(service.name.as_str(), service).is_some() {
-            return Err(fault(Problem::new("name", format!("two services are called {:?}", service.name))));
+        if by_name.insert(service.name.as_str(), service).is_some() {
+            return Err(add_path(Problem::new("name", format!("two services are called {:?}", service.name))));
         }
     }
-    for (place, service) in services.iter().enumerate() {
+    for (index, service) in services.iter().enumerate() {
         for (name, condition) in &service.depends_on {
-            let fault = |message: String| {
-                Problem::new("", message).within(name).within("depends_on").within(place).within("services")
+            let to_problem = |message: String| {
+                Problem::new("", message).within(name).within("depends_on").within(index).within("services")
             };
-            let Some(other) = known.get(name.as_str()) else { return Err(fault(unknown(scenario, name))) };
+            let Some(other) = by_name.get(name.as_str()) else { return Err(to_problem(unknown(scenario, name))) };
             match condition {
                 Condition::Healthy if !other.has_readiness() => {
-                    return Err(fault(format!("{name} has no health check, so it never becomes healthy")));
+                    return Err(to_problem(format!("{name} has no health check, so it never becomes healthy")));
                 }
                 Condition::Completed if other.kind != ServiceKind::Job => {
-                    return Err(fault(format!("{name} never completes: it is a service, not a job")));
+                    return Err(to_problem(format!("{name} never completes: it is a service, not a job")));
                 }
                 _ => {}
             }
@@ -57,21 +57,21 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     }
     match scenario.waves() {
         Ok(_) => Ok(()),
-        Err((place, message)) => Err(Problem::new("depends_on", message).within(place).within("services")),
+        Err((index, message)) => Err(Problem::new("depends_on", message).within(index).within("services")),
     }
 }
 
-fn unknown(scenario: &Scenario, name: &str) -> String {
-    let known: Vec<_> = scenario.services.iter().map(|service| service.name.as_str()).collect();
-    let listed = match known.len() {
+/*>>unknown_service_message*/ fn unknown(scenario: &Scenario, name: &str) -> String {
+    let candidates: Vec<_> = scenario.services.iter().map(|service| service.name.as_str()).collect();
+    let listed = match candidates.len() {
         0 => "there are none".to_owned(),
-        1..=24 => format!("they are {}", known.join(", ")),
-        count => format!("they are {}, ... ({count} in all)", known[..24].join(", ")),
+        1..=super::LISTED_NAMES_MAX => format!("they are {}", candidates.join(", ")),
+        count => format!("they are {}, ... ({count} in all)", candidates[..super::LISTED_NAMES_MAX].join(", ")),
     };
-    format!("there is no service {name:?}: {listed}{}", hint(name, &known))
+    format!("there is no service {name:?}: {listed}{}", hint(name, &candidates))
 }
 
-/// The service called `name`.
+/// Returns the service called `name`, or an error at `path` if there is none.
 pub(super) fn service_named<'s>(scenario: &'s Scenario, path: &str, name: &str) -> Result<&'s ServiceSpec, Problem> {
     let found = scenario.services.iter().find(|service| service.name == name);
     found.ok_or_else(|| Problem::new(path, unknown(scenario, name)))
@@ -112,8 +112,8 @@ impl ServiceSpec {
                 return Err(Problem::new(path, "a time beyond 285 years"));
             }
         }
-        let part = |path: &'static str, checked: Option<CheckResult>| {
-            checked.unwrap_or(Ok(())).map_err(|problem| problem.within(path))
+        let at_path = |path: &'static str, result: Option<CheckResult>| {
+            result.unwrap_or(Ok(())).map_err(|problem| problem.within(path))
         };
         let checks = [
             ("health", &self.health),
@@ -122,7 +122,7 @@ impl ServiceSpec {
             ("readiness", &self.readiness),
         ];
         for (path, check) in checks {
-            part(path, check.as_ref().map(Health::check))?;
+            at_path(path, check.as_ref().map(Health::check))?;
             if ["startup", "liveness"].contains(&path)
                 && check.as_ref().is_some_and(|check| check.unhealthy == Unhealthy::Mark)
             {
@@ -130,13 +130,13 @@ impl ServiceSpec {
                 return Err(Problem::new("unhealthy", message).within(path));
             }
         }
-        part("fails", self.fails.as_ref().map(Fails::check))?;
-        part("restart", Some(self.restart.check()))?;
+        at_path("fails", self.fails.as_ref().map(Fails::check))?;
+        at_path("restart", Some(self.restart.check()))?;
         if self.update.surge.is_zero() && self.update.unavailable.is_zero() {
             let message = "surge and unavailable are both 0: then no container could ever be replaced";
             return Err(Problem::new("update", message));
         }
-        part("budget", self.budget.as_ref().map(Budget::check))?;
+        at_path("budget", self.budget.as_ref().map(Budget::check))?;
         if self.eviction_delay > EvictionDelay::After(Duration::LONGEST) && self.eviction_delay != EvictionDelay::Never
         {
             return Err(Problem::new("eviction_delay", "a time beyond 285 years: say never"));
@@ -144,51 +144,51 @@ impl ServiceSpec {
         placement::check_service(self)
     }
 
-    /// Whether its containers may be on the nodes that they are said to be on.
+    /// Checks the initial placement in `placed_on` against the names in `nodes`.
     fn check_placement(&self, nodes: &BTreeSet<&str>) -> CheckResult {
-        let fault = |place: usize, message: String| Err(Problem::new("", message).within(place).within("placed_on"));
+        let fail = |index: usize, message: String| Err(Problem::new("", message).within(index).within("placed_on"));
         if self.kind != ServiceKind::Daemon && self.placed_on.len() > usize::from(self.replicas) {
             let message = format!("{} places for {} containers", self.placed_on.len(), self.replicas);
             return Err(Problem::new("placed_on", message));
         }
-        let mut taken = BTreeSet::new();
-        for (place, name) in self.placed_on.iter().enumerate().filter(|(_, name)| !name.is_empty()) {
+        let mut used_nodes = BTreeSet::new();
+        for (index, name) in self.placed_on.iter().enumerate().filter(|(_, name)| !name.is_empty()) {
             if !nodes.contains(name.as_str()) {
-                let known: Vec<_> = nodes.iter().copied().collect();
-                return fault(place, format!("there is no node {name:?}{}", hint(name, &known)));
+                let candidates: Vec<_> = nodes.iter().copied().collect();
+                return fail(index, format!("there is no node {name:?}{}", hint(name, &candidates)));
             }
-            if !taken.insert(name) && self.kind == ServiceKind::Daemon {
-                return fault(place, format!("a daemon has one container on each node, and {name} has one already"));
+            if !used_nodes.insert(name) && self.kind == ServiceKind::Daemon {
+                return fail(index, format!("a daemon has one container on each node, and {name} has one already"));
             }
         }
         Ok(())
     }
 
     fn check_kind(&self) -> CheckResult {
-        let fault = |path: &str, message: &str| Err(Problem::new(path, message));
+        let fail = |path: &str, message: &str| Err(Problem::new(path, message));
         match (self.kind, self.work) {
             (ServiceKind::Daemon, _) if self.replicas != 1 => {
-                fault("replicas", "a daemon has one container on each node that takes it: leave replicas out")
+                fail("replicas", "a daemon has one container on each node that takes it: leave replicas out")
             }
             (ServiceKind::Daemon, _) if self.ordered => {
-                fault("ordered", "the containers of a daemon start when their nodes are there: leave it out")
+                fail("ordered", "the containers of a daemon start when their nodes are there: leave it out")
             }
             (ServiceKind::Service | ServiceKind::Daemon, Some(_)) => {
-                fault("work", "work belongs to a job, and this is a service: say kind: job")
+                fail("work", "work belongs to a job, and this is a service: say kind: job")
             }
             (ServiceKind::Service | ServiceKind::Daemon, None) if self.parallelism.is_some() => {
-                fault("parallelism", "parallelism belongs to a job, and this is a service")
+                fail("parallelism", "parallelism belongs to a job, and this is a service")
             }
             (ServiceKind::Service | ServiceKind::Daemon, None) if self.backoff_limit.is_some() => {
-                fault("backoff_limit", "backoff_limit belongs to a job, and this is a service")
+                fail("backoff_limit", "backoff_limit belongs to a job, and this is a service")
             }
-            (ServiceKind::Job, None) => fault("", "\"work\" is missing: how much work is each container of the job?"),
-            (ServiceKind::Job, Some(work)) if work.0 > LONGEST => fault("work", "a time beyond 285 years"),
+            (ServiceKind::Job, None) => fail("", "\"work\" is missing: how much work is each container of the job?"),
+            (ServiceKind::Job, Some(work)) if work.0 > LONGEST => fail("work", "a time beyond 285 years"),
             (ServiceKind::Job, _) if self.restart.policy == Some(RestartPolicy::Always) => {
-                fault("restart.policy", "a job that is always restarted never completes: expected on_failure or never")
+                fail("restart.policy", "a job that is always restarted never completes: expected on_failure or never")
             }
             (ServiceKind::Job, _) if self.parallelism == Some(0) => {
-                fault("parallelism", "0 containers at a time: expected at least 1, or leave it out")
+                fail("parallelism", "0 containers at a time: expected at least 1, or leave it out")
             }
             _ => Ok(()),
         }

@@ -1,4 +1,4 @@
-//! Where the additions stand in a file's tree: they are taken out of it for reading, and merged into it for writing.
+//! The locations of the added keys (see `Additions`) in a file's YAML tree. They are split off for reading, and merged back for writing.
 
 use super::scale_up::parse_large_percent;
 use crate::ServiceTime;
@@ -7,10 +7,10 @@ use switchyard_base::yaml::{Mark, Node, Pair, Value};
 /// The added keys of a map, or of each map in a list.
 pub(crate) struct AddedKeys {
     keys: &'static [&'static str],
-    /// Released keys that take further forms.
+    /// Released keys that accept a new form of value.
     forms: &'static [(&'static str, AddedForm)],
-    /// Released keys below which there are more.
-    parts: &'static [(&'static str, AddedKeys)],
+    /// Released keys whose values contain further added keys.
+    /*>>children*/ parts: &'static [(&'static str, AddedKeys)],
 }
 
 enum AddedForm {
@@ -38,59 +38,59 @@ const PACE: AddedKeys = AddedKeys { keys: &[], forms: &[], parts: &[("policies",
 const PACE_POLICY: AddedKeys = AddedKeys { keys: &[], forms: &[("by", AddedForm::LargePercent)], parts: &[] };
 
 impl AddedKeys {
-    /// Takes the additions out of `node`, as a tree with the same paths; `None` when it has none.
+    /// Removes the additions from `node` and returns them as a tree with the same paths, or `None` if there are none.
     pub fn split<'a>(&self, node: &mut Node<'a>) -> Option<Node<'a>> {
         let value = match &mut node.value {
             Value::List(items) => {
-                let mut taken = Vec::new();
+                let mut extracted = Vec::new();
                 for (index, item) in items.iter_mut().enumerate() {
-                    if let Some(own) = self.split(item) {
-                        taken.resize(index, Node { mark: Mark::default(), value: Value::Map(Vec::new()) });
-                        taken.push(own);
+                    if let Some(added) = self.split(item) {
+                        extracted.resize(index, Node { mark: Mark::default(), value: Value::Map(Vec::new()) });
+                        extracted.push(added);
                     }
                 }
-                (!taken.is_empty()).then_some(Value::List(taken))
+                (!extracted.is_empty()).then_some(Value::List(extracted))
             }
             Value::Map(pairs) => {
-                let mut taken: Vec<_> = pairs.extract_if(.., |pair| self.is_added(pair)).collect();
-                for pair in taken.iter().filter(|pair| matches!(self.form(&pair.key), Some(AddedForm::LargePercent))) {
+                let mut extracted: Vec<_> = pairs.extract_if(.., |pair| self.is_added(pair)).collect();
+                for pair in extracted.iter().filter(|pair| matches!(self.form(&pair.key), Some(AddedForm::LargePercent))) {
                     let node = Node { mark: pair.node.mark, value: Value::Text("255%".into()) };
                     pairs.push(Pair { node, ..pair.clone() });
                 }
                 for Pair { key, key_mark, node } in pairs {
-                    let below = self.part(key).and_then(|level| level.split(node));
-                    taken.extend(below.map(|node| Pair { key: key.clone(), key_mark: *key_mark, node }));
+                    let nested = self.part(key).and_then(|level| level.split(node));
+                    extracted.extend(nested.map(|node| Pair { key: key.clone(), key_mark: *key_mark, node }));
                 }
-                (!taken.is_empty()).then_some(Value::Map(taken))
+                (!extracted.is_empty()).then_some(Value::Map(extracted))
             }
             _ => None,
         };
         value.map(|value| Node { mark: node.mark, value })
     }
 
-    /// The first added key of what [`Self::split`] took.
-    pub fn first_added_key<'n, 'a>(&self, taken: &'n Node<'a>) -> Option<&'n Pair<'a>> {
-        let below =
+    /// Returns the first added key in a tree that [`Self::split`] returned.
+    pub fn first_added_key<'n, 'a>(&self, extracted: &'n Node<'a>) -> Option<&'n Pair<'a>> {
+        let first_in_pair =
             |pair: &'n Pair<'a>| self.part(&pair.key).map_or(Some(pair), |level| level.first_added_key(&pair.node));
-        match &taken.value {
+        match &extracted.value {
             Value::List(items) => items.iter().find_map(|item| self.first_added_key(item)),
-            Value::Map(pairs) => pairs.iter().find_map(below),
+            Value::Map(pairs) => pairs.iter().find_map(first_in_pair),
             _ => None,
         }
     }
 
-    /// Puts back what [`Self::split`] took, in the place of what a released key has there.
+    /// Merges `additions` back into `node`, reversing [`Self::split`]. An added value replaces the released key's value.
     pub fn merge<'a>(&self, node: &mut Node<'a>, additions: Node<'a>) {
         match (&mut node.value, additions.value) {
-            (Value::List(items), Value::List(more)) => {
-                items.iter_mut().zip(more).for_each(|(item, own)| self.merge(item, own))
+            (Value::List(items), Value::List(added_entries)) => {
+                items.iter_mut().zip(added_entries).for_each(|(item, added)| self.merge(item, added))
             }
-            (Value::Map(pairs), Value::Map(more)) => {
-                for own in more {
-                    match (pairs.iter_mut().find(|pair| pair.key == own.key), self.part(&own.key)) {
-                        (Some(pair), Some(level)) => level.merge(&mut pair.node, own.node),
-                        (Some(pair), None) => *pair = own,
-                        (None, _) => pairs.push(own),
+            (Value::Map(pairs), Value::Map(added_entries)) => {
+                for added in added_entries {
+                    match (pairs.iter_mut().find(|pair| pair.key == added.key), self.part(&added.key)) {
+                        (Some(pair), Some(level)) => level.merge(&mut pair.node, added.node),
+                        (Some(pair), None) => *pair = added,
+                        (None, _) => pairs.push(added),
                     }
                 }
             }
@@ -98,13 +98,13 @@ impl AddedKeys {
         }
     }
 
-    /// The added keys of the map at `path`.
+    /// Returns the added keys of the map at `path`.
     pub fn keys_at(&self, path: &str) -> &'static [&'static str] {
         let mut level = self;
         let mut keys = path.split_terminator('.').filter(|key| key.parse::<usize>().is_err());
         while let Some(key) = keys.next() {
             match (level.part(key), level.form(key)) {
-                (Some(below), _) => level = below,
+                (Some(nested), _) => level = nested,
                 (None, Some(AddedForm::Kinds(kinds))) if keys.next().is_none() => return kinds,
                 _ => return &[],
             }
@@ -124,10 +124,10 @@ impl AddedKeys {
     }
 
     fn form(&self, key: &str) -> Option<&AddedForm> {
-        self.forms.iter().find(|(known, _)| *known == key).map(|(_, form)| form)
+        self.forms.iter().find(|(name, _)| *name == key).map(|(_, form)| form)
     }
 
-    fn part(&self, key: &str) -> Option<&Self> {
-        self.parts.iter().find(|(known, _)| *known == key).map(|(_, level)| level)
+    /*>>child*/ fn part(&self, key: &str) -> Option<&Self> {
+        self.parts.iter().find(|(name, _)| *name == key).map(|(_, level)| level)
     }
 }

@@ -1,4 +1,4 @@
-//! Fields that nothing reads, section by section.
+//! Notes on scenario fields that are set but never read, with one function per section.
 
 use super::{Context, NO_TASKS, Note};
 use crate::{
@@ -13,80 +13,80 @@ const NO_BANDWIDTH: &str = "transfers take no time without network.bandwidth";
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let scenario = cx.scenario;
-    let mut top = Section { path: String::new(), notes };
-    general(cx, &mut top);
-    top.each("workload", &scenario.workload, |at, it| source(cx, at, it));
-    tiers(cx, &mut top);
-    scenario.faults.iter().for_each(|it| faults(cx, &mut top.within("faults.random"), it));
-    scenario.autoscale.iter().for_each(|it| autoscale(cx, &mut top.within("autoscale"), it));
-    scenario.batch.iter().for_each(|it| batch(cx, &mut top.within("batch"), it));
-    cx.steps.iter().for_each(|(path, input)| step(cx, &mut top.within(&path.to_string()), input));
-    top.each("services", &scenario.services, service);
-    top.each("nodes", &scenario.nodes, |at, it| node(cx, at, it));
+    let mut root = Section { path: String::new(), notes };
+    general(cx, &mut root);
+    root.each("workload", &scenario.workload, |section, spec| source(cx, section, spec));
+    tiers(cx, &mut root);
+    scenario.faults.iter().for_each(|spec| faults(cx, &mut root.within("faults.random"), spec));
+    scenario.autoscale.iter().for_each(|spec| autoscale(cx, &mut root.within("autoscale"), spec));
+    scenario.batch.iter().for_each(|spec| batch(cx, &mut root.within("batch"), spec));
+    cx.steps.iter().for_each(|(path, input)| step(cx, &mut root.within(&path.to_string()), input));
+    root.each("services", &scenario.services, service);
+    root.each("nodes", &scenario.nodes, |section, spec| node(cx, section, spec));
 }
 
-fn general(cx: &Context, at: &mut Section) {
+fn general(cx: &Context, section: &mut Section) {
     let Context { scenario, policies, .. } = cx;
     if !cx.has_tasks {
-        at.note("policies.queue_limit", policies.queue_limit.is_some(), NO_TASKS);
-        at.note("policies.client", policies.client.is_some(), NO_TASKS);
-        at.note("errors", scenario.errors.is_some(), NO_TASKS);
+        section.note("policies.queue_limit", policies.queue_limit.is_some(), NO_TASKS);
+        section.note("policies.client", policies.client.is_some(), NO_TASKS);
+        section.note("errors", scenario.errors.is_some(), NO_TASKS);
         for (index, alarm) in scenario.alarms.iter().enumerate() {
-            at.note(&format!("alarms.{index}"), alarm.counts_requests() && alarm.above.is_some(), NO_TASKS);
+            section.note(&format!("alarms.{index}"), alarm.counts_requests() && alarm.above.is_some(), NO_TASKS);
         }
     } else if scenario.workload.iter().all(|source| source.timeout.is_some()) {
         let is_set = policies.client.is_some_and(|client| client.timeout.is_some());
-        at.note("policies.client.timeout", is_set, "every source sets its own");
+        section.note("policies.client.timeout", is_set, "every source sets its own");
     }
     if scenario.autoscale.as_ref().is_none_or(|autoscale| autoscale.services.is_empty()) {
-        at.note("policies.autoscaler", policies.script(Role::Autoscaler).is_some(), "autoscale.services is empty");
+        section.note("policies.autoscaler", policies.script(Role::Autoscaler).is_some(), "autoscale.services is empty");
     }
     if let Some(data) = scenario.data.as_ref().filter(|data| data.partitioner != Partitioner::Ring) {
-        at.note("data.points", data.points != elastic::points(), "only the partitioner ring has points");
+        section.note("data.points", data.points != elastic::points(), "only the partitioner ring has points");
     }
 }
 
-fn step(cx: &Context, at: &mut Section, input: &Input) {
+fn step(cx: &Context, section: &mut Section, input: &Input) {
     match input {
-        Input::SetClient(_) => at.note("set_client", !cx.has_tasks, NO_TASKS),
-        Input::SetErrors(_) => at.note("set_errors", !cx.has_tasks, NO_TASKS),
-        Input::Cancel(_) if !cx.has_tasks => at.note("cancel", true, NO_TASKS),
-        Input::Cancel(_) => at.note("cancel", !cx.has_clients, "no client waits for an answer without policies.client"),
-        Input::AddNode(added) => node(cx, &mut at.within("add_node"), added),
+        Input::SetClient(_) => section.note("set_client", !cx.has_tasks, NO_TASKS),
+        Input::SetErrors(_) => section.note("set_errors", !cx.has_tasks, NO_TASKS),
+        Input::Cancel(_) if !cx.has_tasks => section.note("cancel", true, NO_TASKS),
+        Input::Cancel(_) => section.note("cancel", !cx.has_clients, "no client waits for an answer without policies.client"),
+        Input::AddNode(added) => node(cx, &mut section.within("add_node"), added),
         _ => {}
     }
 }
 
-fn node(cx: &Context, at: &mut Section, node: &NodeSpec) {
+fn node(cx: &Context, section: &mut Section, node: &NodeSpec) {
     if cx.scenario.services.is_empty() {
         let cause = "it applies only to containers, and there are no services";
-        at.note("taints", !node.taints.is_empty(), cause);
-        at.note("images", !node.images.is_empty(), cause);
-        at.note("containers", node.containers.is_some(), cause);
-        at.note("extended", !node.extended.is_empty(), cause);
+        section.note("taints", !node.taints.is_empty(), cause);
+        section.note("images", !node.images.is_empty(), cause);
+        section.note("containers", node.containers.is_some(), cause);
+        section.note("extended", !node.extended.is_empty(), cause);
     }
-    at.note("weight", node.weight != 1 && !cx.has_tasks, NO_TASKS);
+    section.note("weight", node.weight != 1 && !cx.has_tasks, NO_TASKS);
 }
 
-fn source(cx: &Context, at: &mut Section, source: &Source) {
+fn source(cx: &Context, section: &mut Section, source: &Source) {
     if source.arrivals.is_none() && source.think.is_none() {
         let cause = "this source has no arrivals of its own";
-        at.note("limit", source.limit.is_some(), cause);
-        at.note("start", !is_default(&source.start), cause);
-        at.note("end", source.end.is_some(), cause);
+        section.note("limit", source.limit.is_some(), cause);
+        section.note("start", !is_default(&source.start), cause);
+        section.note("end", source.end.is_some(), cause);
     }
-    // The first task stands for all: a list may have millions.
+    // Only the first such task gets a note, because a list may have millions.
     if cx.scenario.network.bandwidth.is_none()
         && let Some(index) = source.tasks.iter().position(|task| task.output > 0.0)
     {
-        at.note(&format!("tasks.{index}.output"), true, NO_BANDWIDTH);
+        section.note(&format!("tasks.{index}.output"), true, NO_BANDWIDTH);
     }
 }
 
-/// The calls between sources, and what else they have gained since their release.
-fn tiers(cx: &Context, top: &mut Section) {
+/// Adds notes on `warm_up`, on the calls between sources, and on the other keys in `SourceAdditions`.
+fn tiers(cx: &Context, root: &mut Section) {
     let Context { scenario, additions, .. } = cx;
-    top.note(
+    root.note(
         "warm_up",
         !additions.warm_up.is_zero() && !cx.has_tasks && scenario.batch.is_none() && scenario.compare.is_none(),
         NO_TASKS,
@@ -95,77 +95,77 @@ fn tiers(cx: &Context, top: &mut Section) {
     let always_shares = cx.policy_uses.iter().all(|used| used.family != "queue" || used.key == "processor_sharing");
     let scalers = || scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
     for (index, source) in scenario.workload.iter().enumerate() {
-        let at = &mut top.within(&format!("workload.{index}"));
+        let section = &mut root.within(&format!("workload.{index}"));
         let has_arrivals = source.arrivals.is_some() || source.think.is_some() || !source.tasks.is_empty();
-        at.note("service", !has_arrivals && graph.depths[index] == 0, "it has no arrivals, and no source calls it");
-        let Some(own) = additions.workload.get(index) else { continue };
-        at.note("holds_worker", own.holds_worker && graph.stages[index].is_empty(), "this source calls no other");
-        at.note(
+        section.note("service", !has_arrivals && graph.depths[index] == 0, "it has no arrivals, and no source calls it");
+        let Some(added) = additions.workload.get(index) else { continue };
+        section.note("holds_worker", added.holds_worker && graph.stages[index].is_empty(), "this source calls no other");
+        section.note(
             "holds_worker",
-            own.holds_worker && always_shares,
+            added.holds_worker && always_shares,
             "under processor_sharing no task has a CPU of its own",
         );
-        let is_scaled = own.served_by.is_some() && scalers().any(|scaler| scaler.class == source.class);
-        at.note("served_by", is_scaled, "autoscale.services says the same");
+        let is_scaled = added.served_by.is_some() && scalers().any(|scaler| scaler.class == source.class);
+        section.note("served_by", is_scaled, "autoscale.services says the same");
         let is_alone =
-            Call::stages(&own.calls).flat_map(|stage| stage.iter().map(|call| call.parallel && stage.len() == 1));
+            Call::stages(&added.calls).flat_map(|stage| stage.iter().map(|call| call.parallel && stage.len() == 1));
         for (index, is_alone) in is_alone.enumerate() {
-            at.note(&format!("calls.{index}.parallel"), is_alone, "no call next to it is parallel");
+            section.note(&format!("calls.{index}.parallel"), is_alone, "no call next to it is parallel");
         }
     }
 }
 
-fn service(at: &mut Section, service: &ServiceSpec) {
+fn service(section: &mut Section, service: &ServiceSpec) {
     let is_delayed = matches!(service.eviction_delay, EvictionDelay::After(delay) if !delay.is_zero());
-    at.note("eviction_delay", is_delayed && service.kind == ServiceKind::Daemon, "a daemon is never evicted");
+    section.note("eviction_delay", is_delayed && service.kind == ServiceKind::Daemon, "a daemon is never evicted");
     let ServiceSpec { health, startup, liveness, readiness, .. } = service;
     for (field, probe) in [("health", health), ("startup", startup), ("liveness", liveness), ("readiness", readiness)] {
-        let is_ignored = probe.as_ref().is_some_and(|it| it.start_interval.is_some() && it.start_period.is_zero());
-        at.within(field).note("start_interval", is_ignored, "there is no start_period");
+        let is_ignored = probe.as_ref().is_some_and(|probe| probe.start_interval.is_some() && probe.start_period.is_zero());
+        section.within(field).note("start_interval", is_ignored, "there is no start_period");
     }
-    let is_ignored = liveness.as_ref().is_some_and(|it| it.successes != 1);
-    at.note("liveness.successes", is_ignored, "a liveness probe does not decide readiness");
-    let is_ignored = readiness.as_ref().is_some_and(|it| !is_default(&it.unhealthy));
-    at.note("readiness.unhealthy", is_ignored, "a readiness probe never restarts a container");
+    let is_ignored = liveness.as_ref().is_some_and(|probe| probe.successes != 1);
+    section.note("liveness.successes", is_ignored, "a liveness probe does not decide readiness");
+    let is_ignored = readiness.as_ref().is_some_and(|probe| !is_default(&probe.unhealthy));
+    section.note("readiness.unhealthy", is_ignored, "a readiness probe never restarts a container");
 }
 
-fn faults(cx: &Context, at: &mut Section, faults: &Faults) {
+fn faults(cx: &Context, section: &mut Section, faults: &Faults) {
     if !cx.scenario.is_replicated() {
         for (kind, rate) in faults.random.named() {
             let is_ignored = rate > 0.0 && !["worker_crash", "isolate"].contains(&kind);
-            at.note(kind, is_ignored, "only worker_crash and isolate occur without a replicated control plane");
+            section.note(kind, is_ignored, "only worker_crash and isolate occur without a replicated control plane");
         }
     }
 }
 
-fn autoscale(cx: &Context, at: &mut Section, autoscale: &Autoscale) {
-    at.note("nodes", !is_default(&autoscale.nodes) && autoscale.pools.is_empty(), "autoscale.pools is empty");
-    at.each("services", &autoscale.services, |at, scaler| {
+fn autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
+    section.note("nodes", !is_default(&autoscale.nodes) && autoscale.pools.is_empty(), "autoscale.pools is empty");
+    section.each("services", &autoscale.services, |section, scaler| {
         let is_ignored = scaler.tolerance != elastic::tolerance() && cx.policies.script(Role::Autoscaler).is_some();
-        at.note("tolerance", is_ignored, "the script of policies.autoscaler recommends the replicas");
+        section.note("tolerance", is_ignored, "the script of policies.autoscaler recommends the replicas");
     });
-    at.each("pools", &autoscale.pools, |at, pool| {
+    section.each("pools", &autoscale.pools, |section, pool| {
         let is_ignored = pool.priority != 0 && autoscale.nodes.expander != Expander::Priority;
-        at.note("priority", is_ignored, "only the expander priority reads it");
-        node(cx, &mut at.within("node"), &pool.node);
+        section.note("priority", is_ignored, "only the expander priority reads it");
+        node(cx, &mut section.within("node"), &pool.node);
     });
 }
 
-fn batch(cx: &Context, at: &mut Section, batch: &Batch) {
+fn batch(cx: &Context, section: &mut Section, batch: &Batch) {
     let has_input = batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some());
-    at.note("late", !is_default(&batch.late) && !batch.speculate, "batch.speculate is false");
-    at.note("reclaim", batch.reclaim && batch.queues.len() < 2, "there is only 1 queue");
-    at.note("locality_wait", !batch.locality_wait.is_zero() && !has_input, "no stage has an input");
+    section.note("late", !is_default(&batch.late) && !batch.speculate, "batch.speculate is false");
+    section.note("reclaim", batch.reclaim && batch.queues.len() < 2, "there is only 1 queue");
+    section.note("locality_wait", !batch.locality_wait.is_zero() && !has_input, "no stage has an input");
     if cx.scenario.network.bandwidth.is_none() {
-        at.each("jobs", &batch.jobs, |at, job| {
-            at.each("stages", &job.stages, |at, stage| at.note("output", stage.output > 0.0, NO_BANDWIDTH));
+        section.each("jobs", &batch.jobs, |section, job| {
+            section.each("stages", &job.stages, |section, stage| section.note("output", stage.output > 0.0, NO_BANDWIDTH));
         });
     }
 }
 
 /// A part of the scenario, whose fields get notes.
 struct Section<'a> {
-    /// Empty, or ends with a dot.
+    /// The section's path prefix, which is empty or ends with a dot.
     path: String,
     notes: &'a mut Vec<Note>,
 }
@@ -181,7 +181,7 @@ impl Section<'_> {
         Section { path: format!("{}{field}.", self.path), notes: self.notes }
     }
 
-    fn each<T>(&mut self, field: &str, list: &[T], rule: impl Fn(&mut Section, &T)) {
+    /*>>for_each*/ fn each<T>(&mut self, field: &str, list: &[T], rule: impl Fn(&mut Section, &T)) {
         for (index, item) in list.iter().enumerate() {
             rule(&mut self.within(&format!("{field}.{index}")), item);
         }

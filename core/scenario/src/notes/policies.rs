@@ -1,4 +1,4 @@
-//! Policies that decide nothing, and parameters that their policy does not read.
+//! Notes on policies that have no effect, and on parameters that their policy does not read.
 
 use super::{Context, NO_TASKS, Note};
 use crate::steps::StepPath;
@@ -6,9 +6,9 @@ use crate::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 use switchyard_policies::queue::LevelDiscipline;
 
-/// Why a policy decides nothing, if that is so.
-fn idle_reason(cx: &Context, used: &PolicyUse) -> Option<&'static str> {
-    Some(match (used.family, used.key) {
+/// Returns the reason why `policy` has no effect, or `None` if it may have one.
+fn idle_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
+    Some(match (policy.family, policy.key) {
         ("queue", _)
             if !(cx.has_tasks || cx.scenario.batch.is_some() && cx.policy_uses.iter().any(PolicyUse::affects_jobs)) =>
         {
@@ -16,14 +16,14 @@ fn idle_reason(cx: &Context, used: &PolicyUse) -> Option<&'static str> {
         }
         // Containers are always placed by these rules.
         ("place", "kube")
-            if !cx.has_tasks && !cx.scenario.services.is_empty() && used.changed_params().count() == 0 =>
+            if !cx.has_tasks && !cx.scenario.services.is_empty() && policy.changed_params().count() == 0 =>
         {
             return None;
         }
         ("balance" | "place" | "predict" | "retry" | "guard" | "admit", _) if !cx.has_tasks => NO_TASKS,
         ("balance" | "place", _) if cx.backfills => "backfilling chooses the node of each task itself",
         ("balance", _) if !cx.has_balancer => "policies.place chooses the nodes",
-        ("retry", _) if used.path == "policies.retry" && cx.scenario.workload.iter().all(|it| it.retry.is_some()) => {
+        ("retry", _) if policy.path == "policies.retry" && cx.scenario.workload.iter().all(|source| source.retry.is_some()) => {
             "every source sets its own"
         }
         ("guard", "finagle_budget" | "grpc_budget" | "envoy_budget") if !cx.has_retries => {
@@ -34,14 +34,14 @@ fn idle_reason(cx: &Context, used: &PolicyUse) -> Option<&'static str> {
     })
 }
 
-/// The parameters of a policy that are set and not read, each with the reason.
-pub(super) fn unread_params<'a>(cx: &'a Context, used: &'a PolicyUse) -> impl Iterator<Item = (&'static str, String)> {
-    used.changed_params().filter_map(|param| Some((param, unread_reason(cx, used, param)?)))
+/// Returns the parameters of `policy` that are set but never read, each with the reason.
+pub(super) fn unread_params<'a>(cx: &'a Context, policy: &'a PolicyUse) -> impl Iterator<Item = (&'static str, String)> {
+    policy.changed_params().filter_map(|param| Some((param, unread_reason(cx, policy, param)?)))
 }
 
-/// Why a policy does not read a parameter, if that is so.
-fn unread_reason(cx: &Context, used: &PolicyUse, param: &str) -> Option<String> {
-    let (other, values): (_, &[_]) = match (used.key, param) {
+/// Returns the reason why `policy` never reads `param`, or `None` if it may.
+fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String> {
+    let (controlling_param, disabling_values): (_, &[_]) = match (policy.key, param) {
         ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
             return Some("only the central queue of late binding reclaims".to_owned());
         }
@@ -50,22 +50,22 @@ fn unread_reason(cx: &Context, used: &PolicyUse, param: &str) -> Option<String> 
         }
         ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => ("decreasing", &["false"]),
         ("sjf" | "srtf", "next_burst") if !cx.has_io => return Some("no task does I/O".to_owned()),
-        ("mlfq", _) => return unread_by_levels(used, param).map(str::to_owned),
+        ("mlfq", _) => return unread_by_levels(policy, param).map(str::to_owned),
         ("priority", "preempted_to_back") => ("preemptive", &["false"]),
         ("priority", "aging_step") => ("aging_interval", &["0"]),
         ("bandit", "epsilon") => ("algorithm", &["ucb1", "thompson"]),
         ("phi_accrual", "pause" | "min_deviation") => ("formula", &["cassandra"]),
         _ => return None,
     };
-    let value = used.word(other).filter(|value| values.contains(value))?;
-    Some(format!("it is not read while {other} is {value}"))
+    let value = policy.word(controlling_param).filter(|value| disabling_values.contains(value))?;
+    Some(format!("it is not read while {controlling_param} is {value}"))
 }
 
-/// The same for a feedback queue, in which no task leaves the first level that has no quantum.
-fn unread_by_levels(used: &PolicyUse, param: &str) -> Option<&'static str> {
-    let Value::Integer(count) = used.values[0] else { return None };
-    let levels = (0..count as usize).map(|level| LevelDiscipline::of(level, used.values));
-    let last = levels.enumerate().find(|(_, own)| *own != LevelDiscipline::RoundRobin);
+/// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks never move past the first level that has no quantum.
+fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
+    let Value::Integer(count) = policy.values[0] else { return None };
+    let levels = (0..count as usize).map(|level| LevelDiscipline::of(level, policy.values));
+    let last = levels.enumerate().find(|(_, discipline)| *discipline != LevelDiscipline::RoundRobin);
     match (param, last) {
         ("fcfs_levels", Some((_, LevelDiscipline::Fcfs))) | ("sjf_levels", Some((_, LevelDiscipline::Sjf))) => None,
         ("fcfs_levels" | "sjf_levels", _) => Some("no task comes to such a level"),
@@ -74,12 +74,12 @@ fn unread_by_levels(used: &PolicyUse, param: &str) -> Option<&'static str> {
     }
 }
 
-/// Why the scenario's own cost of a context switch is never charged, if that is so.
+/// Returns the reason why the scenario's top-level `context_switch` cost is never charged, or `None` if it may be.
 fn uncharged_reason(cx: &Context) -> Option<&'static str> {
     if !cx.has_tasks && cx.scenario.batch.is_none() {
         return Some(NO_TASKS);
     }
-    let mut queues = cx.policy_uses.iter().filter(|used| used.family == "queue");
+    let mut queues = cx.policy_uses.iter().filter(|policy| policy.family == "queue");
     queues.all(PolicyUse::affects_jobs).then_some("the queue discipline shares the processors, or sets its own")
 }
 
@@ -87,18 +87,18 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     if !cx.additions.context_switch.is_zero() {
         notes.extend(uncharged_reason(cx).map(|cause| Note::no_effect("context_switch".to_owned(), cause)));
     }
-    for used in cx.policy_uses.iter().filter(|used| !used.is_default()) {
-        if let Some(cause) = idle_reason(cx, used) {
-            notes.push(Note::no_effect(used.path.clone(), cause));
+    for policy in cx.policy_uses.iter().filter(|policy| !policy.is_default()) {
+        if let Some(cause) = idle_reason(cx, policy) {
+            notes.push(Note::no_effect(policy.path.clone(), cause));
             continue;
         }
-        for (param, cause) in unread_params(cx, used) {
-            notes.push(Note::no_effect(format!("{}.{}.{param}", used.path, used.key), &cause));
+        for (param, cause) in unread_params(cx, policy) {
+            notes.push(Note::no_effect(format!("{}.{}.{param}", policy.path, policy.key), &cause));
         }
     }
 }
 
-/// A policy of any family, at the path that puts it in force.
+/// A policy of any family, with the scenario path that activates it.
 pub(super) struct PolicyUse<'a> {
     pub path: String,
     pub family: &'static str,
@@ -108,33 +108,33 @@ pub(super) struct PolicyUse<'a> {
 }
 
 impl<'a> PolicyUse<'a> {
-    pub fn of<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
+    /*>>new*/ pub fn of<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
         let params = policy.entry().params;
         let values = &policy.values().0;
         Self { path: path.to_owned(), family: F::NAME, key: policy.key(), params, values }
     }
 
-    /// A stack of one policy is written without a list.
-    fn of_stack<F: Family>(path: &str, stack: &'a Stack<F>) -> Vec<Self> {
+    /// Returns one entry for each policy in `stack`. A single policy is written without a list, so its path has no index.
+    /*>>from_stack*/ fn of_stack<F: Family>(path: &str, stack: &'a Stack<F>) -> Vec<Self> {
         match &stack.0[..] {
             [policy] => vec![Self::of(path, policy)],
-            all => all.iter().enumerate().map(|(index, policy)| Self::of(&format!("{path}.{index}"), policy)).collect(),
+            policies => policies.iter().enumerate().map(|(index, policy)| Self::of(&format!("{path}.{index}"), policy)).collect(),
         }
     }
 
-    /// A scenario does not keep whether a default was written out.
+    /// Returns whether this is its family's default policy. A scenario does not record whether a default was set explicitly.
     fn is_default(&self) -> bool {
         const DEFAULTS: [(&str, &str); 4] =
             [("queue", "fcfs"), ("balance", "round_robin"), ("place", "balancer"), ("predict", "exact")];
         DEFAULTS.contains(&(self.family, self.key))
     }
 
-    /// Of a queue discipline, batch jobs take only the sharing of processors and the cost of a context switch.
+    /// Returns whether this queue discipline affects batch jobs, which only use its processor sharing and its context switch cost.
     fn affects_jobs(&self) -> bool {
         self.key == "processor_sharing" || self.changed_params().any(|param| param == "context_switch")
     }
 
-    /// The parameters that differ from their defaults.
+    /// Returns the parameters that differ from their defaults.
     fn changed_params(&self) -> impl Iterator<Item = &'static str> {
         self.params().filter(|(param, value)| !param.is_default(value)).map(|(param, _)| param.key)
     }
@@ -143,8 +143,8 @@ impl<'a> PolicyUse<'a> {
         self.params.iter().zip(self.values)
     }
 
-    /// The value of a parameter, if it is a choice or turned off.
-    fn word(&self, key: &str) -> Option<&'static str> {
+    /// Returns the value of parameter `key` as text if it is a choice, `false` or a zero duration.
+    /*>>param_text*/ fn word(&self, key: &str) -> Option<&'static str> {
         let (param, value) = self.params().find(|(param, _)| param.key == key)?;
         match (param.kind, value) {
             (ParamKind::Choice { options, .. }, Value::Choice(index)) => Some(options[*index]),
@@ -160,34 +160,34 @@ pub(super) fn policy_uses<'a>(
     policies: &'a Policies,
     steps: &[(StepPath, &'a Input)],
 ) -> Vec<PolicyUse<'a>> {
-    let mut all = vec![
+    let mut uses = vec![
         PolicyUse::of("policies.queue", &policies.queue),
         PolicyUse::of("policies.balance", &policies.balance),
         PolicyUse::of("policies.place", &policies.place),
         PolicyUse::of("policies.predict", &policies.predict),
     ];
-    all.extend(policies.detector.as_ref().map(|policy| PolicyUse::of("policies.detect", policy)));
-    all.extend(policies.retry.as_ref().map(|policy| PolicyUse::of("policies.retry", policy)));
-    all.extend(PolicyUse::of_stack("policies.guard", &policies.guard));
-    all.extend(PolicyUse::of_stack("policies.admit", &policies.admit));
-    all.extend(PolicyUse::of_stack("policies.heal", &policies.heal));
+    uses.extend(policies.detector.as_ref().map(|policy| PolicyUse::of("policies.detect", policy)));
+    uses.extend(policies.retry.as_ref().map(|policy| PolicyUse::of("policies.retry", policy)));
+    uses.extend(PolicyUse::of_stack("policies.guard", &policies.guard));
+    uses.extend(PolicyUse::of_stack("policies.admit", &policies.admit));
+    uses.extend(PolicyUse::of_stack("policies.heal", &policies.heal));
     for (index, source) in scenario.workload.iter().enumerate() {
-        all.extend(source.retry.as_ref().map(|policy| PolicyUse::of(&format!("workload.{index}.retry"), policy)));
+        uses.extend(source.retry.as_ref().map(|policy| PolicyUse::of(&format!("workload.{index}.retry"), policy)));
     }
     for (step, input) in steps {
         let path = |family: &str| format!("{step}.set_{family}");
         match input {
-            Input::SetQueue(policy) => all.push(PolicyUse::of(&path("queue"), policy)),
-            Input::SetBalance(policy) => all.push(PolicyUse::of(&path("balance"), policy)),
-            Input::SetPlace(policy) => all.push(PolicyUse::of(&path("place"), policy)),
-            Input::SetPredict(policy) => all.push(PolicyUse::of(&path("predict"), policy)),
-            Input::SetDetect(policy) => all.push(PolicyUse::of(&path("detect"), policy)),
-            Input::SetRetry(policy) => all.push(PolicyUse::of(&path("retry"), policy)),
-            Input::SetGuard(stack) => all.extend(PolicyUse::of_stack(&path("guard"), stack)),
-            Input::SetAdmit(stack) => all.extend(PolicyUse::of_stack(&path("admit"), stack)),
-            Input::SetHeal(stack) => all.extend(PolicyUse::of_stack(&path("heal"), stack)),
+            Input::SetQueue(policy) => uses.push(PolicyUse::of(&path("queue"), policy)),
+            Input::SetBalance(policy) => uses.push(PolicyUse::of(&path("balance"), policy)),
+            Input::SetPlace(policy) => uses.push(PolicyUse::of(&path("place"), policy)),
+            Input::SetPredict(policy) => uses.push(PolicyUse::of(&path("predict"), policy)),
+            Input::SetDetect(policy) => uses.push(PolicyUse::of(&path("detect"), policy)),
+            Input::SetRetry(policy) => uses.push(PolicyUse::of(&path("retry"), policy)),
+            Input::SetGuard(stack) => uses.extend(PolicyUse::of_stack(&path("guard"), stack)),
+            Input::SetAdmit(stack) => uses.extend(PolicyUse::of_stack(&path("admit"), stack)),
+            Input::SetHeal(stack) => uses.extend(PolicyUse::of_stack(&path("heal"), stack)),
             _ => {}
         }
     }
-    all
+    uses
 }

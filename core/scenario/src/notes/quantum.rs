@@ -1,4 +1,4 @@
-//! A quantum in seconds beside tasks in milliseconds, which is nearly always a forgotten unit.
+//! A note for a time quantum in whole seconds when the tasks take milliseconds, which nearly always means that the unit was forgotten.
 
 use super::{Context, Note};
 use switchyard_base::clock::{Duration, SECOND};

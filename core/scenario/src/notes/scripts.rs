@@ -10,13 +10,13 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
         let mut at_start = cx.scenario.script.iter().filter(|step| step.at == Time::ZERO);
         let replaces = |input: &Input| input.replaced_role().is_some_and(|(replaced, _)| replaced == role);
-        // The notes of one moment have no steps that replace policies.
+        // `RunConfig::notes_at` leaves the steps that replace policies out of `cx.steps`, so it never gives this note.
         if cx.steps.iter().any(|(_, input)| replaces(input)) && at_start.any(|step| replaces(&step.input)) {
             notes.push(Note::no_effect(format!("policies.{}", role.key()), "a step of script replaces it at time 0"));
         }
     }
-    let all = scripts(cx);
-    for (path, role, script) in &all {
+    let entries = scripts(cx);
+    for (path, role, script) in &entries {
         if let Some(line) = xor_line(*role, script) {
             let reason = format!(
                 "the operator ^ is not a power: line {line} of the script computes an exclusive or; use pow(x, y)"
@@ -25,18 +25,18 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             notes.push(Note::new("", reason));
         }
         // One file may serve several roles.
-        let others = all.iter().filter(|(.., other)| other.source() == script.source()).map(|(_, role, _)| *role);
-        let roles: Vec<_> = Role::ALL.into_iter().filter(|it| others.clone().any(|other| other == *it)).collect();
-        for (unused, meant) in unused(&roles, script) {
+        let same_source_roles = entries.iter().filter(|(.., other)| other.source() == script.source()).map(|(_, role, _)| *role);
+        let roles: Vec<_> = Role::ALL.into_iter().filter(|candidate| same_source_roles.clone().any(|other| other == *candidate)).collect();
+        for (unused, intended) in unused(&roles, script) {
             let name = short(&unused.name);
             let line = unused.line;
-            let reason = match (meant, unused.is_function) {
+            let reason = match (intended, unused.is_function) {
                 (None, _) => format!("the function {name:?} in line {line} is never called"),
-                (Some(meant), true) => {
-                    format!("the function {name:?} in line {line} is never called; the simulation calls {meant}")
+                (Some(intended), true) => {
+                    format!("the function {name:?} in line {line} is never called; the simulation calls {intended}")
                 }
-                (Some(meant), false) => {
-                    format!("the value {name:?} in line {line} is never read; the simulation calls {meant}")
+                (Some(intended), false) => {
+                    format!("the value {name:?} in line {line} is never read; the simulation calls {intended}")
                 }
             };
             notes.push(Note::new(path, reason));
@@ -44,15 +44,15 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
 }
 
-/// Each script once, with the path that puts it in force first.
+/// Returns each distinct script and role, with the first path that activates it.
 fn scripts<'a>(cx: &Context<'a>) -> Vec<(String, Role, &'a Script)> {
-    let mut all: Vec<(String, Role, &Script)> = Vec::new();
+    let mut entries: Vec<(String, Role, &Script)> = Vec::new();
     for (path, role, script) in cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied()) {
-        if all.len() < NOTES_MAX
-            && !all.iter().any(|(_, known, other)| *known == role && other.source() == script.source())
+        if entries.len() < NOTES_MAX
+            && !entries.iter().any(|(_, other_role, other)| *other_role == role && other.source() == script.source())
         {
-            all.push((path, role, script));
+            entries.push((path, role, script));
         }
     }
-    all
+    entries
 }

@@ -8,7 +8,7 @@ use switchyard_base::clock::Duration;
 /// Eviction delay: the time for which containers stay bound to a node that was declared dead before they are replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EvictionDelay {
-    /// This long after the node was declared dead.
+    /// Eviction this long after the node was declared dead.
     After(Duration),
     /// No eviction, however long the node is down.
     Never,
@@ -42,7 +42,7 @@ impl<'de> Deserialize<'de> for EvictionDelay {
             fn visit_str<E: de::Error>(self, text: &str) -> Result<EvictionDelay, E> {
                 match text {
                     NEVER => Ok(EvictionDelay::Never),
-                    _ => text.parse().map(EvictionDelay::After).map_err(|bad| E::custom(format!("{bad}, or never"))),
+                    _ => text.parse().map(EvictionDelay::After).map_err(|error| E::custom(format!("{error}, or never"))),
                 }
             }
             fn visit_f64<E: de::Error>(self, seconds: f64) -> Result<EvictionDelay, E> {

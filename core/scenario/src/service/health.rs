@@ -100,20 +100,20 @@ pub struct Restart {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RestartPolicy {
-    /// Restarts it however it ended.
+    /// Restarts the container however it ended.
     Always,
-    /// Restarts it after an error exit or failed checks.
+    /// Restarts the container after an error exit or failed checks.
     OnFailure,
-    /// Never restarts it.
+    /// Never restarts the container.
     Never,
 }
 
 impl Default for Health {
     fn default() -> Self {
-        let thirty = Duration::from_secs(30);
+        let thirty_seconds = Duration::from_secs(30);
         Self {
-            interval: thirty,
-            timeout: thirty,
+            interval: thirty_seconds,
+            timeout: thirty_seconds,
             retries: 3,
             start_period: Duration::ZERO,
             delay: None,
@@ -138,14 +138,14 @@ impl Default for Restart {
 }
 
 impl Restart {
-    /// The wait before a restart after so many failures in a row, counted from 1: `first`, where that is said, then
-    /// `backoff`, twice that, four times that, and never more than `max`.
+    /// Returns the restart delay after `failures` consecutive failures, counted from 1. The sequence is `first` if it is set, then `backoff`, which doubles each time up to `max`.
     pub fn delay(&self, failures: u32) -> Duration {
         let doublings = match self.first {
             Some(first) if failures <= 1 => return first,
             Some(_) => failures - 2,
             None => failures.saturating_sub(1),
         };
+        // Cap the shift so that the result fits in 128 bits.
         let doublings = doublings.min(63);
         let delay = u128::from(self.backoff.0) << doublings;
         Duration(delay.min(self.max.0.into()) as u64)

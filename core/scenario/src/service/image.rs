@@ -23,7 +23,7 @@ struct ImageFields {
 }
 
 impl Serialize for Image {
-    /// The bare name when nothing else is known.
+    /// Serialises the image as a bare name if its size is 0, and as a map otherwise.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if self.size == 0.0 {
             return serializer.serialize_str(&self.name);

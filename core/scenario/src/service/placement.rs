@@ -1,14 +1,13 @@
-//! Placement constraints and preferences of containers: labels and taints of nodes, and what containers say
-//! of them and of each other. The meaning is that of the kube-scheduler.
+//! Placement constraints and preferences of containers: taints, tolerations, node and pod affinity, and topology spread. They have the same meaning as in the kube-scheduler.
 
 use super::{is_default, is_one, one_u16};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// The label of a node's own name, which every node has.
+/// The key of the label that holds a node's name. Every node has this label.
 pub const HOSTNAME: &str = switchyard_algorithms::kube::HOSTNAME;
-/// The label of a node's region, which every node in a named region has.
+/// The key of the label that holds a node's region. Every node in a named region has this label.
 pub const REGION: &str = "topology.kubernetes.io/region";
 
 /// Taint: a mark on a node that repels containers without a matching toleration.
@@ -31,12 +30,12 @@ pub struct Taint {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum TaintEffect {
-    /// They are not scheduled on the node.
+    /// Containers without a toleration are not scheduled on the node.
     #[default]
     NoSchedule,
-    /// They prefer other nodes.
+    /// Containers without a toleration prefer other nodes.
     PreferNoSchedule,
-    /// They are not scheduled on the node. Taints do not change during a run, so no container is evicted by one.
+    /// Containers without a toleration are not scheduled on the node. Taints do not change during a run, so no container is evicted by one.
     NoExecute,
 }
 
@@ -71,7 +70,7 @@ pub enum TolerationOperator {
     Exists,
 }
 
-/// Something that a label must be. Several in a list must all hold.
+/// A label selector: a list of requirements that must all hold.
 pub type Match = Vec<Expression>;
 
 /// Label selector requirement: a condition on one label. All requirements in a list must hold.
@@ -285,7 +284,7 @@ impl fmt::Display for Taint {
 }
 
 impl Toleration {
-    /// Whether this lets containers pass that taint.
+    /// Returns whether this toleration matches `taint`.
     pub fn tolerates(&self, taint: &Taint) -> bool {
         self.effect.is_none_or(|effect| effect == taint.effect)
             && (self.key.is_empty() || self.key == taint.key)
@@ -297,21 +296,21 @@ impl Toleration {
 }
 
 impl Expression {
-    /// Whether these labels are as this says.
+    /// Returns whether `labels` satisfies this requirement.
     pub fn holds(&self, labels: &BTreeMap<String, String>) -> bool {
         let value = labels.get(&self.key);
-        let is_one = |value: &String| self.values.contains(value);
-        let compare = |wanted: fn(i64, i64) -> bool| {
+        let is_listed = |value: &String| self.values.contains(value);
+        let compare = |predicate: fn(i64, i64) -> bool| {
             let numbers = value.and_then(|value| value.parse().ok()).zip(self.values.first()?.parse().ok());
-            numbers.map(|(has, bound)| wanted(has, bound))
+            numbers.map(|(actual, bound)| predicate(actual, bound))
         };
         match self.operator {
-            Operator::In => value.is_some_and(is_one),
-            Operator::NotIn => !value.is_some_and(is_one),
+            Operator::In => value.is_some_and(is_listed),
+            Operator::NotIn => !value.is_some_and(is_listed),
             Operator::Exists => value.is_some(),
             Operator::DoesNotExist => value.is_none(),
-            Operator::Gt => compare(|has, bound| has > bound).unwrap_or(false),
-            Operator::Lt => compare(|has, bound| has < bound).unwrap_or(false),
+            Operator::Gt => compare(|actual, bound| actual > bound).unwrap_or(false),
+            Operator::Lt => compare(|actual, bound| actual < bound).unwrap_or(false),
         }
     }
 }

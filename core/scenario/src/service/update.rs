@@ -48,8 +48,7 @@ impl Default for UpdateStrategy {
 }
 
 impl UpdateStrategy {
-    /// How many more than `replicas` there may be, and how many of them need not be ready. When rounding leaves
-    /// nothing of both, one need not be ready, or nothing could ever be replaced.
+    /// Returns the maximum surge and the maximum number of unavailable containers for `replicas`. If both round to 0, one container may be unavailable, since otherwise none could be replaced.
     pub fn bounds(&self, replicas: u16) -> (u16, u16) {
         match (self.surge.of_up(replicas), self.unavailable.of_down(replicas)) {
             (0, 0) => (0, 1),
@@ -59,7 +58,7 @@ impl UpdateStrategy {
 }
 
 impl Budget {
-    /// How many of `replicas` containers have to be ready before one more may be taken away, that one not counted.
+    /// Returns how many of `replicas` containers must still be ready after an eviction.
     pub fn must_stay(&self, replicas: u16) -> u16 {
         match (self.min_available, self.max_unavailable) {
             (Some(portion), _) => portion.of_up(replicas),
@@ -70,23 +69,23 @@ impl Budget {
 }
 
 impl Portion {
-    /// How many of `whole` this is, a part rounded up.
-    pub fn of_up(self, whole: u16) -> u16 {
+    /// Returns the number of containers that this portion of `total` amounts to, rounding a percentage up.
+    /*>>resolve_ceil*/ pub fn of_up(self, total: u16) -> u16 {
         match self {
             Self::Count(count) => count,
-            Self::Percent(percent) => (u32::from(percent) * u32::from(whole)).div_ceil(100) as u16,
+            Self::Percent(percent) => (u32::from(percent) * u32::from(total)).div_ceil(100) as u16,
         }
     }
 
-    /// How many of `whole` this is, a part rounded down.
-    pub fn of_down(self, whole: u16) -> u16 {
+    /// Returns the number of containers that this portion of `total` amounts to, rounding a percentage down.
+    /*>>resolve_floor*/ pub fn of_down(self, total: u16) -> u16 {
         match self {
             Self::Count(count) => count,
-            Self::Percent(percent) => (u32::from(percent) * u32::from(whole) / 100) as u16,
+            Self::Percent(percent) => (u32::from(percent) * u32::from(total) / 100) as u16,
         }
     }
 
-    /// True for nothing at all.
+    /// Returns whether this is a count of 0 or 0 %.
     pub fn is_zero(self) -> bool {
         matches!(self, Self::Count(0) | Self::Percent(0))
     }
@@ -117,7 +116,7 @@ impl<'de> Deserialize<'de> for Portion {
 }
 
 impl Portion {
-    /// Reads a change of the replicas, which may be more than all of them.
+    /// Deserialises a change in replicas, which may exceed 100 %.
     pub(crate) fn deserialize_change<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_any(PortionVisitor { max: u8::MAX })
     }
@@ -142,14 +141,14 @@ impl Visitor<'_> for PortionVisitor {
     fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
         let percent = text.strip_suffix('%').and_then(|number| number.parse().ok());
         let max = self.max;
-        let wrong = || {
-            // The larger percentages of a scale-up never come here, because they are read as additions.
+        let error = || {
+            // Valid scale-up percentages above 255 never reach this visitor, because they are read into `Additions`.
             E::custom(if max == u8::MAX {
                 format!("{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% up and 100% down")
             } else {
                 format!("{text:?} is not a percentage: expected 0% to {max}%, or a number")
             })
         };
-        percent.filter(|percent| *percent <= max).map(Portion::Percent).ok_or_else(wrong)
+        percent.filter(|percent| *percent <= max).map(Portion::Percent).ok_or_else(error)
     }
 }

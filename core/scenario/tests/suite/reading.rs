@@ -1,4 +1,4 @@
-//! Reading scenarios: what is wrong, where, and what was expected. Each case is a text and the error it must give.
+//! Tests of scenario parsing. Most cases pair a text with the exact error and position that it must produce.
 
 use switchyard_scenario::Scenario;
 
@@ -13,18 +13,18 @@ fn error(text: &str) -> String {
 }
 
 #[track_caller]
-fn wrong(text: &str, expected: &str) {
+/*>>assert_error*/ fn wrong(text: &str, expected: &str) {
     assert_eq!(error(text), expected, "\n{text}");
 }
 
-/// `rest` after one node of four processors.
+/// Asserts the error for a scenario that has one node with four cores, followed by `rest`.
 #[track_caller]
-fn wrong_after_node(rest: &str, expected: &str) {
+/*>>assert_error_after_node*/ fn wrong_after_node(rest: &str, expected: &str) {
     wrong(&format!("{NODE}{rest}"), expected);
 }
 
 #[test]
-fn a_small_scenario_reads() {
+fn small_scenario_parses_from_yaml_and_json() {
     let scenario = Scenario::parse(&format!("{NODE}{TASK}")).unwrap();
     assert_eq!(scenario.nodes.len(), 1);
     assert_eq!(scenario.workload[0].tasks.len(), 1);
@@ -33,7 +33,7 @@ fn a_small_scenario_reads() {
 }
 
 #[test]
-fn what_is_no_scenario_is_refused() {
+fn malformed_documents_are_rejected() {
     wrong("", "line 1, column 1: there is nothing here");
     wrong("hello", "line 1, column 1: a scenario was expected: a map that begins with version: 1");
     wrong("nodes: []", "line 1, column 1: \"version\" is missing: a scenario begins with version: 1");
@@ -49,7 +49,7 @@ fn what_is_no_scenario_is_refused() {
 }
 
 #[test]
-fn wrong_words_are_named_with_what_was_expected() {
+fn unknown_names_are_reported_with_the_valid_ones() {
     let unknown = error(&format!("{NODE}policies:\n  queue: fifo\n"));
     let start = "line 4, column 10, policies.queue: there is no queue policy \"fifo\": expected one of fcfs";
     assert!(unknown.starts_with(start), "{unknown}");
@@ -72,7 +72,7 @@ fn wrong_words_are_named_with_what_was_expected() {
 }
 
 #[test]
-fn lists_of_parameters_and_io_say_what_is_wrong_with_an_entry() {
+fn parameter_list_and_io_errors_name_the_entry() {
     wrong_after_node(
         "workload: [{tasks: [{work: 1s, io: {every: 0s, length: 1s}}]}]",
         "line 3, column 44, workload.0.tasks.0.io.every: 0s is out of range: expected a length of time above 0",
@@ -90,9 +90,9 @@ fn lists_of_parameters_and_io_say_what_is_wrong_with_an_entry() {
         "policies: {queue: {mlfq: {quantum: [1s, 0s]}}}",
         "line 3, column 36, policies.queue.mlfq.quantum: quantum of mlfq takes a length of time from 1us up, or a list of them",
     );
-    let one = Scenario::parse(&format!("{NODE}policies: {{queue: {{mlfq: {{quantum: 10ms}}}}}}\n")).unwrap();
+    let single = Scenario::parse(&format!("{NODE}policies: {{queue: {{mlfq: {{quantum: 10ms}}}}}}\n")).unwrap();
     let listed = Scenario::parse(&format!("{NODE}policies: {{queue: {{mlfq: {{quantum: [10ms]}}}}}}\n")).unwrap();
-    assert_eq!(one, listed);
+    assert_eq!(single, listed);
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn numbers_out_of_range_are_refused() {
 }
 
 #[test]
-fn half_a_source_is_refused() {
+fn incomplete_or_contradictory_sources_are_rejected() {
     let source = |text: &str| format!("workload:\n- {{{text}}}\n");
     let exponential = "service: {exponential: {mean: 1}}";
     wrong_after_node(
@@ -196,7 +196,7 @@ fn half_a_source_is_refused() {
 }
 
 #[test]
-fn names_that_are_nowhere_are_refused() {
+fn references_to_unknown_names_are_rejected() {
     wrong_after_node(
         "script:\n- {at: 1, crash: B}\n",
         "line 4, column 18, script.0.crash: at 1s there is no node \"B\": the nodes are A",
@@ -237,18 +237,18 @@ fn names_that_are_nowhere_are_refused() {
 }
 
 #[test]
-fn keys_and_places_are_checked() {
-    const DRAWN: &str = "arrivals: {poisson: {rate: 1}}, service: {fixed: 1s}, limit: 9";
+fn routing_keys_and_coordinates_are_checked() {
+    const GENERATED: &str = "arrivals: {poisson: {rate: 1}}, service: {fixed: 1s}, limit: 9";
     wrong_after_node(
-        &format!("workload: [{{{DRAWN}, keys: {{count: 0}}}}]"),
+        &format!("workload: [{{{GENERATED}, keys: {{count: 0}}}}]"),
         "line 3, column 91, workload.0.keys.count: 0 is out of range: expected 1 to 100000",
     );
     wrong_after_node(
-        &format!("workload: [{{{DRAWN}, keys: {{count: 5, skew: -1}}}}]"),
+        &format!("workload: [{{{GENERATED}, keys: {{count: 5, skew: -1}}}}]"),
         "line 3, column 100, workload.0.keys.skew: -1 is out of range: expected 0 to 10",
     );
     wrong_after_node(
-        &format!("workload: [{{{DRAWN}, key: a, keys: {{count: 5}}}}]"),
+        &format!("workload: [{{{GENERATED}, key: a, keys: {{count: 5}}}}]"),
         "line 3, column 91, workload.0.keys: each task draws one of keys, or all have the same key: write one of the two",
     );
     wrong_after_node(
@@ -306,8 +306,8 @@ fn aliases_work_and_cannot_explode() {
 }
 
 #[test]
-fn what_stands_in_the_place_of_a_policy_is_answered_by_what_was_meant() {
-    for (written, meant) in [
+fn misplaced_policy_parameter_gets_a_suggestion() {
+    for (yaml, suggestion) in [
         (
             "control: {policy: raft}",
             "\"policy\": expected one of none, raft, paxos, multi_paxos, zab, vr, primary_backup (did you mean {raft: {nodes: 3}}?)",
@@ -322,21 +322,21 @@ fn what_stands_in_the_place_of_a_policy_is_answered_by_what_was_meant() {
         ),
         ("policies: {queue: {quantum: 1s}}", "(did you mean {round_robin: {quantum: "),
     ] {
-        let refused = Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{written}\n")).unwrap_err().to_string();
-        assert!(refused.contains(meant), "{written}: {refused}");
+        let message = Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{yaml}\n")).unwrap_err().to_string();
+        assert!(message.contains(suggestion), "{yaml}: {message}");
     }
 }
 
 #[test]
-fn a_script_brings_the_same_settings_by_overrides_as_by_a_call() {
+fn script_override_matches_set_script() {
     use switchyard_policies::script::{Role, Script};
     let start = Scenario::parse(&format!("{NODE}policies: {{}}")).unwrap();
-    let placing = start.with(&[("policies", "{place: best_fit, binding: late}")]).unwrap();
-    for (role, start) in Role::ALL.into_iter().flat_map(|role| [(role, &start), (role, &placing)]) {
-        let mut called = start.policies.clone();
-        called.set_script(role, Script::new("1"));
+    let with_placement = start.with(&[("policies", "{place: best_fit, binding: late}")]).unwrap();
+    for (role, start) in Role::ALL.into_iter().flat_map(|role| [(role, &start), (role, &with_placement)]) {
+        let mut direct = start.policies.clone();
+        direct.set_script(role, Script::new("1"));
         let overridden = start.with(switchyard_scenario::Policies::script_override(role).as_slice()).unwrap().policies;
-        assert_eq!(called.binding, overridden.binding, "{role:?}");
-        assert!(role == Role::Place || called.place == overridden.place, "{role:?}");
+        assert_eq!(direct.binding, overridden.binding, "{role:?}");
+        assert!(role == Role::Place || direct.place == overridden.place, "{role:?}");
     }
 }

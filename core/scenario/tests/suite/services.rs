@@ -1,16 +1,16 @@
-//! Reading services: what is wrong, where, and what was expected.
+//! Tests of parsing and validating services, including error messages and their positions.
 
 use switchyard_base::clock::Duration;
 use switchyard_scenario::{Budget, Condition, Image, Portion, Restart, Scenario, UpdateStrategy};
 
-/// A scenario of these services, each in its own line from the fourth on.
+/// Returns a scenario text with one line for each of `services`, starting at line 5.
 fn text(services: &[&str]) -> String {
     let lines: String = services.iter().map(|service| format!("- {{{service}}}\n")).collect();
     format!("version: 1\nnodes: [{{cpu: 4, memory: 8}}]\nuntil: 60s\nservices:\n{lines}")
 }
 
 #[track_caller]
-fn wrong(services: &[&str], expected: &str) {
+/*>>assert_error*/ fn wrong(services: &[&str], expected: &str) {
     let text = text(services);
     match Scenario::parse(&text) {
         Ok(scenario) => panic!("this was taken:\n{text}\nas {scenario:?}"),
@@ -24,7 +24,7 @@ fn read(services: &[&str]) -> Scenario {
 }
 
 #[test]
-fn a_service_reads_and_is_written_in_short() {
+fn service_round_trips_and_omits_defaults() {
     let scenario = read(&[
         "name: db, image: {name: postgres, size: 400}, health: {interval: 5s}",
         "name: web, image: nginx, replicas: 3, depends_on: {db: healthy}, update: {surge: 1, unavailable: 0%}",
@@ -55,7 +55,7 @@ fn a_cycle_of_dependencies_is_named() {
 }
 
 #[test]
-fn dependencies_must_be_there_and_can_come_true() {
+fn dependencies_must_exist_and_be_satisfiable() {
     wrong(
         &["name: web, depends_on: {databse: started}", "name: database"],
         "line 5, column 37, services.0.depends_on.databse: there is no service \"databse\": they are web, database (did you mean \"database\"?)",
@@ -75,7 +75,7 @@ fn dependencies_must_be_there_and_can_come_true() {
 }
 
 #[test]
-fn waves_are_the_longest_way_down() {
+fn waves_follow_the_longest_dependency_chain() {
     let scenario = read(&[
         "name: web, depends_on: {api: started, cache: started}",
         "name: api, depends_on: {db: started}",
@@ -86,7 +86,7 @@ fn waves_are_the_longest_way_down() {
 }
 
 #[test]
-fn what_cannot_be_is_refused_in_its_place() {
+fn invalid_service_fields_are_reported_with_their_position() {
     wrong(&["name: a", "name: a"], "line 6, column 10, services.1.name: two services are called \"a\"");
     wrong(
         &["name: a, replicas: 4000", "name: b, replicas: 1001"],
@@ -154,7 +154,7 @@ fn containers_need_an_end_of_the_run() {
 }
 
 #[test]
-fn a_script_names_services_that_are_there() {
+fn script_steps_must_name_existing_services_and_nodes() {
     let text = text(&["name: web"]);
     let error = |step: &str| Scenario::parse(&format!("{text}script: [{{at: 1s, {step}}}]\n")).unwrap_err().to_string();
     assert_eq!(
@@ -172,7 +172,7 @@ fn a_script_names_services_that_are_there() {
 }
 
 #[test]
-fn parts_of_a_service_are_rounded_as_the_field_does() {
+fn update_and_budget_percentages_round_as_in_kubernetes() {
     assert_eq!(UpdateStrategy::default().bounds(10), (3, 2), "25 % up and 25 % down");
     assert_eq!(UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(25) }.bounds(3), (0, 1));
     let min = |portion| Budget { min_available: Some(portion), max_unavailable: None };
@@ -184,7 +184,7 @@ fn parts_of_a_service_are_rounded_as_the_field_does() {
 }
 
 #[test]
-fn waits_double_up_to_the_longest() {
+fn restart_delay_doubles_up_to_the_maximum() {
     let delays = (1..=7).map(|failures| Restart::default().delay(failures));
     assert!(delays.eq([10, 20, 40, 80, 160, 300, 300].map(Duration::from_secs)));
     assert_eq!(Restart::default().delay(u32::MAX), Duration::from_secs(300));
