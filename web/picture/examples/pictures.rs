@@ -1,8 +1,8 @@
-//! Writes pictures of subjects as SVG, to look at while they are made.
+//! Renders the pictures of scenarios to SVG files, for inspection during development.
 //!
 //! `cargo run -p switchyard-picture --example pictures -- FOLDER 1344x560,358x460 [dark] [zh] NAME[@SECONDS]...`
 //!
-//! A name is a built-in scenario, a subject, or a file. The moment is by default at 60 % of the run.
+//! `NAME` is a built-in scenario, the key of a `PictureKind`, or a scenario file. By default the picture shows the state at 60 % of the run.
 
 use std::{env, error::Error, fs, path::Path};
 use switchyard_diagram::svg::{Colour, ColourScheme, SvgBuilder, TextStyle};
@@ -13,9 +13,9 @@ use switchyard_playground::{builtin, clock::Time, scenario::Scenario, subject::P
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<_> = env::args().skip(1).collect();
     let [folder, sizes, names @ ..] = &arguments[..] else { return Err("a folder, sizes and names are needed".into()) };
-    let has = |word: &str| names.iter().any(|name| name == word);
-    let colour_scheme = if has("dark") { ColourScheme::Dark } else { ColourScheme::Light };
-    let lang = if has("zh") { Lang::Zh } else { Lang::En };
+    let has_flag = |word: &str| names.iter().any(|name| name == word);
+    let colour_scheme = if has_flag("dark") { ColourScheme::Dark } else { ColourScheme::Light };
+    let lang = if has_flag("zh") { Lang::Zh } else { Lang::En };
     fs::create_dir_all(folder)?;
     for name in names {
         let (wanted, seconds) = name.split_once('@').map_or((name.as_str(), None), |(name, at)| (name, Some(at)));
@@ -33,13 +33,13 @@ fn main() -> Result<(), Box<dyn Error>> {
             for size in sizes.split(',') {
                 let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
                 let canvas = Canvas::new(&frame, lang, [width.parse()?, height.parse()?]);
-                let mut pen = SvgBuilder::painting(colour_scheme.paint());
+                let mut svg = SvgBuilder::painting(colour_scheme.paint());
                 let mut height = canvas.area.height;
-                pen.moved(16.0, 16.0, 1.0, |pen| height = height.max((picture.draw)(pen, &canvas)));
-                pen.text(16.0, height + 38.0, TextStyle::new(13.0, Colour::Soft), &format!("{key}: {}", caption.text));
-                let svg = pen.finish([canvas.area.width + 32.0, height + 50.0], Colour::Stage, lang.tag(), &key, "");
-                let moment = seconds.map_or(String::new(), |at| format!("@{at}"));
-                fs::write(Path::new(folder).join(format!("{size}-{key}{moment}.svg")), svg)?;
+                svg.moved(16.0, 16.0, 1.0, |svg| height = height.max((picture.draw)(svg, &canvas)));
+                svg.text(16.0, height + 38.0, TextStyle::new(13.0, Colour::Soft), &format!("{key}: {}", caption.text));
+                let document = svg.finish([canvas.area.width + 32.0, height + 50.0], Colour::Stage, lang.tag(), &key, "");
+                let time_suffix = seconds.map_or(String::new(), |at| format!("@{at}"));
+                fs::write(Path::new(folder).join(format!("{size}-{key}{time_suffix}.svg")), document)?;
             }
         }
     }

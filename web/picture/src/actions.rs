@@ -1,18 +1,17 @@
-//! The table of verbs: what each is called, its keys, and where it is listed. Toolbar, inspector, keyboard, help sheet and
-//! the guide are made from it; the page gives each verb its rule.
+//! The table of user commands ("verbs"), with the label, keyboard shortcuts and group of each. The toolbar, inspector, keyboard handler, help sheet and guide are generated from this table; the web page implements each verb.
 
 use crate::text::Text;
 
-/// Makes [`Verb`] and [`ACTIONS`] from lines of a name, a key, a label, a group and keys.
+/// Defines [`Verb`] and [`ACTIONS`]. Each line holds a variant name, a string identifier, a label, a group and keyboard shortcuts.
 macro_rules! verbs {
     ($($verb:ident $key:literal $label:ident $group:ident $keys:expr;)*) => {
-        /// The identity of an [`Action`]. The page matches on it, so a verb without a rule does not compile.
+        /// The identifier of an [`Action`]. The web page matches on it exhaustively, so a verb without an implementation does not compile.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Verb {
             $(#[doc = $key] $verb,)*
         }
 
-        /// Every verb.
+        /// All actions, one for each [`Verb`].
         pub const ACTIONS: &[Action] =
             &[$(Action { verb: Verb::$verb, key: $key, label: Text::$label, keys: &$keys, group: Group::$group },)*];
     };
@@ -108,37 +107,37 @@ verbs! {
     Back "back" Deselect Page ["Escape"];
 }
 
-/// Where an action is listed.
+/// The group under which an action is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
-    /// Moves in time.
+    /// Actions that move through simulated time.
     Time,
-    /// Acts on the selected worker.
+    /// Actions on the selected worker.
     Node,
-    /// About the page.
+    /// Actions on the page as a whole.
     Page,
 }
 
-/// A verb.
+/// A user command, with its label and keyboard shortcuts.
 pub struct Action {
-    /// Its identity, by which the page finds its rule.
+    /// The identifier by which the web page finds the action's implementation.
     pub verb: Verb,
-    /// Its name for tests and styles.
+    /// The string identifier, used by tests and style sheets.
     pub key: &'static str,
-    /// What it is called.
+    /// The label shown to the user.
     pub label: Text,
-    /// Its keys: a `KeyboardEvent.key`, with `Shift+` before it where that matters.
+    /// The keyboard shortcuts. Each is a `KeyboardEvent.key` value, prefixed with `Shift+` or `Ctrl+` where the modifier matters.
     pub keys: &'static [&'static str],
-    /// Where it is listed.
+    /// The group under which the action is listed.
     pub group: Group,
 }
 
-/// The verb with this key of the table.
+/// Returns the action whose string identifier is `key`.
 pub fn action(key: &str) -> Option<&'static Action> {
     ACTIONS.iter().find(|action| action.key == key)
 }
 
-/// What help and tooltips call a key of the table.
+/// Formats a shortcut from [`Action::keys`] for the help sheet and tooltips.
 pub fn key_label(key: &str) -> String {
     if let Some(key) = key.strip_prefix("Ctrl+") {
         return format!("Ctrl {}", key_label(key).to_ascii_uppercase());
@@ -163,18 +162,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_key_has_two_meanings() {
+    fn keyboard_shortcuts_are_unique() {
         let mut keys: Vec<_> = ACTIONS.iter().flat_map(|action| action.keys).collect();
-        let all = keys.len();
+        let total = keys.len();
         keys.sort_unstable();
         keys.dedup();
-        assert_eq!(keys.len(), all);
+        assert_eq!(keys.len(), total);
     }
 
     #[test]
     fn every_action_is_found_by_its_key() {
-        for wanted in ACTIONS {
-            assert_eq!(action(wanted.key).map(|found| found.label), Some(wanted.label));
+        for expected in ACTIONS {
+            assert_eq!(action(expected.key).map(|found| found.label), Some(expected.label));
         }
     }
 }

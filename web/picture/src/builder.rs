@@ -1,6 +1,6 @@
-//! The builder: a scenario seen as tiers that call each other, and the edits that its controls make.
+//! The model of the visual system builder: a scenario viewed as tiers that call each other, and the edits that the builder's controls make.
 //!
-//! There is no second model. A [`System`] is read from a scenario, and an [`Edit`] gives another scenario.
+//! The scenario is the only source of truth. A [`System`] is derived from a scenario, and applying an [`Edit`] produces a new scenario.
 
 #![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
 
@@ -26,12 +26,12 @@ pub use system::{CONTROLS_MAX, System, Tier, Variable};
 use crate::text::Text;
 use switchyard::scenario::RunConfig;
 
-/// What a new system starts from.
+/// A starting scenario for a new system.
 pub struct Template {
     pub key: &'static str,
     pub title: Text,
     pub hint: Text,
-    text: &'static str,
+    /*>>yaml*/ text: &'static str,
 }
 
 pub const TEMPLATES: [Template; 3] = [

@@ -1,46 +1,46 @@
-//! The field of a YAML text in which the caret is. The text may be half typed, so this scans it and does not parse it.
+//! Finds the YAML field that contains the editor's caret. The text may be incomplete, so it is scanned rather than parsed.
 
-/// An open key with its column, or an open bracket.
+/// A construct that encloses the scan position: a key with its column, or a bracket.
 #[derive(Clone, Copy)]
 enum Open<'a> {
     Key(&'a str, usize),
     Bracket,
 }
 
-/// The path of the field at `caret`, counted in UTF-16 units as a browser does, without list indices: `nodes.cpu`. Empty outside all fields.
+/// Returns the path of the field at `caret` without list indices, such as `nodes.cpu`, or an empty string outside all fields. `caret` counts UTF-16 code units, as browsers do.
 pub fn field_at(text: &str, caret: usize) -> String {
-    let units = text.char_indices().flat_map(|(at, sign)| std::iter::repeat_n(at, sign.len_utf16())).nth(caret);
-    let caret = units.unwrap_or(text.len());
+    let byte_offset = text.char_indices().flat_map(|(offset, ch)| std::iter::repeat_n(offset, ch.len_utf16())).nth(caret);
+    let caret = byte_offset.unwrap_or(text.len());
     let mut open = Vec::new();
     let mut depth = 0;
-    // Where the line and the present scalar began, and the byte that ends a quotation or a comment.
-    let mut line = 0;
-    let mut scalar = None;
-    let mut until = None;
+    // `terminator` is the byte that ends the current quoted string or comment.
+    let mut line_start = 0;
+    let mut scalar_start = None;
+    let mut terminator = None;
     let bytes = text.as_bytes();
-    for (at, &byte) in bytes.iter().enumerate() {
-        let before_blank = bytes.get(at + 1).is_none_or(u8::is_ascii_whitespace);
+    for (offset, &byte) in bytes.iter().enumerate() {
+        let before_blank = bytes.get(offset + 1).is_none_or(u8::is_ascii_whitespace);
         match byte {
-            b'\n' if at >= caret => break,
+            b'\n' if offset >= caret => break,
             b'\n' => {
-                line = at + 1;
-                scalar = None;
-                until = None;
+                line_start = offset + 1;
+                scalar_start = None;
+                terminator = None;
             }
-            _ if until.is_some() => until = until.filter(|end| *end != byte),
-            b'#' if at == line || bytes[at - 1] == b' ' => until = Some(b'\n'),
+            _ if terminator.is_some() => terminator = terminator.filter(|end| *end != byte),
+            b'#' if offset == line_start || bytes[offset - 1] == b' ' => terminator = Some(b'\n'),
             b':' if before_blank => {
-                let start = scalar.take().unwrap_or(at);
-                while depth == 0 && matches!(open.last(), Some(Open::Key(_, column)) if *column >= start - line) {
+                let start = scalar_start.take().unwrap_or(offset);
+                while depth == 0 && matches!(open.last(), Some(Open::Key(_, column)) if *column >= start - line_start) {
                     open.pop();
                 }
-                open.push(Open::Key(text[start..at].trim_matches(['"', '\'', ' ']), start - line));
-                if at >= caret {
+                open.push(Open::Key(text[start..offset].trim_matches(['"', '\'', ' ']), start - line_start));
+                if offset >= caret {
                     break;
                 }
             }
-            b'{' | b'[' | b',' | b'}' | b']' if depth > 0 || scalar.is_none() => {
-                if at >= caret {
+            b'{' | b'[' | b',' | b'}' | b']' if depth > 0 || scalar_start.is_none() => {
+                if offset >= caret {
                     break;
                 }
                 if depth > 0 && !matches!(byte, b'{' | b'[') {
@@ -51,13 +51,13 @@ pub fn field_at(text: &str, caret: usize) -> String {
                     open.push(Open::Bracket);
                     depth += 1;
                 }
-                scalar = None;
+                scalar_start = None;
             }
             b' ' => {}
             b'-' if before_blank => {}
-            _ if scalar.is_none() => {
-                scalar = Some(at);
-                until = matches!(byte, b'"' | b'\'').then_some(byte);
+            _ if scalar_start.is_none() => {
+                scalar_start = Some(offset);
+                terminator = matches!(byte, b'"' | b'\'').then_some(byte);
             }
             _ => {}
         }

@@ -1,7 +1,6 @@
-//! Cues: the moments of a run at which something is decided, in order, and what a class is asked before.
+//! Cues for presentation mode: the decisive points of a run, in order, and the questions that the audience is asked before them.
 //!
-//! Read from the trace event by event, the known future included. A question stands at the moment after which it is open,
-//! so that a crash by hand asks the same as one of the scenario.
+//! Cues are derived from the trace event by event, including events after the playhead. A question is placed at the time from which its answer is uncertain, so a crash triggered by the user raises the same question as a scripted one.
 
 use crate::timeline::{MarkKind, mark_of};
 use std::rc::Rc;
@@ -11,73 +10,73 @@ use switchyard::ids::{NodeId, ReplicaId, Seq};
 use switchyard::scenario::Scenario;
 use switchyard::trace::{Event, EventKind, Site, Trace};
 
-/// The most cues that are kept; later ones are left out.
+/// The maximum number of cues. Later ones are dropped.
 const CUES_MAX: usize = 400;
 
-/// A moment worth stopping at.
+/// A point in a run at which a presentation pauses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cue {
-    /// When. Everything that is due until then has happened.
+    /// The time of the cue. All events due up to this time have happened.
     pub at: Time,
-    /// What is asked there, or what was decided.
+    /// The question or outcome that is shown.
     pub topic: CueTopic,
 }
 
-/// What a cue is about.
+/// The question or outcome that a cue shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CueTopic {
-    /// Asked: who leads after this event.
+    /// The question of which node leads after this event.
     Leader(Seq),
-    /// Asked: whether the node that stands for election here wins.
+    /// The question of whether the node that becomes a candidate in this event wins the election.
     Vote(Seq),
-    /// Asked: what becomes of the tasks on the worker that was lost here.
+    /// The question of what happens to the tasks on the worker that crashes or pauses in this event.
     Tasks(Seq),
-    /// Asked: whether the protocol keeps its promises.
+    /// The question of whether the protocol's invariants hold.
     Invariants,
-    /// Asked: whether this sentence becomes true.
+    /// The question of whether this stop condition becomes true.
     Stop(Rc<str>),
-    /// Asked: which of the tasks that wait runs next. The event decides it.
+    /// The question of which waiting task runs next. The event is the answer.
     Next(Seq),
-    /// Decided: the sentence became true, by this event.
+    /// An outcome: the stop condition became true at this event.
     StopHit(Rc<str>, Seq),
-    /// Decided: the event tells it.
+    /// An outcome, described by this event.
     Event(Seq),
 }
 
-/// The cues of one branch.
+/// The cues of one branch of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cues {
-    /// Of which edition of which branch they are: [`switchyard::session::Session::edition`].
+    /// The version of the branch from which the cues were derived; see [`switchyard::session::Session::edition`].
     edition: u64,
     next: Seq,
-    /// Invariant: in the order of their times.
+    /// The cues, always sorted by time.
     cues: Vec<Cue>,
     leader: Option<ReplicaId>,
-    /// True while it is open who leads.
+    /// Whether it is currently undecided which node leads.
     is_leader_unknown: bool,
-    /// Workers that were lost and not yet missed.
+    /// Workers that crashed with tasks or were paused, and have not yet restarted or resumed.
     lost: Vec<NodeId>,
-    /// True when each choice of a task is worth a question.
+    /// Whether every choice between waiting tasks gets a question.
     asks_each_choice: bool,
 }
 
-/// The most tasks of a run of which each choice is worth a question.
+/// The maximum number of tasks in a run for which every scheduling choice gets a question.
 const EXERCISE_TASKS_MAX: usize = 24;
 
-/// True for an exercise in scheduling: a few tasks that are listed one by one, and a few processors.
+/// Returns whether `scenario` is a textbook scheduling exercise, with only a few explicitly listed tasks.
 pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
     let tasks = scenario.workload.iter().map(|source| source.tasks.len());
-    let listed = scenario.workload.iter().all(|source| !source.tasks.is_empty());
-    listed && (2..=EXERCISE_TASKS_MAX).contains(&tasks.sum())
+    let all_listed = scenario.workload.iter().all(|source| !source.tasks.is_empty());
+    all_listed && (2..=EXERCISE_TASKS_MAX).contains(&tasks.sum())
 }
 
 impl Cues {
-    /// Nothing is known yet.
+    /// Creates an empty list of cues for `scenario`.
     pub fn new(scenario: &Scenario) -> Self {
         Self { edition: u64::MAX, asks_each_choice: is_exercise(scenario), ..Self::default() }
     }
 
-    /// Takes in what `trace` knows beyond what was seen; begins anew where another one is told.
+    /// Processes the new events of `trace`. Starts over if `edition` has changed.
     pub fn update(&mut self, edition: u64, trace: &Trace) {
         if edition != self.edition {
             *self =
@@ -89,50 +88,50 @@ impl Cues {
         }
     }
 
-    /// The last cue until `now`.
+    /// Returns the last cue at or before `now`.
     pub fn last(&self, now: Time) -> Option<&Cue> {
         self.until(now).last()
     }
 
-    /// All cues until `now`.
+    /// Returns all cues at or before `now`.
     pub fn until(&self, now: Time) -> &[Cue] {
         &self.cues[..self.cues.partition_point(|cue| cue.at <= now)]
     }
 
-    /// When the next cue after `now` is.
+    /// Returns the time of the first cue after `now`.
     pub fn next_time(&self, now: Time) -> Option<Time> {
         self.cues.get(self.until(now).len()).map(|cue| cue.at)
     }
 
-    /// When the last cue before `now` was.
+    /// Returns the time of the last cue before `now`.
     pub fn previous_time(&self, now: Time) -> Option<Time> {
         self.cues[..self.cues.partition_point(|cue| cue.at < now)].last().map(|cue| cue.at)
     }
 
-    /// A sentence that was waited for became true.
-    pub fn add_stop(&mut self, sentence: &str, at: Time, seq: Seq) {
-        let came = CueTopic::StopHit(sentence.into(), seq);
-        if !self.until(at).iter().any(|cue| cue.topic == came) {
-            self.add_question(CueTopic::Stop(sentence.into()), at);
-            self.insert(at, came);
+    /// Adds the question and the outcome for a stop condition that became true at `at`.
+    pub fn add_stop(&mut self, condition: &str, at: Time, seq: Seq) {
+        let outcome = CueTopic::StopHit(condition.into(), seq);
+        if !self.until(at).iter().any(|cue| cue.topic == outcome) {
+            self.add_question(CueTopic::Stop(condition.into()), at);
+            self.insert(at, outcome);
         }
     }
 
-    /// A question about what happens at `at`, right before it.
-    fn add_question(&mut self, about: CueTopic, at: Time) {
-        self.insert(Time(at.0.saturating_sub(1)), about);
+    /// Adds a question one microsecond before `at`, the time of its answer.
+    fn add_question(&mut self, topic: CueTopic, at: Time) {
+        self.insert(Time(at.0.saturating_sub(1)), topic);
     }
 
     fn insert(&mut self, at: Time, topic: CueTopic) {
         if self.cues.len() < CUES_MAX {
-            let place = self.until(at).len();
-            self.cues.insert(place, Cue { at, topic });
+            let index = self.until(at).len();
+            self.cues.insert(index, Cue { at, topic });
         }
     }
 
     fn on_event(&mut self, event: &Event) {
         let Event { seq, at, site, .. } = *event;
-        let about = match (&event.kind, site) {
+        let topic = match (&event.kind, site) {
             (EventKind::Consensus { .. } | EventKind::Protocol { .. }, Site::Control(id)) => {
                 match event.kind.milestone() {
                     Some(Milestone::Became(Role::Leader, _)) => {
@@ -166,7 +165,7 @@ impl Cues {
             (EventKind::NodeRestarted { node } | EventKind::NodeResumed { node }, _) => {
                 return self.lost.retain(|lost| lost != node);
             }
-            // Only what happens to tasks is worth waiting for.
+            // Detecting a failed node is worth a cue only if tasks are affected.
             (EventKind::NodeDown { node, .. }, _) if !self.lost.contains(node) => return,
             (EventKind::Broken { .. }, _) => {
                 self.add_question(CueTopic::Invariants, at);
@@ -182,13 +181,13 @@ impl Cues {
             }
             _ => return,
         };
-        self.insert(at, about);
+        self.insert(at, topic);
     }
 }
 
-/// How long a way to a cue is watched, in simulated time: of a longer one, the end.
+/// Returns the time at which playback from `from` to the cue at `to` starts. Only the end of a long interval is played. `second` is the simulated time per real second.
 pub fn playback_start(from: Time, to: Time, second: Duration) -> Time {
     const WATCHED_SECONDS_MAX: u64 = 8;
-    const RUN_UP: u64 = 3;
+    /*>>LEAD_IN_SECONDS*/ const RUN_UP: u64 = 3;
     if to.since(from).0 <= WATCHED_SECONDS_MAX * second.0 { from } else { Time(to.0 - RUN_UP * second.0) }
 }

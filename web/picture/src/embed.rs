@@ -1,8 +1,6 @@
 //! The playground embedded in another page: its URL parameters, and its exchange with the host page.
 //!
-//! The address of `embed/` carries what is wanted as parameters, in its query or, where they are long or not for the
-//! server's eyes, after its `#`. The host page sends commands and receives events ([`host_messages`]). Both are untrusted
-//! input: they choose among what a visitor could do anyway, within bounds, and nothing of them becomes markup.
+//! The URL of `embed/` carries the options in its query string, or in its fragment if they are long or should not reach the server. The host page sends commands and receives events ([`host_messages`]). Options and commands are untrusted input: they can only do what a visitor could do anyway, their size is bounded, and they never become markup.
 
 pub mod host_messages;
 pub mod snippet;
@@ -21,59 +19,61 @@ use switchyard::link::{self, RunLink};
 use switchyard::scenario::RunConfig;
 use switchyard::{builtin, hint};
 
-/// The longest value of a parameter, in bytes.
+/// The maximum length of a parameter's value, in bytes.
 pub const VALUE_BYTES_MAX: usize = 200_000;
 
-/// From this width on an exercise is one screen of this height, in CSS pixels.
-const SCREEN: (f64, u32) = (640.0, 600);
+/// The minimum width at which an exercise and its figure share one screen, in CSS pixels.
+const EXERCISE_SCREEN_MIN_WIDTH: f64 = 640.0;
+/// The height of the screen that an exercise shares with its figure, in CSS pixels.
+const EXERCISE_SCREEN_HEIGHT: u32 = 600;
 
-/// What an address asks for.
+/// The options of an embedded figure, as given in its URL.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EmbedOptions {
-    /// What is shown.
+    /// The views and controls to show.
     pub embed: EmbedLayout,
-    /// What runs: a key, a scenario's text, or a link's; the default scenario when empty.
+    /// The scenario to run: a built-in key, scenario text, or the text of a share link. Empty selects the default scenario.
     pub scenario: String,
-    /// The exercise that it is for: a key, a link, or the text of a file.
+    /// The exercise to show: a built-in key, a link, or the text of an exercise file.
     pub exercise: Option<String>,
-    /// The id that its codes carry; empty where the student types it.
+    /// The student ID that the exercise's completion codes carry. Empty if the student types it.
     pub student: Option<String>,
-    /// The moment that it begins with.
+    /// The simulated time at which the figure starts.
     pub at: Option<Time>,
-    /// Whether time passes from the start.
+    /// Whether playback starts automatically.
     pub autoplay: bool,
-    /// Instead of the reader's own.
+    /// A theme that overrides the reader's preference.
     pub theme: Option<Theme>,
-    /// Instead of the reader's own.
+    /// A language that overrides the reader's preference.
     pub lang: Option<Lang>,
 }
 
 impl EmbedOptions {
-    /// Reads the parameters.
+    /// Parses the options, looking up each URL parameter with `value`.
     ///
     /// # Errors
-    /// The first that is not as it should be.
+    /// Returns an error that describes the first invalid parameter.
     pub fn read(value: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let value = |key: &str| match value(key) {
             Some(text) if text.len() > VALUE_BYTES_MAX => Err(format!("{key} has more than {VALUE_BYTES_MAX} bytes")),
             other => Ok(other),
         };
-        let is = |key: &str, usual: bool| match value(key)?.as_deref() {
-            None => Ok(usual),
+        let flag = |key: &str, default: bool| match value(key)?.as_deref() {
+            None => Ok(default),
             Some("" | "true" | "1" | "yes") => Ok(true),
             Some("false" | "0" | "no" | "none") => Ok(false),
             Some(other) => Err(format!("{key} is {:?}: expected true or false", hint::short(other))),
         };
-        let one_of = |key: &str, known: &[&str]| match value(key)? {
+        let one_of = |key: &str, allowed: &[&str]| match value(key)? {
             None => Ok(None),
-            Some(text) => match known.iter().position(|known| *known == text) {
-                Some(place) => Ok(Some(place)),
-                None => Err(format!("{key} is {:?}: expected one of {}", hint::short(&text), known.join(", "))),
+            Some(text) => match allowed.iter().position(|candidate| *candidate == text) {
+                Some(index) => Ok(Some(index)),
+                None => Err(format!("{key} is {:?}: expected one of {}", hint::short(&text), allowed.join(", "))),
             },
         };
         let knob = value("controls")?.as_deref() != Some("transport");
         let mut embed =
-            EmbedLayout { stage: false, controls: !knob || is("controls", true)?, knob, ..EmbedLayout::STAGE };
+            EmbedLayout { stage: false, controls: !knob || flag("controls", true)?, knob, ..EmbedLayout::STAGE };
         for view in value("views")?.as_deref().unwrap_or("stage").split([',', ' ']).filter(|view| !view.is_empty()) {
             let tab = Tab::from_key(view);
             match tab {
@@ -101,21 +101,21 @@ impl EmbedOptions {
                 Some(Time(at.0))
             }
         };
-        let theme = one_of("theme", &["light", "dark"])?.map(|place| [Theme::Light, Theme::Dark][place]);
-        let lang = one_of("language", &["en", "zh", "zh-CN"])?.map(|place| [Lang::En, Lang::Zh, Lang::Zh][place]);
+        let theme = one_of("theme", &["light", "dark"])?.map(|index| [Theme::Light, Theme::Dark][index]);
+        let lang = one_of("language", &["en", "zh", "zh-CN"])?.map(|index| [Lang::En, Lang::Zh, Lang::Zh][index]);
         Ok(Self {
             embed,
             scenario: value("scenario")?.unwrap_or_default(),
             exercise: value("exercise")?,
             student: value("student")?,
             at,
-            autoplay: is("autoplay", false)?,
+            autoplay: flag("autoplay", false)?,
             theme,
             lang,
         })
     }
 
-    /// The parameters that ask for this, without those that say what is usual anyway: [`EmbedOptions::read`] gives the same.
+    /// Returns the URL parameters for these options, omitting defaults. This is the inverse of [`EmbedOptions::read`].
     pub fn params(&self) -> Vec<(&'static str, String)> {
         let stage = match self.embed {
             EmbedLayout { main_only: true, .. } => "main",
@@ -125,7 +125,7 @@ impl EmbedOptions {
         let views: Vec<_> =
             self.embed.stage.then_some(stage).into_iter().chain(self.embed.panel.map(Tab::key)).collect();
         let views = views.join(",");
-        let all = [
+        let params = [
             ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
             ("exercise", self.exercise.clone()),
             ("student", self.student.clone()),
@@ -142,57 +142,56 @@ impl EmbedOptions {
             ("theme", self.theme.map(|theme| theme.key().to_owned())),
             ("language", self.lang.map(|lang| lang.tag().to_owned())),
         ];
-        all.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
+        params.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
     }
 
-    /// How high the figure wants to be where it is so wide, in CSS pixels. On a phone an exercise stands under its figure;
-    /// its own height is known where it is drawn.
-    pub fn height(&self, width: f64, drawn: Option<u32>, picture: Option<Picture>) -> u32 {
+    /// Returns the figure's preferred height at `width`, in CSS pixels. On a phone the exercise is below the figure, and `exercise_height` is its measured height, if it has been rendered.
+    pub fn height(&self, width: f64, exercise_height: Option<u32>, picture: Option<Picture>) -> u32 {
         match self.exercise {
             None => self.embed.height(width, picture),
-            Some(_) if width < SCREEN.0 => self.embed.height(width, picture) + drawn.unwrap_or(420),
+            Some(_) if width < EXERCISE_SCREEN_MIN_WIDTH => self.embed.height(width, picture) + exercise_height.unwrap_or(420),
             Some(_) => {
-                SCREEN.1 + EmbedLayout { stage: false, controls: false, ..self.embed }.height(width, picture)
+                EXERCISE_SCREEN_HEIGHT + EmbedLayout { stage: false, controls: false, ..self.embed }.height(width, picture)
                     - FOOTER_HEIGHT
             }
         }
     }
 
-    /// The same as the query of an address.
+    /// Returns [`Self::params`] as a URL query string.
     pub fn query(&self) -> String {
         form_urlencoded::Serializer::new(String::new()).extend_pairs(self.params()).finish()
     }
 
-    /// What is asked for, running or paused, and what is shown of it.
+    /// Opens the requested run, and returns its player (playing or paused) and the views to show.
     ///
     /// # Errors
-    /// Why there is no such run.
+    /// Returns an error if the link, exercise or scenario is invalid.
     pub fn open(&self) -> Result<(Player, ViewRequest), String> {
-        let (mut player, shown) = if link::is_link(&self.scenario) {
-            let followed = share::read(&self.scenario)?;
-            (followed.player, followed.view_request)
+        let (mut player, view_request) = if link::is_link(&self.scenario) {
+            let opened = share::read(&self.scenario)?;
+            (opened.player, opened.view_request)
         } else {
-            let found = self.exercise.as_deref().map(Assignment::parse).transpose()?;
-            let (config, at) = match found.map(|found| found.for_student(self.student.as_deref().unwrap_or_default())) {
-                Some(found) => (found.config(), found.file().at),
+            let assignment = self.exercise.as_deref().map(Assignment::parse).transpose()?;
+            let (config, at) = match assignment.map(|assignment| assignment.for_student(self.student.as_deref().unwrap_or_default())) {
+                Some(assignment) => (assignment.config(), assignment.file().at),
                 None => (self.config()?, Time::ZERO),
             };
-            let mut shared = RunLink::to(config);
-            shared.link.at = self.at.unwrap_or(at);
-            (Player::open(shared)?, ViewRequest::default())
+            let mut run_link = RunLink::to(config);
+            run_link.link.at = self.at.unwrap_or(at);
+            (Player::open(run_link)?, ViewRequest::default())
         };
         if self.exercise.is_some() {
             player.pace_for_exercise();
         }
         player.set_playing(self.autoplay);
-        Ok((player, ViewRequest { embed: Some(self.embed), ..shown }))
+        Ok((player, ViewRequest { embed: Some(self.embed), ..view_request }))
     }
 
-    /// Whether it needs the interpreter of scripts.
+    /// Returns whether the figure needs the script interpreter.
     pub fn has_script(&self) -> bool {
         let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
-        exercise.is_some_and(|found| found.coding().is_some() || found.exercise().scenario.has_script())
-            || RunLink::decode(&self.scenario).is_ok_and(|shared| shared.link.has_script())
+        exercise.is_some_and(|assignment| assignment.coding().is_some() || assignment.exercise().scenario.has_script())
+            || RunLink::decode(&self.scenario).is_ok_and(|run_link| run_link.link.has_script())
             || self.config().is_ok_and(|config| config.scenario.has_script())
     }
 
@@ -201,10 +200,10 @@ impl EmbedOptions {
         let key = if text.is_empty() { builtin::TITLES[0].0 } else { text };
         if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
             let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
-            let near = hint::hint(key, &keys);
+            let suggestion = hint::hint(key, &keys);
             return builtin::scenario(key)
                 .map(RunConfig::from)
-                .ok_or_else(|| format!("there is no built-in scenario {:?}{near}", hint::short(key)));
+                .ok_or_else(|| format!("there is no built-in scenario {:?}{suggestion}", hint::short(key)));
         }
         RunConfig::parse(text).map_err(|error| error.to_string())
     }
@@ -220,11 +219,11 @@ mod tests {
     }
 
     #[test]
-    fn an_address_says_what_is_wanted() {
-        let plain = read(&[]).unwrap();
-        assert_eq!(plain.embed, EmbedLayout::STAGE);
+    fn url_parameters_select_the_run_and_its_views() {
+        let defaults = read(&[]).unwrap();
+        assert_eq!(defaults.embed, EmbedLayout::STAGE);
         assert_eq!(
-            plain.open().unwrap().0.session().borrow().scenario().title,
+            defaults.open().unwrap().0.session().borrow().scenario().title,
             builtin::scenario("playground").unwrap().title
         );
         let pairs = [
@@ -236,39 +235,39 @@ mod tests {
             ("theme", "dark"),
             ("language", "zh"),
         ];
-        let wanted = read(&pairs).unwrap();
-        assert_eq!(wanted.theme, Some(Theme::Dark));
-        assert_eq!(wanted.lang, Some(Lang::Zh));
-        assert!(wanted.autoplay);
-        let (player, shown) = wanted.open().unwrap();
-        assert_eq!(shown.embed, Some(EmbedLayout { panel: Some(Tab::Lanes), controls: false, ..EmbedLayout::STAGE }));
+        let options = read(&pairs).unwrap();
+        assert_eq!(options.theme, Some(Theme::Dark));
+        assert_eq!(options.lang, Some(Lang::Zh));
+        assert!(options.autoplay);
+        let (player, view_request) = options.open().unwrap();
+        assert_eq!(view_request.embed, Some(EmbedLayout { panel: Some(Tab::Lanes), controls: false, ..EmbedLayout::STAGE }));
         assert_eq!(player.session().borrow().now(), Time(2_500_000));
         assert!(player.playing());
-        let own = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
-        assert_eq!(own.open().unwrap().0.view().workers.len(), 3);
+        let inline = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
+        assert_eq!(inline.open().unwrap().0.view().workers.len(), 3);
     }
 
     #[test]
-    fn a_still_figure_and_a_live_one_show_the_same() {
+    fn static_and_live_figures_have_the_same_kind() {
         for kind in Kind::ALL {
-            let shown = EmbedLayout::of(kind).figure_kind();
-            assert!(shown == kind || (kind == Kind::Storyboard && shown == Kind::Stage), "{kind:?}: {shown:?}");
+            let live_kind = EmbedLayout::of(kind).figure_kind();
+            assert!(live_kind == kind || (kind == Kind::Storyboard && live_kind == Kind::Stage), "{kind:?}: {live_kind:?}");
         }
     }
 
     #[test]
-    fn what_cannot_be_done_is_said_in_words() {
-        let refused = |pairs: &[(&str, &str)]| read(pairs).and_then(|wanted| wanted.open().map(drop)).unwrap_err();
+    fn invalid_options_have_helpful_errors() {
+        let error_for = |pairs: &[(&str, &str)]| read(pairs).and_then(|options| options.open().map(drop)).unwrap_err();
         assert_eq!(
-            refused(&[("views", "stage,stag")]),
+            error_for(&[("views", "stage,stag")]),
             "views names \"stag\": expected subject, main, stage, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
         );
-        assert_eq!(refused(&[("views", "gantt,log")]), "views has more than one panel: log");
-        assert_eq!(refused(&[("theme", "pink")]), "theme is \"pink\": expected one of light, dark");
-        assert_eq!(refused(&[("controls", "maybe")]), "controls is \"maybe\": expected true or false");
-        assert!(refused(&[("scenario", "leader-crush")]).contains("leader-crash"));
-        assert!(refused(&[("scenario", "version: 1\nnodes: 3\n")]).contains("line 2"));
-        assert!(refused(&[("scenario", "v2.9.abc")]).contains("cut"));
-        assert!(refused(&[("at", "soon")]).starts_with("at: "));
+        assert_eq!(error_for(&[("views", "gantt,log")]), "views has more than one panel: log");
+        assert_eq!(error_for(&[("theme", "pink")]), "theme is \"pink\": expected one of light, dark");
+        assert_eq!(error_for(&[("controls", "maybe")]), "controls is \"maybe\": expected true or false");
+        assert!(error_for(&[("scenario", "leader-crush")]).contains("leader-crash"));
+        assert!(error_for(&[("scenario", "version: 1\nnodes: 3\n")]).contains("line 2"));
+        assert!(error_for(&[("scenario", "v2.9.abc")]).contains("cut"));
+        assert!(error_for(&[("at", "soon")]).starts_with("at: "));
     }
 }

@@ -1,7 +1,6 @@
-//! A frame: an immutable snapshot of the run at one moment, which the player hands to everything below it.
+//! A frame is an immutable snapshot of a run at one time, which the player passes to all UI components.
 //!
-//! A frame never changes, and two frames are equal only when they are the same one: a component that gets the frame it
-//! already has does nothing.
+//! Frames are compared by identity, so a component that receives the frame it already has does not render again.
 
 use crate::cue::Cues;
 use crate::race::LaneState;
@@ -20,85 +19,85 @@ use switchyard::subject::PictureKind;
 use switchyard::trace::Trace;
 use switchyard::view::{ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView};
 
-/// Which stage a frame is for.
+/// The stage (the animated diagram of the cluster) that a frame belongs to, when several are shown side by side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageSide {
-    /// The branch that is shown.
+    /// The stage of the current branch of the run.
     Shown,
-    /// The one that it is compared with.
+    /// The stage of the branch that the current one is compared with.
     Compared,
-    /// One of the protocols that are compared.
+    /// The stage of one protocol in a protocol comparison, by index.
     Lane(u8),
 }
 
 impl StageSide {
-    /// The id of an element of which each stage has its own.
+    /// Returns an HTML element ID, based on `name`, that is unique to this stage.
     pub fn id(self, name: &str) -> String {
         match self {
             Self::Shown => name.to_owned(),
             Self::Compared => format!("{name}-there"),
-            Self::Lane(place) => format!("{name}-lane-{place}"),
+            Self::Lane(index) => format!("{name}-lane-{index}"),
         }
     }
 }
 
-/// What a frame holds.
+/// The contents of a [`Frame`].
 pub struct FrameData {
-    /// Which stage it is for.
+    /// The stage that the frame belongs to.
     pub side: StageSide,
-    /// Which run this is: a number that changes whenever another scenario is loaded.
+    /// An identifier that changes whenever another scenario is loaded.
     pub run_id: u32,
-    /// What its scenario is about.
+    /// The kind of picture that suits the scenario's topic.
     pub picture_kind: PictureKind,
-    /// The settings that have no effect under the policies in force.
+    /// The settings that have no effect under the current policies.
     pub notes: Rc<[Note]>,
-    /// The moment as the core shows it.
+    /// The state of the simulation at the frame's time.
     pub view: View,
-    /// True while time passes.
+    /// Whether playback is running.
     pub playing: bool,
-    /// How fast.
+    /// The effective playback speed.
     pub speed: Speed,
-    /// How fast it was told to be: time slows down around an election, and hurries through a quiet stretch.
+    /// The speed that the user chose. The effective speed is lower around an election and higher while little happens.
     pub chosen_speed: Speed,
-    /// True when this computer is slower than `speed` asks.
+    /// Whether the computer cannot keep up with `speed`.
     pub is_behind: bool,
-    /// How far the present branch was simulated.
+    /// The time up to which the current branch has been simulated.
     pub known_until: Time,
-    /// How far the timeline reaches.
+    /// The time at the right end of the timeline.
     pub timeline_end: Time,
-    /// The number of what is known of the present branch: another one whenever that does not only grow.
+    /// The version of the current branch's history. It changes whenever the history is altered other than by appending.
     pub edition: u64,
-    /// What would be undone, and done again.
+    /// The user actions that undo and redo would apply to, in that order.
     pub undo_redo: [Option<Deed>; 2],
-    /// What stops the run, as it was written.
+    /// The conditions that pause the run, as the user wrote them.
     pub stop_conditions: Vec<String>,
-    /// The branch that is compared, at the same moment.
+    /// The compared branch at the same time.
     pub compared: Option<ComparedBranch>,
-    /// What is different in the two branches that are compared; nothing when none are.
+    /// The differences between the two compared branches. Empty if there is no comparison.
     pub contrast: Rc<Contrast>,
     /// The branch that is shown.
     pub branch: BranchId,
     /// All branches, in the order in which they were opened.
     pub branches: Vec<BranchView>,
-    /// Density and marks for the scrubber.
+    /// The event density and marks for the timeline slider.
     pub timeline: Timeline,
-    /// The lanes of a race at a moment that all of them have reached, while there is a race.
+    /// The state of each competitor in a policy race, at a time that all of them have reached. `None` if there is no race.
     pub race_lanes: Option<Rc<[LaneState]>>,
-    /// The same moment under each protocol that the scenario compares.
+    /// One frame, at the same time, for each protocol that the scenario compares.
     pub protocol_frames: Vec<Frame>,
-    /// The cues of the run, while it is presented.
+    /// The run's cues (points at which to pause), in presentation mode only.
     pub cues: Option<Cues>,
-    /// True while the run, or the one before it, is computed ahead.
+    /// Whether this run, or the previous one, is being simulated ahead of the playhead.
     pub is_looking_ahead: bool,
-    /// The end of this run, once it was computed ahead.
+    /// The last frame of this run, once it has been simulated ahead.
     pub final_frame: Option<Frame>,
-    /// The end of the run before its knob was turned, while nothing else sets the two apart.
+    /// The last frame of the run before the user changed its main parameter, as long as that is the only difference between the runs.
     pub baseline: Option<Frame>,
     pub(crate) session: Rc<RefCell<Session>>,
 }
 
 impl FrameData {
-    /// The same moment on another stage, which has no controls of its own.
+    /// Returns frame data at the same time for another stage, which has no controls of its own.
     pub(crate) fn for_side(&self, side: StageSide, view: View, timeline: Timeline) -> Self {
         Self {
             side,
@@ -121,17 +120,17 @@ impl FrameData {
     }
 }
 
-/// Another branch at the same moment.
+/// A branch that is compared with the current one at the same time.
 pub struct ComparedBranch {
-    /// The moment there.
+    /// The frame of the compared branch.
     pub frame: Frame,
-    /// The first input that both do not have in common, here and there.
+    /// The first input in which the branches differ: that of the current branch, then that of the compared one.
     pub inputs: [Option<Step>; 2],
-    /// Where both part, as far as is known.
+    /// The point at which the branches diverge, if known.
     pub branch_point: Option<BranchPoint>,
 }
 
-/// A shared, unchanging [`FrameData`].
+/// A shared, immutable [`FrameData`].
 #[derive(Clone)]
 pub struct Frame(pub(crate) Rc<FrameData>);
 
@@ -149,88 +148,88 @@ impl Deref for Frame {
 }
 
 impl Frame {
-    /// The session, for questions about the trace, the spans and single tasks. Nothing is changed through it.
+    /// Borrows the session for read-only queries about the trace, the spans and individual tasks.
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()
     }
 
-    /// Everything known of the frame's branch.
+    /// Returns the trace of the frame's branch, as far as it has been simulated.
     pub fn trace(&self) -> Ref<'_, Trace> {
         Ref::map(self.session.borrow(), |session| session.trace_of(self.branch).unwrap_or_else(|| session.trace()))
     }
 
-    /// The worker with this id.
+    /// Returns the worker with this `id`.
     pub fn worker(&self, id: NodeId) -> Option<&WorkerView> {
         self.view.workers.get(id.index())
     }
 
-    /// The control node with this id.
+    /// Returns the control node with this `id`.
     pub fn replica(&self, id: ReplicaId) -> Option<&ControlView> {
         self.view.control.iter().find(|node| node.id == id)
     }
 
-    /// The control node that leads in the latest term, if one does.
+    /// Returns the leader with the highest term among the control nodes that have not crashed.
     pub fn leader(&self) -> Option<&ControlView> {
-        let leads = |node: &&ControlView| node.replica.role == Role::Leader && node.health != Health::Crashed;
-        self.view.control.iter().filter(leads).max_by_key(|node| node.replica.current_term)
+        let is_leader = |node: &&ControlView| node.replica.role == Role::Leader && node.health != Health::Crashed;
+        self.view.control.iter().filter(is_leader).max_by_key(|node| node.replica.current_term)
     }
 
-    /// The control node's name.
+    /// Returns the name of a control node.
     pub fn replica_name(&self, id: ReplicaId) -> String {
         self.replica(id).map_or_else(|| id.to_string(), |node| node.name.clone())
     }
 
-    /// The node's name.
+    /// Returns the name of a worker node.
     pub fn node_name(&self, id: NodeId) -> String {
         self.worker(id).map_or_else(|| self.session().node_name(id), |worker| worker.name.clone())
     }
 
-    /// The task's name.
+    /// Returns the name of a task.
     pub fn task_name(&self, id: TaskId) -> String {
-        let comes = u64::from(id.0) >= self.view.tally.arrived;
-        comes.then(|| self.future_task_name(id)).flatten().unwrap_or_else(|| self.session().task_name(id))
+        let arrives_later = u64::from(id.0) >= self.view.tally.arrived;
+        arrives_later.then(|| self.future_task_name(id)).flatten().unwrap_or_else(|| self.session().task_name(id))
     }
 
-    /// The name that the scenario gives to a task which arrives later, in the known future.
+    /// Returns the name that the scenario gives to a task whose simulated arrival is after the playhead.
     fn future_task_name(&self, id: TaskId) -> Option<String> {
-        let (class, at, before) = self.timeline.arrival(id)?;
+        let (class, at, earlier_count) = self.timeline.arrival(id)?;
         let session = self.session();
         let class = &self.view.classes.get(class.index())?.name;
         let sources = session.scenario().workload.iter();
         let listed = sources
             .flat_map(|source| source.tasks.iter().map(|task| (task.class.as_ref().unwrap_or(&source.class), task)));
-        let mut same = listed.filter(|(own, task)| *own == class && task.arrival == at);
-        same.nth(before)?.1.name.clone()
+        let mut matching = listed.filter(|(task_class, task)| *task_class == class && task.arrival == at);
+        matching.nth(earlier_count)?.1.name.clone()
     }
 
-    /// The container's name.
+    /// Returns the name of a container.
     pub fn container_name(&self, id: ContainerId) -> String {
         self.session().container_name(id)
     }
 
-    /// The container with this id, while it is there.
+    /// Returns the container with this `id`, if it currently exists.
     pub fn container(&self, id: ContainerId) -> Option<&ContainerView> {
         self.view.containers.iter().find(|container| container.id == id)
     }
 
-    /// The service with this id.
+    /// Returns the service with this `id`.
     pub fn service(&self, id: ServiceId) -> Option<&ServiceView> {
         self.view.services.get(id.index())
     }
 
-    /// The service's name.
+    /// Returns the name of a service.
     pub fn service_name(&self, id: ServiceId) -> String {
         self.service(id).map_or_else(|| id.to_string(), |service| service.name.clone())
     }
 
-    /// The class's name, as this language shows it.
+    /// Returns the name of a task class, translated into `lang`.
     pub fn class_name(&self, lang: Lang, id: ClassId) -> String {
         let session = self.session();
-        let shown = |class: &ClassView| class_name(lang, &session.scenario().title, &class.name).to_owned();
-        self.view.classes.get(id.index()).map_or_else(|| id.to_string(), shown)
+        let translated_name = |class: &ClassView| class_name(lang, &session.scenario().title, &class.name).to_owned();
+        self.view.classes.get(id.index()).map_or_else(|| id.to_string(), translated_name)
     }
 
-    /// True when nothing can follow: the run is over and all of it is behind.
+    /// Returns whether the playhead is at the end of the run, and of all compared protocols and race competitors.
     pub fn at_end(&self) -> bool {
         self.view.over
             && self.protocol_frames.iter().all(|lane| lane.view.over)

@@ -1,4 +1,4 @@
-//! Layouts: positions and labels as plain data. The live page and the stills draw from the same ones.
+//! Layouts: positions and labels as plain data, shared by the live page and the static images.
 
 #![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
 

@@ -1,29 +1,28 @@
-//! What the playground shows, as plain data: words, numbers, frames, layouts and still figures.
+//! The content of the web playground as plain data: texts, formatted numbers, frames, layouts and static figures.
 //!
-//! This crate must not know Yew or a browser. A picture is laid out here once; the live page draws the layout as components,
-//! and [`still`] writes it as SVG for embeds, lessons and tests.
+//! This crate must not depend on Yew or a browser. Each picture is laid out once, here. The live page renders the layout as components, and [`still`] writes it as SVG for embeds, lessons and tests.
 //!
-//! # The map
+//! # Modules
 //!
-//! A module uses only those before it; `tests/suite/layers.rs` holds that.
+//! A module uses only the modules listed before it; `tests/suite/layers.rs` enforces this.
 //!
-//! | modules | what they are |
+//! | modules | contents |
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
-//! | [`theme`], [`actions`], [`library`], [`caret`] | colour themes; the table of verbs with their keys; the sources of scenarios |
-//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`causes`], [`race`] | quorum checks; playback speed; roles, event density and cues, read incrementally from the trace; the causes of a violation; the runs of a race |
-//! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
+//! | [`theme`], [`actions`], [`library`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the YAML field at the caret |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`causes`], [`race`] | quorum checks; playback speed; roles, event density and presentation cues, read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
+//! | [`frame`], [`scan`], [`player`] | an immutable snapshot of a run; searches in its trace; playback of the session, which produces frames |
 //! | [`wording`] | events and states as sentences |
-//! | [`script`] | the reader's own policy: colours and edits of its source, samples to run it in, its rivals |
+//! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
 //! | [`parts`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
-//! | [`layout`] | positions for the stage, ring, cards and space-time diagram |
-//! | [`subject`] | a picture for each subject of a scenario, with its caption and its knob |
-//! | [`builder`] | a scenario as tiers, with its edits, its load and the curve of a search |
+//! | [`layout`] | positions for the cluster diagram, ring of control nodes, worker cards and space-time diagram |
+//! | [`subject`] | a picture for each scenario topic, with its caption and its main adjustable setting |
+//! | [`builder`] | a scenario as tiers, with its edits, its load and the plot of a capacity search |
 //! | [`still`] | figures as SVG |
 //! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 //! | [`worker`] | the messages between the page and its background worker |
 
-// The library without `solve` and `lab`, under its usual paths.
+// Import the subset of the library without `solve` and `lab` under the name of the full library.
 extern crate switchyard_playground as switchyard;
 
 pub mod numbers;

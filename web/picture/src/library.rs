@@ -1,7 +1,6 @@
 //! The sources of scenarios: built in, typed, or opened from a file.
 //!
-//! Reading happens before anything of the running simulation is touched; what cannot be read is a [`OpenError`] with its
-//! place.
+//! A scenario is parsed before the running simulation is touched. A failure is reported as an [`OpenError`] with its position.
 
 use crate::text::{GROUPS, Lang, Text, TranslateError as _, scenario_group};
 use serde::{Deserialize, Serialize};
@@ -13,16 +12,16 @@ use switchyard::import::table::ColumnMap;
 use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard::{cost, import, link, script};
 
-/// Why a text or a file is not a scenario.
+/// An error from reading a text or a file as a scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenError {
-    /// What is wrong and what was expected.
+    /// A description of the problem and of the expected input.
     pub message: String,
-    /// What it is about, such as `policies.queue`; may be empty.
+    /// The path of the offending field, such as `policies.queue`. May be empty.
     pub path: String,
-    /// Line and column, counted from 1, when it has a place.
+    /// The 1-based line and column, if known.
     pub place: Option<(u32, u32)>,
-    /// True when `path` is known to be a field of a scenario, and not of another format.
+    /// Whether `path` is known to be a field of a scenario rather than of another format.
     pub is_field: bool,
 }
 
@@ -34,39 +33,39 @@ impl From<String> for OpenError {
 
 impl From<ScenarioError> for OpenError {
     fn from(error: ScenarioError) -> Self {
-        let place = (error.line > 0).then_some((error.line, error.column));
-        Self { message: error.message, path: error.path, place, is_field: false }
+        let position = (error.line > 0).then_some((error.line, error.column));
+        Self { message: error.message, path: error.path, place: position, is_field: false }
     }
 }
 
-/// The key and the title of every built-in scenario, the default first.
+/// Returns the key and title of every built-in scenario, starting with the default one.
 pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
     TITLES.iter().copied()
 }
 
-/// The built-in scenario at `place`, or the default.
-pub fn builtin(place: usize) -> Option<Scenario> {
-    builtin::scenario(TITLES.get(place).or(TITLES.first())?.0)
+/// Returns the built-in scenario at `index`, or the default one if `index` is out of range.
+pub fn builtin(index: usize) -> Option<Scenario> {
+    builtin::scenario(TITLES.get(index).or(TITLES.first())?.0)
 }
 
-/// The place of this scenario among the built-in ones, when it is one of them, unchanged.
+/// Returns the index of `scenario` among the built-in scenarios, if it is an unmodified one.
 pub fn index_of(scenario: &Scenario) -> Option<usize> {
     let key = builtin::origin_of(scenario)?;
-    TITLES.iter().position(|(known, _)| *known == key)
+    TITLES.iter().position(|(candidate, _)| *candidate == key)
 }
 
-/// The built-in scenario that follows one in the chooser.
+/// Returns the index of the built-in scenario that follows `index` in the scenario menu.
 pub fn next_builtin(index: usize) -> Option<usize> {
-    let of_group = |group| builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
-    GROUPS.into_iter().flat_map(of_group).map(|(index, _)| index).skip_while(|other| *other != index).nth(1)
+    let in_group = |group| builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
+    GROUPS.into_iter().flat_map(in_group).map(|(index, _)| index).skip_while(|other| *other != index).nth(1)
 }
 
-/// How many workers this scenario has, where the page can count them.
+/// Returns the number of workers in `scenario`, or `None` if it does not fit in a `u16`.
 pub fn workers_of(scenario: &Scenario) -> Option<u16> {
     u16::try_from(cost::worker_count(scenario)).ok()
 }
 
-/// How many workers this scenario has, when it is the default one with that many.
+/// Returns the number of workers if `scenario` is the default scenario, possibly scaled to another size.
 pub fn default_worker_count(scenario: &Scenario) -> Option<u16> {
     let workers = workers_of(scenario)?;
     let default = builtin(0)?;
@@ -74,24 +73,23 @@ pub fn default_worker_count(scenario: &Scenario) -> Option<u16> {
         .then_some(workers)
 }
 
-/// Reads a scenario as a person writes it.
+/// Parses the text of a scenario file.
 ///
 /// # Errors
-/// The first thing that is wrong.
+/// Returns an error that describes the first problem in `text`.
 pub fn parse(text: &str) -> Result<RunConfig, OpenError> {
     Ok(RunConfig::parse(text)?)
 }
 
 pub use switchyard::import::Contents;
 
-/// What came of reading a file.
+/// The result of reading a file.
 pub type OpenResult = Result<Contents, OpenError>;
 
-/// Reads a file in any format that the core knows; with `columns`, as a table. Only the worker calls it, so that the page is
-/// without the importers.
+/// Reads a file in any supported format, or as a table if `columns` is given. Only the web worker calls this, which keeps the importers out of the page's binary.
 ///
 /// # Errors
-/// The first thing that is wrong.
+/// Returns an error that describes the first problem in the file.
 pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
     let is_table = || import::Incoming::new(bytes).is_ok_and(|file| file.log(None, name) == Some(Format::Csv));
     Ok(if columns.is_some() || is_table() {
@@ -101,14 +99,14 @@ pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult
     })
 }
 
-/// The same for the files whose readers the page has anyway: a scenario, and a short table, as it may be pasted.
+/// Reads a file like [`open`], but only in the formats whose parsers the page already contains: a scenario, or a short table such as a pasted one. Returns `None` for other files.
 pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<OpenResult> {
-    /// It is read in a few frames.
+    /// The maximum size of a table in bytes, small enough to parse within a few animation frames.
     const TABLE_MAX: usize = 100_000;
     let text = import::text(bytes).ok()?;
     match columns.map_or_else(|| import::format_of(name, &text), |_| Some(Format::Csv))? {
         Format::Scenario => {
-            let parsed = parse(&text).map_err(|refusal| OpenError { is_field: true, ..refusal });
+            let parsed = parse(&text).map_err(|error| OpenError { is_field: true, ..error });
             Some(parsed.map(|config| Contents { config, ignored: Vec::new() }))
         }
         Format::Csv if bytes.len() <= TABLE_MAX => {
@@ -119,12 +117,12 @@ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opti
     }
 }
 
-/// The text of a file that holds a link, in whatever encoding it was saved.
+/// Returns the decoded text of a file if it contains a share link.
 pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
     import::text(bytes).ok().filter(|text| link::is_link(text.trim()))
 }
 
-/// Reads a link, an exercise or a scenario and drops the result, to learn whether that takes the interpreter of scripts.
+/// Parses a link, an exercise or a scenario and discards the result, in order to detect whether it needs the script interpreter.
 pub fn probe_for_script(text: &str) {
     if link::is_link(text.trim()) {
         drop(link::RunLink::decode(text))
@@ -133,13 +131,13 @@ pub fn probe_for_script(text: &str) {
     }
 }
 
-/// An error with its place, in words.
-pub fn describe_error(lang: Lang, refusal: &OpenError) -> String {
-    let place = match refusal.place {
+/// Formats `error` with its position and path, in `lang`.
+pub fn describe_error(lang: Lang, error: &OpenError) -> String {
+    let position = match error.place {
         Some((line, column)) => lang.fill(Text::AtPlace, &[&line.to_string(), &column.to_string()]),
         None => String::new(),
     };
-    let parts = [place, refusal.path.clone(), lang.translate_error(&refusal.message)];
+    let parts = [position, error.path.clone(), lang.translate_error(&error.message)];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ")
 }
 
@@ -150,10 +148,10 @@ mod tests {
 
     #[test]
     fn every_built_in_scenario_begins_and_has_its_title() {
-        for (place, (key, title)) in builtins().enumerate() {
-            let scenario = builtin(place).unwrap();
+        for (index, (key, title)) in builtins().enumerate() {
+            let scenario = builtin(index).unwrap();
             assert_eq!(scenario.title, title, "{key}");
-            assert_eq!(index_of(&scenario), Some(place), "{key}");
+            assert_eq!(index_of(&scenario), Some(index), "{key}");
             assert!(player::Player::new(scenario).is_ok(), "{key}");
         }
     }
@@ -173,8 +171,8 @@ mod tests {
             let expected = is_light.then(|| open(name, text.as_bytes(), None));
             assert_eq!(open_light(name, text.as_bytes(), None), expected, "{name}");
         }
-        let refusal = open_light("a.yaml", b"{version: 1, nodes: 3}", None).unwrap().unwrap_err();
-        assert!(refusal.is_field, "{refusal:?}");
-        assert!(refusal.path == "nodes", "{refusal:?}");
+        let error = open_light("a.yaml", b"{version: 1, nodes: 3}", None).unwrap().unwrap_err();
+        assert!(error.is_field, "{error:?}");
+        assert!(error.path == "nodes", "{error:?}");
     }
 }

@@ -1,8 +1,8 @@
-//! Number formatting. All by integer arithmetic: short code, and no surprises at the last digit.
+//! Number formatting. Digits are produced by integer arithmetic, which keeps the code small and the last digit predictable.
 
 use switchyard::clock::{Duration, SECOND, Time};
 
-/// A point in time as on a stopwatch: `0:12.413`, `1:02:03.400`.
+/// Formats a time like a stopwatch: `0:12.413`, `1:02:03.400`.
 pub fn format_time(at: Time) -> String {
     let millis = at.0 / 1_000;
     let seconds = millis / 1_000;
@@ -17,7 +17,7 @@ pub fn format_time(at: Time) -> String {
     }
 }
 
-/// A length of time with three digits that matter and its unit: `213 ms`, `1.24 s`, `3 min 20 s`.
+/// Formats a duration with about three significant digits and a unit: `213 ms`, `1.24 s`, `3 min 20 s`.
 pub fn format_duration(span: Duration) -> String {
     let micros = span.0;
     match micros {
@@ -30,12 +30,12 @@ pub fn format_duration(span: Duration) -> String {
     }
 }
 
-/// The same for seconds as the core's figures give them.
+/// Formats a number of seconds like [`format_duration`].
 pub fn format_seconds(value: f64) -> String {
     format_duration(Duration::from_secs_f64(value).unwrap_or_default())
 }
 
-/// A size as it is told of files: `812 B`, `3.1 kB`, `1.31 MB`.
+/// Formats a file size: `812 B`, `3.1 kB`, `1.31 MB`.
 pub fn format_bytes(count: usize) -> String {
     match count {
         0..1_000 => format!("{count} B"),
@@ -44,18 +44,18 @@ pub fn format_bytes(count: usize) -> String {
     }
 }
 
-/// How often something happens, in the unit that gives the number a digit before the point: `3.8 /s`, `9.5 /h`.
+/// Formats a rate in a unit that puts a nonzero digit before the decimal point, if possible: `3.8 /s`, `9.5 /h`.
 pub fn format_rate(per_second: f64) -> String {
     let (value, unit) = match per_second {
         0.0 => (0.0, "/s"),
-        seldom if seldom * 60.0 < 1.0 => (seldom * 3_600.0, "/h"),
-        seldom if seldom < 1.0 => (seldom * 60.0, "/min"),
-        often => (often, "/s"),
+        rate if rate * 60.0 < 1.0 => (rate * 3_600.0, "/h"),
+        rate if rate < 1.0 => (rate * 60.0, "/min"),
+        rate => (rate, "/s"),
     };
     format!("{} {unit}", format_decimal(value, 1))
 }
 
-/// `value` with `digits` after the point, trailing zeros kept.
+/// Formats `value` with exactly `digits` decimal places.
 pub fn format_decimal(value: f64, digits: u32) -> String {
     if !value.is_finite() {
         return "–".to_owned();
@@ -63,21 +63,21 @@ pub fn format_decimal(value: f64, digits: u32) -> String {
     let scale = 10_u64.pow(digits);
     let scaled = (value.abs() * scale as f64 + 0.5) as u64;
     let sign = if value < 0.0 && scaled > 0 { "−" } else { "" };
-    let whole = scaled / scale;
-    let rest = scaled % scale;
+    let integer_part = scaled / scale;
+    let fraction_part = scaled % scale;
     match digits {
-        0 => format!("{sign}{whole}"),
-        _ => format!("{sign}{whole}.{rest:0width$}", width = digits as usize),
+        0 => format!("{sign}{integer_part}"),
+        _ => format!("{sign}{integer_part}.{fraction_part:0width$}", width = digits as usize),
     }
 }
 
-/// `value` with at most `digits` after the point, trailing zeros left out.
+/// Formats `value` with at most `digits` decimal places, without trailing zeros.
 pub fn format_trimmed(value: f64, digits: u32) -> String {
     let text = format_decimal(value, digits);
     if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
 }
 
-/// The number of a script, from a score or a key: with 3 decimals, or with all 6 below 1.
+/// Formats the number that a policy script returned as a score or queue key, with up to 3 decimal places, or 6 if its magnitude is below 1.
 pub fn format_script_score(score: i64) -> String {
     match switchyard::script::number(score) {
         number if number.abs() < 1e12 => format_trimmed(number, if number.abs() < 1.0 { 6 } else { 3 }),
@@ -85,9 +85,9 @@ pub fn format_script_score(score: i64) -> String {
     }
 }
 
-/// A share of one, in whole percent.
-pub fn format_percent(share: f64) -> String {
-    format_decimal(share * 100.0, 0)
+/// Formats a fraction as a whole percentage, without the percent sign.
+pub fn format_percent(fraction: f64) -> String {
+    format_decimal(fraction * 100.0, 0)
 }
 
 fn three_digits(value: u64, unit: u64) -> String {
@@ -105,16 +105,16 @@ mod tests {
 
     #[test]
     fn times_read_as_on_a_stopwatch() {
-        for (micros, shown) in
+        for (micros, expected) in
             [(0, "0:00.000"), (12_413_900, "0:12.413"), (61_000_000, "1:01.000"), (3_723_400_000, "1:02:03.400")]
         {
-            assert_eq!(format_time(Time(micros)), shown);
+            assert_eq!(format_time(Time(micros)), expected);
         }
     }
 
     #[test]
-    fn lengths_keep_three_digits() {
-        for (micros, shown) in [
+    fn durations_keep_three_significant_digits() {
+        for (micros, expected) in [
             (0, "0 s"),
             (250, "250 µs"),
             (12_500, "12.5 ms"),
@@ -123,14 +123,14 @@ mod tests {
             (200_000_000, "3 min 20 s"),
             (5_400_000_000, "1 h 30 min"),
         ] {
-            assert_eq!(format_duration(Duration(micros)), shown);
+            assert_eq!(format_duration(Duration(micros)), expected);
         }
     }
 
     #[test]
     fn rates_have_a_unit_that_suits_them() {
-        for (per_second, shown) in [(0.0, "0.0 /s"), (3.84, "3.8 /s"), (0.5, "30.0 /min"), (0.0026, "9.4 /h")] {
-            assert_eq!(format_rate(per_second), shown);
+        for (per_second, expected) in [(0.0, "0.0 /s"), (3.84, "3.8 /s"), (0.5, "30.0 /min"), (0.0026, "9.4 /h")] {
+            assert_eq!(format_rate(per_second), expected);
         }
     }
 

@@ -1,17 +1,15 @@
 //! The table of panels.
 //!
-//! A panel is a file in `web/src/panels/` with a function `panel(&Scene) -> Html`, a line of [`panels!`](crate::panels), and
-//! its texts. The strip, the palette, links and the `views` of an embed are made from the table.
+//! A panel consists of a file in `web/src/panels/` with a function `panel(&Scene) -> Html`, a line in [`panels!`](crate::panels), and its texts. The tab bar, the command palette, share links and the `views` option of an embed are generated from the table.
 
 use crate::frame::Frame;
 use crate::still::Kind;
 use crate::text::Text;
 use switchyard::session::Session;
 
-/// Hands the table to the macro `$make`: this crate makes [`Tab`] of it, and the page the match that draws a panel.
+/// Passes the table of panels to the macro `$make`. This crate generates [`Tab`] from it, and the web page generates the `match` that renders a panel.
 ///
-/// The lines are in the order of the strip. Each has a name, which is also that of its label in [`Text`]; its key; its module;
-/// the runs that it applies to; and the kind of still that stands in for it.
+/// The lines are in tab order. Each has the variant name, which is also the name of its label in [`Text`]; a string key; the module; a predicate for the runs that the panel applies to; and the kind of static figure that substitutes for it.
 #[macro_export]
 macro_rules! panels {
     ($make:ident) => {
@@ -32,32 +30,32 @@ macro_rules! panels {
 
 macro_rules! tabs {
     ($($name:ident $key:literal $module:ident $applies:ident $still:ident;)*) => {
-        /// A panel under the stage.
+        /// A tabbed panel below the cluster diagram.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Tab {
             $(#[doc = $key] $name,)*
         }
 
         impl Tab {
-            /// All, in the order of the strip.
+            /// All panels, in tab order.
             pub const ALL: [Self; [$($key),*].len()] = [$(Self::$name),*];
 
-            /// Its key, for links, ids and tests.
+            /// Returns the string key used in links, element IDs and tests.
             pub fn key(self) -> &'static str {
                 match self { $(Self::$name => $key,)* }
             }
 
-            /// What the strip calls it.
+            /// Returns the label of the tab.
             pub fn label(self) -> Text {
                 match self { $(Self::$name => Text::$name,)* }
             }
 
-            /// True when the run has something to show in it.
+            /// Returns whether the run has anything to show in this panel.
             pub fn applies(self, frame: &Frame) -> bool {
                 match self { $(Self::$name => $applies(frame),)* }
             }
 
-            /// The still figure of an embed that shows this panel alone.
+            /// Returns the kind of static figure for an embed that shows only this panel.
             pub fn still(self) -> Kind {
                 match self { $(Self::$name => Kind::$still,)* }
             }
@@ -68,7 +66,7 @@ macro_rules! tabs {
 panels!(tabs);
 
 impl Tab {
-    /// The panel with this key.
+    /// Returns the panel with this `key`.
     pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|tab| tab.key() == key)
     }
@@ -81,26 +79,26 @@ impl Default for Tab {
     }
 }
 
-/// The tab to open a run with: the one that is open, unless it has nothing to show or the run is about something else.
+/// Returns the tab with which to open a run. The `open` tab is kept unless it has nothing to show or another tab suits the run's topic better.
 pub fn initial_tab(open: Tab, session: &Session) -> Tab {
     let view = session.view();
-    // A lesson on consensus alone has nothing to show in a chart of tasks, and a run without a replicated control plane
-    // nothing in a log.
-    let [replicated, working] = [!view.control.is_empty(), !view.workers.is_empty()];
-    let hosting = !view.services.is_empty();
+    // A consensus-only run has nothing to show in the task charts, and a run without a replicated control plane has no log.
+    let replicated = !view.control.is_empty();
+let has_workers = !view.workers.is_empty();
+    let runs_services = !view.services.is_empty();
     let tab = match open {
         Tab::Events => Tab::Events,
         _ if view.metrics.resilience.is_some() => Tab::Resilience,
         _ if view.metrics.elastic.is_some() => Tab::Metrics,
-        _ if hosting && view.classes.is_empty() => Tab::Services,
+        _ if runs_services && view.classes.is_empty() => Tab::Services,
         _ if session.has_graph() => Tab::Graph,
-        Tab::Services if !hosting => Tab::Gantt,
+        Tab::Services if !runs_services => Tab::Gantt,
         Tab::Graph | Tab::Resilience => Tab::Gantt,
         Tab::Log | Tab::Terms if !replicated => Tab::Gantt,
         tab => tab,
     };
     match tab {
-        Tab::Queues | Tab::Gantt | Tab::Metrics if replicated && !working => Tab::Log,
+        Tab::Queues | Tab::Gantt | Tab::Metrics if replicated && !has_workers => Tab::Log,
         tab => tab,
     }
 }

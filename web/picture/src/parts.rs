@@ -1,94 +1,94 @@
-//! Parts that pictures share, so that they look alike. Dashed means not yet; hatched means wasted.
+//! Drawing helpers that give all pictures a consistent look. A dashed outline marks something pending, and hatching marks waste.
 
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The room between cards, and within their edges.
+/// The gap between cards, and the padding inside them.
 pub const GAP: f64 = 12.0;
-/// The smallest size of text that can be read.
+/// The smallest legible font size.
 const SIZE_MIN: f64 = 11.0;
 
-/// A text of the smallest size that is used.
+/// Returns the style for small text.
 pub fn small_style() -> TextStyle {
     TextStyle::new(12.0, Colour::Soft)
 }
 
-/// The name of a part of a picture.
+/// Returns the style for the heading of a section of a picture.
 pub fn heading_style() -> TextStyle {
     TextStyle::new(13.0, Colour::Soft).bold()
 }
 
-/// The name of a thing.
+/// Returns the style for the name of an object, such as a node.
 pub fn name_style() -> TextStyle {
     TextStyle::new(15.0, Colour::Text).bold()
 }
 
-/// The outline of what is not there yet.
+/// Returns the dashed outline for something that does not exist yet.
 pub fn pending_style() -> Style {
     Style::line(Colour::Strong, 1.0).dash("4 3")
 }
 
-/// The width of a text.
-pub fn text_width(kind: TextStyle, text: &str) -> f64 {
-    Font { size: kind.size, bold: kind.bold }.width(text)
+/// Returns the width of `text` in `style`.
+pub fn text_width(style: TextStyle, text: &str) -> f64 {
+    Font { size: style.size, bold: style.bold }.width(text)
 }
 
-/// A text in its room. One that is too wide is set smaller, then loses its explanation in parentheses, and only then its end.
-pub fn label(pen: &mut SvgBuilder, (x, y): (f64, f64), kind: TextStyle, room: f64, text: &str) {
-    match fit_label(kind, room, text) {
-        Some((text, size)) => pen.text(x, y, TextStyle { size, ..kind }, text),
-        None => pen.text(x, y, kind, &Font { size: kind.size, bold: kind.bold }.cut(text, room)),
+/// Draws `text` within `max_width`. Text that is too wide is first made smaller, then loses its trailing parenthetical, and is truncated only as a last resort.
+pub fn label(svg: &mut SvgBuilder, (x, y): (f64, f64), style: TextStyle, max_width: f64, text: &str) {
+    match fit_label(style, max_width, text) {
+        Some((text, size)) => svg.text(x, y, TextStyle { size, ..style }, text),
+        None => svg.text(x, y, style, &Font { size: style.size, bold: style.bold }.cut(text, max_width)),
     }
 }
 
-/// The form and the size in which [`label`] writes a text without cutting it.
-pub fn fit_label(kind: TextStyle, room: f64, text: &str) -> Option<(&str, f64)> {
-    let smaller =
-        [kind.size, kind.size - 1.0, kind.size - 2.0].into_iter().filter(|size| *size >= kind.size.min(SIZE_MIN));
-    let mut forms =
-        [text, strip_parenthetical(text)].into_iter().flat_map(|text| smaller.clone().map(move |size| (text, size)));
-    forms.find(|(text, size)| text_width(TextStyle { size: *size, ..kind }, text) <= room)
+/// Returns the text and font size that [`label`] would use, or `None` if it would have to truncate.
+pub fn fit_label(style: TextStyle, max_width: f64, text: &str) -> Option<(&str, f64)> {
+    let sizes =
+        [style.size, style.size - 1.0, style.size - 2.0].into_iter().filter(|size| *size >= style.size.min(SIZE_MIN));
+    let mut candidates =
+        [text, strip_parenthetical(text)].into_iter().flat_map(|text| sizes.clone().map(move |size| (text, size)));
+    candidates.find(|(text, size)| text_width(TextStyle { size: *size, ..style }, text) <= max_width)
 }
 
-/// A name without the explanation in parentheses that it ends with.
+/// Returns `name` without its trailing parenthetical.
 pub fn strip_parenthetical(name: &str) -> &str {
     let start = name.strip_suffix([')', '）']).and_then(|rest| rest.rfind(['(', '（'])).filter(|start| *start > 0);
     start.map_or(name, |start| name[..start].trim_end())
 }
 
-/// The first of the texts that fits into the middle of an area, if one does.
-pub fn centred_label(pen: &mut SvgBuilder, area: Area, kind: TextStyle, texts: &[&str]) {
-    let fits = |text: &&&str| text_width(kind, text) + 4.0 <= area.width && kind.size <= area.height;
+/// Draws the first of `texts` that fits, if any, centred in `area`.
+pub fn centred_label(svg: &mut SvgBuilder, area: Area, style: TextStyle, texts: &[&str]) {
+    let fits = |text: &&&str| text_width(style, text) + 4.0 <= area.width && style.size <= area.height;
     if let Some(text) = texts.iter().find(fits) {
         let (x, y) = area.middle();
-        pen.text(x, y + 0.35 * kind.size, kind.middle(), text);
+        svg.text(x, y + 0.35 * style.size, style.middle(), text);
     }
 }
 
-/// A card; returns the room within its edges.
-pub fn card(pen: &mut SvgBuilder, area: Area) -> Area {
-    pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
+/// Draws a card and returns the area inside its padding.
+pub fn card(svg: &mut SvgBuilder, area: Area) -> Area {
+    svg.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
     area.inset(GAP, GAP)
 }
 
-/// A straight arrow.
-pub fn arrow(pen: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Colour) {
-    pen.line([from.0, from.1, to.0, to.1], Style::line(colour, 1.5));
-    pen.head(from, to, colour);
+/// Draws a straight arrow.
+pub fn arrow(svg: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Colour) {
+    svg.line([from.0, from.1, to.0, to.1], Style::line(colour, 1.5));
+    svg.head(from, to, colour);
 }
 
-/// A short text on a rounded ground of a colour, around a point; returns its area.
-pub fn pill(pen: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str) -> Area {
-    let kind = TextStyle::new(12.0, Colour::OnClass).bold();
-    let area = Area::around(middle, text_width(kind, text) + 16.0, 22.0);
-    pen.rect(area, 11.0, Style::fill(colour));
-    centred_label(pen, area, kind, &[text]);
+/// Draws a short text on a rounded, coloured background centred on `middle`, and returns its area.
+pub fn pill(svg: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str) -> Area {
+    let style = TextStyle::new(12.0, Colour::OnClass).bold();
+    let area = Area::around(middle, text_width(style, text) + 16.0, 22.0);
+    svg.rect(area, 11.0, Style::fill(colour));
+    centred_label(svg, area, style, &[text]);
     area
 }
 
-/// The number that a picture is about, under its name and above a note: 76 pixels high, or 54 without a note.
-pub fn headline_metric(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value, note]: [&str; 3]) {
-    label(pen, (area.x, area.y + 13.0), heading_style(), area.width, name);
+/// Draws a picture's main metric in large type, with its name above and a note below. The height is 76 pixels, or 54 without a note.
+pub fn headline_metric(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, value, note]: [&str; 3]) {
+    label(svg, (area.x, area.y + 13.0), heading_style(), area.width, name);
     let size = (34.0 * area.width / (Font::bold(34.0).width(value) + 1.0)).clamp(14.0, 34.0);
-    label(pen, (area.x, area.y + 49.0), TextStyle::new(size, colour).bold(), area.width, value);
-    label(pen, (area.x, area.y + 72.0), small_style(), area.width, note);
+    label(svg, (area.x, area.y + 49.0), TextStyle::new(size, colour).bold(), area.width, value);
+    label(svg, (area.x, area.y + 72.0), small_style(), area.width, note);
 }

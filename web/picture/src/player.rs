@@ -1,7 +1,8 @@
-//! The player, which owns the session: turns real time into simulated time, and hands out frames.
+//! The player, which owns the session, converts real time into simulated time, and produces frames.
 //!
-//! It knows no browser. Real time comes in through [`Player::advance`], together with a clock that says when enough of the
-//! frame was spent, so that a run too fast for this computer becomes slower instead of freezing the page.
+//! The player does not depend on a browser. Real time comes in through [`Player::advance`], together with a callback that reports when the animation frame's time budget is spent. A run that is too fast for the computer therefore slows down instead of freezing the page.
+//!
+//! A "lane" is a copy of the run under other policies (in a race) or under another protocol, played in lockstep with it.
 
 mod lookahead;
 mod cues;
@@ -32,64 +33,67 @@ use switchyard::session::{Advanced, Rejected, Session, Watch, contrast};
 use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
-/// Events simulated between two looks at the clock.
+/// The number of events simulated between two checks of the time budget.
 const BATCH: u64 = 2_000;
-/// The most sentences that are waited for.
+/// The maximum number of stop conditions.
 pub const STOPS_MAX: usize = 12;
-/// The longest stretch of real time that one frame stands for: after a hiccup the run goes on from where it was.
+/// The maximum real time that one frame accounts for, so that the run does not jump ahead after a stall.
 const FRAME_TIME_MAX: Duration = Duration::from_millis(100);
 
-/// Runs a session.
+/// The playback controller of a session.
 pub struct Player {
     session: Rc<RefCell<Session>>,
     run_id: u32,
-    /// Found once for each run: its rules read every task.
+    /// The kind of picture for the scenario. It is cached, because determining it reads every task.
     picture_kind: PictureKind,
     notes: NotesCache,
     playing: bool,
     speed: Speed,
-    /// True when the reader has chosen the speed of this run.
+    /// Whether the user has chosen the speed of this run.
     is_speed_chosen: bool,
     easing: Easing,
-    /// True when the timeline grows with what has happened.
+    /// Whether the timeline grows as the run is simulated, rather than showing its full length from the start.
     timeline_grows: bool,
     carry: TimeRemainder,
     is_behind: bool,
     timeline: Timeline,
-    /// True when time was stopped because a promise was broken.
+    /// Whether playback has already been paused for a safety violation.
     stopped_at_violation: bool,
-    /// The lanes of a race, while there is one.
+    /// The lanes of the current policy race, if any.
     race_lanes: Option<Lanes>,
     protocols: Option<ProtocolLanes>,
-    /// What stops the run, and what stopped it last.
+    /// The conditions that pause the run.
     watch: Watch,
+    /// The text of the stop condition that last paused the run, and the event that satisfied it.
     stop_hit: Option<(String, Seq)>,
-    /// Density and marks of the branch that is compared.
+    /// The event density and marks of the compared branch.
     compared_timeline: Timeline,
-    /// The cues of the run, while it is presented; and the one to which time passes.
+    /// The points at which a presentation pauses. `None` outside presentation mode.
     cues: Option<Cues>,
+    /// The time of the cue at which playback will pause.
     target_cue: Option<Time>,
-    /// The moment of a seek that has not arrived yet.
+    /// The target time of a seek that is still in progress.
     seek_target: Option<Time>,
-    /// What the link that it was opened from says of its moment, until that is compared.
+    /// The fingerprints from the share link that opened the run, until they have been checked.
     link_fingerprints: Option<seeking::LinkFingerprints>,
-    /// This run, and the one before its knob was turned, computed ahead.
+    /// A copy of this run that is simulated ahead to its end.
     lookahead: Option<Lookahead>,
+    /// The run from before the user changed a setting, simulated ahead for comparison.
     baseline: Option<Lookahead>,
-    /// The run that the last turn of a knob began.
+    /// The ID of the run that [`Self::load_variant`] last started.
     variant_run_id: Option<u32>,
 }
 
 impl Player {
-    /// A player at the start of `scenario`, playing.
+    /// Creates a player that is playing from the start of `scenario`.
     ///
     /// # Errors
-    /// The scenario's first problem, in words.
+    /// Returns an error that describes the first problem if the scenario is invalid.
     pub fn new(scenario: impl Into<RunConfig>) -> Result<Self, String> {
         Session::from_config(scenario.into()).map(Self::from_session).map_err(|problem| problem.to_string())
     }
 
-    /// A player of a session, playing.
+    /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
         let speed = speed_for(session.scenario());
         let timeline = Timeline::new(session.edition());
@@ -124,10 +128,10 @@ impl Player {
         }
     }
 
-    /// Begins another scenario. On an error the present run is untouched. What ran can be had back by undoing.
+    /// Starts another scenario. Undo restores the previous run.
     ///
     /// # Errors
-    /// The scenario's first problem, in words.
+    /// Returns an error that describes the first problem if the scenario is invalid. The current run is then unchanged.
     pub fn load(&mut self, scenario: impl Into<RunConfig>) -> Result<(), String> {
         let config = scenario.into();
         let speed = speed_for(&config.scenario);
@@ -138,44 +142,44 @@ impl Player {
         Ok(())
     }
 
-    /// Waits at the moment at which an exercise opens.
+    /// Seeks to `at`, the start time of an exercise, and pauses.
     pub fn open_exercise_at(&mut self, at: Time) {
         self.pace_for_exercise();
         self.seek(at);
         self.set_playing(false);
     }
 
-    /// Plays fast enough for an exercise, which is worked through to its end: a protocol alone would play a message a second.
+    /// Raises the speed so that an exercise can be played to its end. A protocol-only run would otherwise play one message per second.
     pub(crate) fn pace_for_exercise(&mut self) {
         const PLAYBACK_MAX_US: u64 = 80_000_000;
         let length = self.session.borrow().until().since(Time::ZERO);
         self.speed = self.speed.max(Speed::for_playback_time(length, PLAYBACK_MAX_US));
     }
 
-    /// Goes on with what another player plays.
+    /// Replaces this player with `other`, under a new run ID.
     pub fn replace(&mut self, other: Self) {
         *self = Self { run_id: self.run_id + 1, ..other };
     }
 
-    /// Races lanes with these policies, in lockstep with the run, or other lanes than before. They catch up from the start.
+    /// Starts a race with one lane for each of `choices`, replacing any current race. The lanes catch up from the start and then run in lockstep with the main run.
     ///
     /// # Errors
-    /// Why there is no such race; the lanes are as before then.
+    /// Returns an error if `choices` do not form a valid race. The current lanes are then unchanged.
     pub fn begin_race(&mut self, choices: &[LaneChoice]) -> Result<(), Refused> {
         let lanes = Lanes::new(&self.session.borrow().to_config(), choices)?;
         self.race_lanes = Some(match &self.race_lanes {
-            Some(others) => lanes.inherit_shown(others),
+            Some(previous) => lanes.inherit_shown(previous),
             None => lanes,
         });
         Ok(())
     }
 
-    /// Ends the race; the run goes on.
+    /// Ends the race. The main run continues.
     pub fn end_race(&mut self) {
         self.race_lanes = None;
     }
 
-    /// True while the run is not yet at the moment that is sought, or lanes are not at that of the run.
+    /// Returns whether a seek is still in progress or any lane has not reached the main run's time.
     pub fn is_lagging(&self) -> bool {
         self.seek_target.is_some() || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
@@ -184,31 +188,30 @@ impl Player {
         self.race_lanes.iter().chain(self.protocols.as_ref().map(|protocols| &protocols.lanes))
     }
 
-    /// Lets the run and its lanes come nearer to their moment, as far as `enough` allows; true when they are there.
-    pub fn catch_up(&mut self, mut enough: impl FnMut() -> bool) -> bool {
-        if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut enough)) {
+    /// Advances the run and its lanes towards their target time until `is_out_of_time` returns true. Returns whether they all arrived.
+    pub fn catch_up(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
+        if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut is_out_of_time)) {
             return false;
         }
         let now = self.session.borrow().now();
-        let mut all = self.race_lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
-        all.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut enough))
+        let mut lane_sets = self.race_lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
+        lane_sets.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut is_out_of_time))
     }
 
-    /// Lets `elapsed` real time pass. `enough` says when this frame's share of the computer is used up. When the run is
-    /// over, time stops.
-    pub fn advance(&mut self, elapsed: Duration, mut enough: impl FnMut() -> bool) {
+    /// Advances playback by `elapsed` real time. `is_out_of_time` reports when this frame's computation budget is spent. Playback pauses at the end of the run.
+    pub fn advance(&mut self, elapsed: Duration, mut is_out_of_time: impl FnMut() -> bool) {
         let elapsed = elapsed.min(FRAME_TIME_MAX);
         let (speed, limit) = self.pace();
         self.easing.advance(elapsed, self.speed);
-        let due = speed.advance(elapsed, &mut self.carry);
+        let simulated = speed.advance(elapsed, &mut self.carry);
         // The run waits for its lanes, so that they are never shown at different times.
-        if !self.catch_up(&mut enough) {
+        if !self.catch_up(&mut is_out_of_time) {
             self.is_behind = true;
             self.carry = TimeRemainder::default();
             return;
         }
         let mut session = self.session.borrow_mut();
-        let to = (session.now() + due).min(limit).min(self.target_cue.unwrap_or(Time::NEVER));
+        let to = (session.now() + simulated).min(limit).min(self.target_cue.unwrap_or(Time::NEVER));
         self.is_behind = false;
         loop {
             let advanced = if !self.watch.is_empty() {
@@ -219,47 +222,47 @@ impl Player {
                 Advanced::Paused
             };
             if let Advanced::Stopped(hit) = advanced {
-                let sentence = self.watch.predicates().nth(hit.sentence).map(|sentence| sentence.text().to_owned());
-                self.stop_hit = sentence.map(|sentence| (sentence, hit.event));
+                let condition = self.watch.predicates().nth(hit.sentence).map(|condition| condition.text().to_owned());
+                self.stop_hit = condition.map(|condition| (condition, hit.event));
                 self.playing = false;
             }
             if advanced != Advanced::Paused {
                 break;
             }
-            if enough() {
+            if is_out_of_time() {
                 self.is_behind = true;
                 self.carry = TimeRemainder::default();
                 break;
             }
         }
-        let broken = session.world().broken().is_some();
-        let arrived = self.target_cue.is_some_and(|goal| session.now() >= goal);
+        let has_violation = session.world().broken().is_some();
+        let arrived = self.target_cue.is_some_and(|target| session.now() >= target);
         drop(session);
         if arrived {
             self.set_playing(false);
         }
-        self.is_behind |= !self.catch_up(&mut enough);
+        self.is_behind |= !self.catch_up(&mut is_out_of_time);
         self.playing &= !self.is_over();
-        if (broken || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation)) && !self.stopped_at_violation {
+        if (has_violation || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation)) && !self.stopped_at_violation {
             self.playing = false;
             self.stopped_at_violation = true;
         }
     }
 
-    /// Starts or stops time; a run that is over stays where it is.
+    /// Starts or pauses playback. A finished run stays paused.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing && !self.is_over();
         self.is_behind = false;
         self.target_cue = None;
     }
 
-    /// True when nothing is left to happen, in the lanes of a race neither. They cannot pass a run that a script has stopped.
+    /// Returns whether the run and all its lanes have finished. If a script error ended the run, the lanes are ignored, because they cannot advance past it.
     fn is_over(&self) -> bool {
         let session = self.session.borrow();
         session.is_over() && (self.all_lanes().all(Lanes::are_over) || session.world().script_fault().is_some())
     }
 
-    /// True while time passes.
+    /// Returns whether playback is running.
     pub fn playing(&self) -> bool {
         self.playing
     }
@@ -273,45 +276,44 @@ impl Player {
         self.is_behind = false;
     }
 
-    /// The speed that was chosen, where it is not the one that the run begins with.
+    /// Returns the chosen speed if it differs from the scenario's initial speed.
     pub fn speed_override(&self) -> Option<Speed> {
         Some(self.speed).filter(|speed| *speed != speed_for(self.session.borrow().scenario()))
     }
 
-    /// Lets time slow down by itself around elections, or not; lets the timeline grow with what has happened, or show the
-    /// whole run from the start; and looks for cues, or no longer.
-    pub fn set_easing(&mut self, eased: bool, grows: bool, presents: bool) {
-        self.easing.enabled = eased;
-        self.timeline_grows = grows;
-        if presents != self.cues.is_some() {
-            self.cues = presents.then(|| Cues::new(self.session.borrow().scenario()));
+    /// Sets the playback options. `slow_motion` slows down automatically around elections, `timeline_grows` extends the timeline as the run proceeds instead of showing its full length, and `is_presenting` collects presentation cues.
+    pub fn set_easing(&mut self, slow_motion: bool, timeline_grows: bool, is_presenting: bool) {
+        self.easing.enabled = slow_motion;
+        self.timeline_grows = timeline_grows;
+        if is_presenting != self.cues.is_some() {
+            self.cues = is_presenting.then(|| Cues::new(self.session.borrow().scenario()));
             self.target_cue = None;
         }
     }
 
-    /// One event on, and stop.
+    /// Steps forward by one event and pauses.
     pub fn step(&mut self) -> Option<Seq> {
         self.playing = false;
         self.seek_target = None;
         self.session.borrow_mut().step()
     }
 
-    /// One event back, and stop.
+    /// Steps back by one event and pauses.
     pub fn step_back(&mut self) -> Option<Seq> {
         self.playing = false;
         self.seek_target = None;
         self.session.borrow_mut().step_back()
     }
 
-    /// Does something to the run now.
+    /// Applies `input` to the run at the current time.
     ///
     /// # Errors
-    /// Why the run does not take it.
+    /// Returns an error if the run, or a compared protocol, rejects the input.
     pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
         if self.protocols.is_some() {
             self.check_in_lanes(&input)?;
         }
-        // What comes next is another thing from here on.
+        // The input changes the future, so pending targets and fingerprints no longer apply.
         self.target_cue = None;
         self.seek_target = None;
         self.link_fingerprints = None;
@@ -319,24 +321,24 @@ impl Player {
         self.session.borrow_mut().act(input)
     }
 
-    /// The moment, for the painter: made anew, cheaper than a frame.
+    /// Builds a view of the current state for the animation. This is cheaper than building a frame.
     pub fn view(&self) -> View {
         self.session.borrow().view()
     }
 
-    /// The run itself, for the address bar and the crash box.
+    /// Returns the session, which the address bar and the crash dialog need.
     pub fn session(&self) -> &Rc<RefCell<Session>> {
         &self.session
     }
 
-    /// The frame after all lanes have caught up, however long that takes.
+    /// Returns the frame after all lanes have caught up, however long that takes.
     pub fn settled_frame(&mut self) -> Frame {
         self.sync_protocols();
         self.catch_up(|| false);
         self.frame()
     }
 
-    /// The moment as all panels see it.
+    /// Builds the frame that all panels show for the current time.
     pub fn frame(&mut self) -> Frame {
         if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
             self.sync_protocols();
@@ -348,15 +350,15 @@ impl Player {
         }
         let view = session.view();
         match &self.protocols {
-            Some(protocol_frames) => self.easing.observe_lanes(&protocol_frames.lanes.shown()),
+            Some(protocols) => self.easing.observe_lanes(&protocols.lanes.shown()),
             None => self.easing.observe(&view, &self.timeline),
         }
-        let there = session.beside().and_then(|branch| {
+        let compared_state = session.beside().and_then(|branch| {
             let edition = session.edition_of(branch)?;
             self.compared_timeline.catch_up(edition, session.trace_of(branch)?);
             Some((branch, edition, session.beside_view()?))
         });
-        let contrast = Rc::new(there.as_ref().map_or_else(Default::default, |(_, _, there)| contrast(&view, there)));
+        let contrast = Rc::new(compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| contrast(&view, compared_view)));
         let known_until = session.known_until();
         let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
         let is_comparable = self.lookahead.is_some() && session.inputs().is_empty();
@@ -369,7 +371,7 @@ impl Player {
             until if self.timeline_grows => until.min(ticks::timeline_end(known_until)),
             until => until,
         };
-        let moment = FrameData {
+        let data = FrameData {
             side: StageSide::Shown,
             run_id: self.run_id,
             picture_kind: self.picture_kind,
@@ -397,29 +399,29 @@ impl Player {
             baseline,
             session: Rc::clone(&self.session),
         };
-        let compared = there.map(|(branch, edition, view)| ComparedBranch {
+        let compared = compared_state.map(|(branch, edition, view)| ComparedBranch {
             frame: Frame(Rc::new(FrameData {
                 edition,
                 branch,
-                ..moment.for_side(StageSide::Compared, view, self.compared_timeline.clone())
+                ..data.for_side(StageSide::Compared, view, self.compared_timeline.clone())
             })),
             inputs: session.parting_inputs().cloned().unwrap_or_default(),
             branch_point: session.parting().cloned(),
         });
         let protocol_frames =
-            self.protocols.as_ref().map_or_else(Vec::new, |protocol_frames| protocol_frames.frames(&moment));
-        Frame(Rc::new(FrameData { compared, protocol_frames, ..moment }))
+            self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
+        Frame(Rc::new(FrameData { compared, protocol_frames, ..data }))
     }
 }
 
-/// The speed a run begins with: long ones begin fast, and those that are about a protocol's messages alone begin slowly.
+/// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a protocol's messages start slowly.
 fn speed_for(scenario: &Scenario) -> Speed {
-    let is_study = scenario.compare.is_some() || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
-    if is_study && scenario.workload.is_empty() {
+    let is_protocol_demo = scenario.compare.is_some() || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
+    if is_protocol_demo && scenario.workload.is_empty() {
         return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
     if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {
-        // A message of 10 ms can be read in a second, and followed in half of that.
+        // A message that takes 10 ms needs a second on screen to be read, and half a second to be followed.
         match PictureKind::of(scenario) {
             PictureKind::Paxos => return Speed::for_playback_time(Duration::from_millis(10), 1_000_000),
             PictureKind::Logs if !scenario.logs.is_empty() => {
@@ -429,6 +431,6 @@ fn speed_for(scenario: &Scenario) -> Speed {
         }
     }
     let tasks = scenario.workload.iter().flat_map(|source| &source.tasks);
-    let last = tasks.map(|task| task.arrival).max().unwrap_or_default();
-    Speed::for_run_length(last.max(scenario.until.unwrap_or_default()).since(Time::ZERO))
+    let last_arrival = tasks.map(|task| task.arrival).max().unwrap_or_default();
+    Speed::for_run_length(last_arrival.max(scenario.until.unwrap_or_default()).since(Time::ZERO))
 }

@@ -1,8 +1,6 @@
-//! The lanes of a race on the page: the same run under other policies, at the player's moment.
+//! Policy races: copies of the current run ("lanes") under different policies, kept at the player's time.
 //!
-//! Each lane is a session of its own, made from the player's scenario with everything that was done by hand. Lanes follow
-//! the player's clock and never lead it. What is shown is always one moment of all lanes: while they catch up, the last
-//! such moment stays.
+//! Each lane is a separate session, built from the player's scenario and all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always shown at the same time; while they catch up, the last common state stays visible.
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
@@ -13,29 +11,29 @@ use switchyard::scenario::{Note, Policies, RunConfig, Scenario};
 use switchyard::session::Session;
 use switchyard::view::View;
 
-/// How many lanes there may be.
+/// The maximum number of lanes in a race.
 pub const LANES_MAX: usize = 6;
-/// ... and must be.
+/// The minimum number of lanes in a race.
 pub const LANES_MIN: usize = 2;
-/// Steps taken between two looks at the clock.
+/// The number of steps between two checks of the time budget.
 const BATCH: u64 = 2_000;
-/// Events that a lane keeps: more than a batch makes, so that none is missed.
+/// The number of events that a lane retains. It exceeds what one batch produces, so the comparison misses none.
 const EVENTS_MAX: usize = 60_000;
 
-/// The parts of a scenario beside its policies in which the page's lanes may differ. The page has no forms for them.
+/// The scenario sections, besides the policies, in which lanes may differ. The page has no forms for them.
 const OTHER_PARTS: [&str; 4] = ["autoscale", "data", "batch", "disks"];
 
-/// What one lane runs under.
+/// The policies and settings of one lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LaneChoice {
-    /// All its policies.
+    /// The lane's complete set of policies.
     pub policies: Policies,
     /// Paths into [`OTHER_PARTS`], with their values.
     pub overrides: Vec<(String, String)>,
 }
 
 impl LaneChoice {
-    /// The lanes that a scenario names, as far as they fit it.
+    /// Returns the lanes that `scenario` declares, skipping invalid ones.
     pub fn declared_in(scenario: &Scenario) -> Vec<Self> {
         let lane = |text: &String| {
             let setting = race::setting(text).ok()?;
@@ -45,83 +43,83 @@ impl LaneChoice {
         scenario.lanes.iter().filter_map(lane).collect()
     }
 
-    /// A lane with these policies, and those of `sets` that the page takes.
+    /// Creates a lane with `policies`, keeping only the `overrides` that are within `OTHER_PARTS`.
     pub fn new(policies: Policies, mut overrides: Vec<(String, String)>) -> Self {
         overrides.retain(|(path, _)| path.split('.').next().is_some_and(|part| OTHER_PARTS.contains(&part)));
         Self { policies, overrides }
     }
 
-    /// The policies of a scenario.
-    pub fn of(scenario: &Scenario) -> Self {
+    /// Creates a lane with the policies of `scenario`.
+    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Self {
         Self::new(scenario.policies.clone(), Vec::new())
     }
 
-    /// What this lane sets in a scenario, by the name of its place: A, B, ...
-    pub fn setting(&self, place: usize) -> Setting {
+    /// Returns the changes that this lane makes to a scenario, named by the letter for `index`.
+    pub fn setting(&self, index: usize) -> Setting {
         let policies = serde_json::to_string(&self.policies).ok().map(|json| ("policies".to_owned(), json));
         Setting {
-            name: letter(place).to_string(),
+            name: letter(index).to_string(),
             sets: policies.into_iter().chain(self.overrides.iter().cloned()).collect(),
         }
     }
 }
 
-/// What a lane is called.
-pub fn letter(place: usize) -> char {
-    char::from(b'A' + place.min(25) as u8)
+/// Returns the letter that names the lane at `index`: A, B, and so on.
+/*>>lane_letter*/ pub fn letter(index: usize) -> char {
+    char::from(b'A' + index.min(25) as u8)
 }
 
-/// The settings of several lanes.
+/// Returns the scenario changes for each of `choices`.
 pub fn settings(choices: &[LaneChoice]) -> Vec<Setting> {
-    choices.iter().enumerate().map(|(place, choice)| choice.setting(place)).collect()
+    choices.iter().enumerate().map(|(index, choice)| choice.setting(index)).collect()
 }
 
-/// All lanes, on their way to the player's moment.
+/// The sessions of all lanes, which follow the player's time.
 pub struct Lanes {
     lanes: Vec<Lane>,
-    /// The moment that all lanes were at last.
+    /// The states of the lanes at the last time that all of them reached.
     shown: Rc<[LaneState]>,
 }
 
 struct Lane {
     session: Rc<RefCell<Session>>,
-    /// The next event to be looked at for a difference.
+    /// The next event to check for a difference.
     next: Seq,
-    /// Against the first lane; the first lane's own is not used.
+    /// The comparison with the first lane. It is unused in the first lane itself.
     divergence: Divergence,
     notes: Rc<[Note]>,
 }
 
-/// One lane at one moment.
+/// A snapshot of one lane.
 #[derive(Clone)]
 pub struct LaneState {
-    /// The moment as the core shows it.
+    /// The state of the lane's simulation.
     pub view: View,
-    /// Where the lane parts from the first one, as far as is known.
+    /// The first difference from the first lane, if one has been found.
     pub first_difference: Option<Difference>,
-    /// Its settings that have no effect.
+    /// The lane's settings that have no effect.
     pub notes: Rc<[Note]>,
     pub(crate) session: Rc<RefCell<Session>>,
 }
 
 impl LaneState {
-    /// The lane's session, for its bars and names.
+    /// Borrows the lane's session, for its Gantt bars and names.
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()
     }
 }
 
 impl Lanes {
-    /// Lanes at the start of `scenario`.
+    /// Creates one lane for each of `choices`, at the start of the run of `config`.
     ///
     /// # Errors
-    /// Why there is no such race.
+    /// Returns an error if `choices` do not form a valid race for `config`.
     pub fn new(config: &RunConfig, choices: &[LaneChoice]) -> Result<Self, Refused> {
         Self::of(config, &settings(choices))
     }
 
-    /// The same for lanes that differ in anything.
-    pub(crate) fn of(config: &RunConfig, settings: &[Setting]) -> Result<Self, Refused> {
+    /// Creates lanes that may differ in any setting.
+    /*>>from_settings*/ pub(crate) fn of(config: &RunConfig, settings: &[Setting]) -> Result<Self, Refused> {
         let lane = |lane: race::LaneConfig| {
             let name = lane.setting.name;
             let notes = lane.config.notes().into();
@@ -135,16 +133,16 @@ impl Lanes {
         Ok(lanes)
     }
 
-    /// Goes to `to`, forward or back, as far as `enough` allows; true when all lanes arrived.
-    pub fn seek(&mut self, to: Time, enough: &mut impl FnMut() -> bool) -> bool {
-        for place in 0..self.lanes.len() {
+    /// Seeks all lanes forward or back to `to`, until `is_out_of_time` returns true. Returns whether all arrived.
+    pub fn seek(&mut self, to: Time, is_out_of_time: &mut impl FnMut() -> bool) -> bool {
+        for index in 0..self.lanes.len() {
             loop {
-                let arrived = self.lanes[place].session.borrow_mut().advance(to, BATCH);
-                self.compare(place);
+                let arrived = self.lanes[index].session.borrow_mut().advance(to, BATCH);
+                self.compare(index);
                 if arrived {
                     break;
                 }
-                if enough() {
+                if is_out_of_time() {
                     return false;
                 }
             }
@@ -156,50 +154,50 @@ impl Lanes {
         true
     }
 
-    /// The same lanes, which show what `others` last showed until they have caught up.
+    /// Makes these lanes show the last states of `previous` until they have caught up, if the number of lanes is the same.
     #[must_use]
-    pub fn inherit_shown(self, others: &Self) -> Self {
-        if others.lanes.len() == self.lanes.len() { Self { shown: others.shown(), ..self } } else { self }
+    pub fn inherit_shown(self, previous: &Self) -> Self {
+        if previous.lanes.len() == self.lanes.len() { Self { shown: previous.shown(), ..self } } else { self }
     }
 
-    /// True when every lane is at `now`, or was stopped before it by a script.
+    /// Returns whether every lane is at `now`, or was stopped earlier by a script error.
     pub fn are_at(&self, now: Time) -> bool {
         let is_at = |run: &Session| run.now() == now || run.now() < now && run.world().script_fault().is_some();
         self.lanes.iter().all(|lane| is_at(&lane.session.borrow()))
     }
 
-    /// True when nothing is left to happen in any lane.
+    /// Returns whether all lanes have finished.
     pub fn are_over(&self) -> bool {
         self.shown.iter().all(|lane| lane.view.over)
     }
 
-    /// The last moment that all lanes shared.
+    /// Returns the states of the lanes at the last time that all of them reached.
     pub fn shown(&self) -> Rc<[LaneState]> {
         Rc::clone(&self.shown)
     }
 
-    /// Tells what a lane did for the first time: the first lane to all others, another to itself.
-    fn compare(&mut self, place: usize) {
-        let session = Rc::clone(&self.lanes[place].session);
+    /// Feeds the new events of lane `index` to the divergence trackers. The first lane's events go to the trackers of all other lanes; any other lane's go to its own.
+    fn compare(&mut self, index: usize) {
+        let session = Rc::clone(&self.lanes[index].session);
         let session = session.borrow();
-        let from = self.lanes[place].next;
+        let from = self.lanes[index].next;
         for event in session.trace().since(from) {
-            self.lanes[place].next = Seq(event.seq.0 + 1);
-            match place {
+            self.lanes[index].next = Seq(event.seq.0 + 1);
+            match index {
                 0 => self.lanes[1..].iter_mut().for_each(|other| other.divergence.take(0, event)),
-                _ => self.lanes[place].divergence.take(1, event),
+                _ => self.lanes[index].divergence.take(1, event),
             }
         }
     }
 
     fn update_shown(&mut self) {
-        let moment = |lane: &Lane| LaneState {
+        let snapshot = |lane: &Lane| LaneState {
             view: lane.session.borrow().view(),
             first_difference: lane.divergence.found(),
             notes: Rc::clone(&lane.notes),
             session: Rc::clone(&lane.session),
         };
-        self.shown = self.lanes.iter().map(moment).collect();
+        self.shown = self.lanes.iter().map(snapshot).collect();
     }
 }
 
@@ -213,15 +211,15 @@ mod tests {
 
     fn convoy(queues: &[&str]) -> Lanes {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
-        let own = LaneChoice::of(&scenario);
+        let base_choice = LaneChoice::of(&scenario);
         let choice = |key: &&str| {
-            LaneChoice::new(Policies { queue: QueuePolicy::new(key).unwrap(), ..own.policies.clone() }, Vec::new())
+            LaneChoice::new(Policies { queue: QueuePolicy::new(key).unwrap(), ..base_choice.policies.clone() }, Vec::new())
         };
         Lanes::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>()).unwrap()
     }
 
     #[test]
-    fn lanes_go_to_one_moment_and_back() {
+    fn lanes_seek_forward_and_back_together() {
         let mut lanes = convoy(&["fcfs", "sjf"]);
         assert!(lanes.are_at(Time::ZERO));
         let done = |lanes: &Lanes| lanes.shown().iter().map(|lane| lane.view.tally.completed).collect::<Vec<_>>();
@@ -230,8 +228,8 @@ mod tests {
             assert!(lanes.are_at(Time(at)));
             assert_eq!(done(&lanes), expected);
         }
-        let parted: Vec<_> = lanes.shown().iter().map(|lane| lane.first_difference.map(|parted| parted.at)).collect();
-        assert_eq!(parted, [None, Some(Time::ZERO)]);
+        let divergence_times: Vec<_> = lanes.shown().iter().map(|lane| lane.first_difference.map(|difference| difference.at)).collect();
+        assert_eq!(divergence_times, [None, Some(Time::ZERO)]);
     }
 
     #[test]
@@ -247,12 +245,12 @@ mod tests {
     }
 
     #[test]
-    fn while_lanes_catch_up_the_last_moment_stays() {
+    fn last_common_state_is_shown_while_lanes_catch_up() {
         let mut lanes = convoy(&["fcfs", "sjf"]);
         lanes.seek(Time(4_000_000), &mut || false);
         let scenario = library::builtin(0).unwrap();
-        let own = LaneChoice::of(&scenario);
-        let mut lanes = Lanes::new(&scenario.clone().into(), &[own.clone(), own]).unwrap().inherit_shown(&lanes);
+        let base_choice = LaneChoice::of(&scenario);
+        let mut lanes = Lanes::new(&scenario.clone().into(), &[base_choice.clone(), base_choice]).unwrap().inherit_shown(&lanes);
         assert!(!lanes.seek(Time(200_000_000), &mut || true));
         assert!(!lanes.are_at(Time(200_000_000)));
         assert_eq!(lanes.shown()[0].view.now, Time(4_000_000));
@@ -262,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_done_by_hand_is_done_in_every_lane() {
+    fn user_inputs_apply_to_every_lane() {
         let scenario = library::builtin(0).unwrap();
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(3_000_000));
@@ -270,8 +268,8 @@ mod tests {
         session.seek(Time(6_000_000));
         let played = session.to_config();
         assert!(played.scenario.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
-        let own = LaneChoice::of(&played.scenario);
-        let mut lanes = Lanes::new(&played, &[own.clone(), own]).unwrap();
+        let base_choice = LaneChoice::of(&played.scenario);
+        let mut lanes = Lanes::new(&played, &[base_choice.clone(), base_choice]).unwrap();
         lanes.seek(Time(6_000_000), &mut || false);
         for lane in lanes.shown().iter() {
             assert_eq!(lane.view.workers, session.view().workers);

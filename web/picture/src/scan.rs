@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use switchyard::ids::Seq;
 use switchyard::trace::Event;
 
-/// The events of one branch that match a question.
+/// The events of one branch that match a predicate.
 #[derive(Default)]
 pub struct EventScan {
     cache_key: Option<(u32, u64)>,
@@ -14,12 +14,12 @@ pub struct EventScan {
 }
 
 impl EventScan {
-    /// Forgets what was found: the question is another.
+    /// Discards all matches. Call this when the predicate changes.
     pub fn restart(&mut self) {
         *self = Self::default();
     }
 
-    /// Reads what the trace knows beyond what was read, and keeps what `matches`.
+    /// Reads the new events of the trace and records those for which `matches` is true.
     pub fn update(&mut self, frame: &Frame, matches: impl Fn(&Event) -> bool) {
         let cache_key = Some((frame.run_id, frame.edition));
         if self.cache_key != cache_key {
@@ -38,22 +38,22 @@ impl EventScan {
         }
     }
 
-    /// How many were found.
+    /// Returns the number of matches.
     pub fn len(&self) -> usize {
         self.found.len()
     }
 
-    /// True when none was found.
+    /// Returns whether there are no matches.
     pub fn is_empty(&self) -> bool {
         self.found.is_empty()
     }
 
-    /// How many of the found ones come before `next`.
+    /// Returns the number of matches before the event `next`.
     pub fn count_before(&self, next: Seq) -> usize {
         self.found.partition_point(|seq| *seq < next)
     }
 
-    /// The found ones at these places, oldest first.
+    /// Returns the matches with indexes in `range`, oldest first.
     pub fn range(&self, range: std::ops::Range<usize>) -> impl DoubleEndedIterator<Item = Seq> + '_ {
         let end = range.end.min(self.found.len());
         self.found.range(range.start.min(end)..end).copied()

@@ -1,4 +1,4 @@
-//! A policy that the reader writes: its colours and edits, the scenarios to try it in, and its rivals.
+//! Support for user-written policy scripts: syntax highlighting, editing, sample scenarios, and comparison with built-in policies. A script's `Role` is the kind of policy that it implements.
 //!
 //! Scripts from links are untrusted, so every run here takes a bounded number of steps at a time.
 
@@ -16,9 +16,9 @@ use switchyard::script::{self, Fault, Role, Script, Slider};
 use switchyard::session::Session;
 use switchyard::subject::PictureKind;
 
-/// The steps for which a new version is tried before it replaces the one that runs.
+/// The number of steps for which an edited script is tested before it replaces the running one.
 const TRIAL_STEPS: u64 = 40_000;
-/// The events that a run keeps of which only the result is wanted.
+/// The number of events retained by a run of which only the result is needed.
 const EVENTS_MAX: usize = 4_000;
 
 /// Tasks on which first come, first served, shortest job first and the optimum all differ.
@@ -29,10 +29,10 @@ workload:
     tasks: [{work: 6s}, {arrival: 1s, work: 8s}, {arrival: 1s, work: 2s}, {arrival: 1s, work: 1s}, {arrival: 4s, work: 3s},
       {arrival: 9s, work: 4s}, {arrival: 11s, work: 2s}, {arrival: 14s, work: 3s}]";
 
-/// A scenario in which a role matters, and a moment of it at which there is something to see.
+/// Returns a scenario in which a policy of this `role` matters, and an interesting time in its run.
 ///
 /// # Panics
-/// Never: a test opens each.
+/// Panics if a sample scenario is invalid, which a test rules out.
 pub fn sample_scenario(role: Role) -> (Scenario, Time) {
     let (scenario, seconds) = match role {
         Role::Queue => (Scenario::parse(TASKS).ok(), 12),
@@ -44,7 +44,7 @@ pub fn sample_scenario(role: Role) -> (Scenario, Time) {
     (scenario.expect("a test opens every sample"), Time(seconds * 1_000_000))
 }
 
-/// The role whose decisions the picture of a subject shows.
+/// Returns the role of the policy whose decisions this kind of picture shows.
 pub fn role_of(subject: PictureKind) -> Option<Role> {
     Some(match subject {
         PictureKind::Queue => Role::Queue,
@@ -56,19 +56,19 @@ pub fn role_of(subject: PictureKind) -> Option<Role> {
     })
 }
 
-/// The first role that a script has in a scenario.
+/// Returns the first role for which `scenario` uses a script.
 pub fn scripted_role(scenario: &Scenario) -> Option<Role> {
     Role::ALL.into_iter().find(|role| scenario.policies.script(*role).is_some())
 }
 
-/// The role of a source, by the function that it defines.
+/// Infers the role of a script from the function that its `source` defines.
 pub fn role_in(source: &str) -> Option<Role> {
-    let words: Vec<_> = tokens::lines(source).into_iter().flatten().filter(|it| !it.text.trim().is_empty()).collect();
-    let defines = |name: &str| words.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name);
+    let nonblank_tokens: Vec<_> = tokens::lines(source).into_iter().flatten().filter(|it| !it.text.trim().is_empty()).collect();
+    let defines = |name: &str| nonblank_tokens.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name);
     Role::ALL.into_iter().find(|role| defines(role.functions()[0].0))
 }
 
-/// What a role is called, and its rule in a sentence.
+/// Returns the name of `role` and a one-sentence description of its task.
 pub fn role_texts(role: Role) -> [Text; 2] {
     match role {
         Role::Queue => [Text::QueueDiscipline, Text::ScriptLeadQueue],
@@ -79,36 +79,36 @@ pub fn role_texts(role: Role) -> [Text; 2] {
     }
 }
 
-/// A source as a script, with those of the `old` script's values that its own sliders allow.
+/// Compiles `source`, keeping the slider values of the `old` script for parameters whose declaration is unchanged.
 ///
 /// # Errors
-/// Why it does not compile.
+/// Returns an error if `source` does not compile.
 pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script, Fault> {
-    let plain = Script::new(source);
-    let sliders = script::sliders(role, &plain)?;
-    let Some(old) = old else { return Ok(plain) };
+    let compiled = Script::new(source);
+    let sliders = script::sliders(role, &compiled)?;
+    let Some(old) = old else { return Ok(compiled) };
     let defaults = script::sliders(role, &Script::new(old.source())).unwrap_or_default();
-    // A default that was edited is meant to be seen, so it goes before the slider's position.
-    let is_kept = |slider: &&Slider| defaults.contains(slider);
+    // If the user edited a default, they want to see its effect, so it overrides the slider's position.
+    let is_unchanged = |slider: &&Slider| defaults.contains(slider);
     let moved = script::sliders(role, old).unwrap_or_default().into_iter().filter(|it| !defaults.contains(it));
-    let kept = moved.filter(|moved| sliders.iter().filter(is_kept).any(|slider| slider.name == moved.name));
-    Ok(kept.fold(plain, |script, slider| script.with(&slider.name, slider.value)))
+    let carried_over = moved.filter(|moved| sliders.iter().filter(is_unchanged).any(|slider| slider.name == moved.name));
+    Ok(carried_over.fold(compiled, |script, slider| script.with(&slider.name, slider.value)))
 }
 
-/// The fault at which the start of a run stops, if any.
+/// Runs the first `TRIAL_STEPS` steps of `config` and returns the script error that stopped it, if any.
 pub fn trial_fault(config: &RunConfig) -> Option<Fault> {
     let mut session = Session::from_config_keeping(config.clone(), EVENTS_MAX).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
     session.world().script_fault().map(|halt| halt.fault.clone())
 }
 
-/// A fault as a sentence with its line.
+/// Formats a script error as a sentence with its line number.
 pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
     let message = lang.translate_error(&fault.sentence());
     if fault.line == 0 { message } else { lang.fill(Text::ScriptAtLine, &[&fault.line.to_string(), &message]) }
 }
 
-/// Why a run has stopped for good, if a script has stopped it.
+/// Returns an explanation if a script error has permanently stopped the run.
 pub fn halt_sentence(lang: Lang, session: &Session) -> Option<String> {
     let halt = session.world().script_fault()?;
     Some(lang.fill(Text::ScriptHalted, &[&format_time(halt.at), &fault_sentence(lang, &halt.fault)]))
@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_example_runs_in_the_sample_of_its_role_and_is_known_by_its_function() {
+    fn every_example_runs_in_its_sample_and_has_its_role_inferred() {
         switchyard_script::install();
         for role in Role::ALL {
             let (scenario, _) = sample_scenario(role);

@@ -1,4 +1,4 @@
-//! Links as the page writes and reads them: a run, its stops, its speed, and words about what was shown.
+//! Encoding and decoding of share links: a run, its stop conditions, its speed, and parameters for the view.
 
 use crate::player::Player;
 use crate::race::LaneChoice;
@@ -8,76 +8,78 @@ use std::collections::BTreeMap;
 use switchyard::link::RunLink;
 use switchyard::session::Departure;
 
-/// The longest fragment that the address bar is given; longer ones are not for people to pass on.
+/// The maximum length of a URL fragment put in the address bar. Longer links are impractical to share.
 pub const FRAGMENT_MAX: usize = 32_000;
 
-/// The word of a link about the speed, what the words about stops begin with, and the most words.
+/// The name of the link parameter for the playback speed.
 const SPEED: &str = "speed";
+/// The prefix of the link parameters for stop conditions.
 const STOP: &str = "stop";
+/// The maximum number of view parameters in a link.
 const PARAMS_MAX: usize = 16;
-/// The longest sentence that fits into a word, in bytes.
+/// The maximum length of a stop condition in a link parameter, in bytes.
 pub const STOP_MAX: usize = 64;
 
-/// The words of a link that runs on at this speed until the sentence is true.
-pub fn run_until_params(sentence: &str, speed: Speed) -> BTreeMap<String, String> {
-    [(format!("{STOP}0"), sentence.to_owned()), (SPEED.to_owned(), speed.label())].into()
+/// Returns the parameters of a link that plays at `speed` until `condition` is true.
+pub fn run_until_params(condition: &str, speed: Speed) -> BTreeMap<String, String> {
+    [(format!("{STOP}0"), condition.to_owned()), (SPEED.to_owned(), speed.label())].into()
 }
 
-/// The fragment of a link, with the player's stops and speed.
-pub fn encode(mut shared: RunLink, player: &Player) -> String {
-    let link = &mut shared.link;
-    // A sentence that is too long for a link's words stays with its reader.
+/// Encodes `run_link` as a URL fragment, adding the player's stop conditions and speed.
+pub fn encode(mut run_link: RunLink, player: &Player) -> String {
+    let link = &mut run_link.link;
+    // A stop condition that is too long for a parameter is not shared.
     let stops = player.stop_conditions().filter(|text| text.len() <= STOP_MAX).enumerate();
-    link.view.extend(stops.map(|(place, text)| (format!("{STOP}{place}"), text.to_owned())));
-    // Where there are as many words as a link may have, the speed is what it can do without.
+    link.view.extend(stops.map(|(index, text)| (format!("{STOP}{index}"), text.to_owned())));
+    // If the link already has the maximum number of parameters, the speed is omitted.
     let speed = player.speed_override().filter(|_| link.view.len() < PARAMS_MAX);
     link.view.extend(speed.map(|speed| (SPEED.to_owned(), speed.label())));
-    shared.encode()
+    run_link.encode()
 }
 
 /// A link that was opened.
 pub struct OpenedLink {
-    /// The run, paused at its moment.
+    /// The run, paused at the link's time.
     pub player: Player,
-    /// Where it did not come out as it was shared, and the engine that shared it.
+    /// The point at which the run differs from the shared one, if any, and the engine version that shared it.
     pub divergence: Option<(Departure, String)>,
-    /// What was shown of it.
+    /// The view that the link requests.
     pub view_request: ViewRequest,
 }
 
-/// The view of a run that a link or the address of a figure asks for.
+/// The view of a run that a share link or the URL of an embedded figure requests.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ViewRequest {
-    /// The link's words about panel, selection and mode.
+    /// The link's parameters for the panel, selection and mode.
     pub params: BTreeMap<String, String>,
-    /// The lanes of its race.
+    /// The competitors of the link's policy race.
     pub lanes: Option<Vec<LaneChoice>>,
-    /// The parts of a figure; `None` on the playground.
+    /// The layout of an embedded figure; `None` in the full playground.
     pub embed: Option<EmbedLayout>,
 }
 
-/// Opens the run that a fragment describes, with its race, its stops and its speed.
+/// Opens the run that a URL fragment describes, with its policy race, stop conditions and speed.
 ///
 /// # Errors
-/// Why the link cannot be opened, in words.
+/// Returns an error message if the link, its scenario or its race is invalid.
 pub fn read(fragment: &str) -> Result<OpenedLink, String> {
-    let mut shared = RunLink::decode(fragment).map_err(|error| error.to_string())?;
-    let link = &mut shared.link;
+    let mut run_link = RunLink::decode(fragment).map_err(|error| error.to_string())?;
+    let link = &mut run_link.link;
     let params = std::mem::take(&mut link.view);
     let lanes = std::mem::take(&mut link.lanes);
-    let mut sets = std::mem::take(&mut link.lane_sets).into_iter();
-    let mut player = Player::open(shared)?;
+    let mut overrides = std::mem::take(&mut link.lane_sets).into_iter();
+    let mut player = Player::open(run_link)?;
     player.set_playing(false);
-    let choice = |policies| LaneChoice::new(policies, sets.next().unwrap_or_default());
+    let choice = |policies| LaneChoice::new(policies, overrides.next().unwrap_or_default());
     let lanes: Option<Vec<_>> = (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
     if let Some(lanes) = &lanes {
         player.begin_race(lanes).map_err(|refused| refused.to_string())?;
     }
-    for sentence in params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, sentence)| sentence) {
-        // One that this version does not understand stops nothing.
-        let _ = player.stop_when(sentence);
+    for condition in params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, condition)| condition) {
+        // Ignore conditions that this version does not understand.
+        let _ = player.stop_when(condition);
     }
-    if let Some(speed) = params.get(SPEED).and_then(|word| Speed::from_label(word)) {
+    if let Some(speed) = params.get(SPEED).and_then(|label| Speed::from_label(label)) {
         player.set_speed(speed);
     }
     let divergence = player.take_divergence();

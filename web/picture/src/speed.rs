@@ -34,57 +34,57 @@ const SPEEDS: [(u64, u64); 26] = [
     (200_000, 1),
 ];
 
-/// A speed: a rung of the ladder.
+/// A playback speed, stored as an index into `SPEEDS`.
 ///
-/// Invariant: the rung is on the ladder.
+/// Invariant: the index is in bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Speed(usize);
 
 impl Default for Speed {
-    /// One second in one second.
+    /// Returns real-time speed (1×).
     fn default() -> Self {
         Self(9)
     }
 }
 
 impl Speed {
-    /// The highest rung.
+    /// The index of the fastest speed.
     pub const FASTEST: usize = SPEEDS.len() - 1;
 
-    /// The speed at `index`, or the fastest.
+    /// Returns the speed at `index`, or the fastest if `index` is too large.
     pub fn at(index: usize) -> Self {
         Self(index.min(Self::FASTEST))
     }
 
-    /// Its place on the ladder.
+    /// Returns the index in the list of speeds, which starts with the slowest.
     pub fn index(self) -> usize {
         self.0
     }
 
-    /// The next faster one.
+    /// Returns the next faster speed, if any.
     pub fn faster(self) -> Option<Self> {
         (self.0 < Self::FASTEST).then(|| Self(self.0 + 1))
     }
 
-    /// The next slower one.
+    /// Returns the next slower speed, if any.
     pub fn slower(self) -> Option<Self> {
         self.0.checked_sub(1).map(Self)
     }
 
-    /// The slowest speed from 1× up at which a run of `length` is over within a few minutes.
+    /// Returns the slowest speed, 1× or above, at which a run of `length` finishes within a few minutes.
     pub fn for_run_length(length: Duration) -> Self {
         const PLAYBACK_MAX: u64 = 240_000_000;
         let fits = |&index: &usize| length.0 / SPEEDS[index].0 <= PLAYBACK_MAX;
         Self((Self::default().0..=Self::FASTEST).find(fits).unwrap_or(Self::FASTEST))
     }
 
-    /// The fastest speed at which `length` takes so many microseconds to watch, or the slowest.
+    /// Returns the fastest speed at which playing `length` takes at least `micros` microseconds, or else the slowest speed.
     pub fn for_playback_time(length: Duration, micros: u64) -> Self {
-        let takes = |&index: &usize| length.0 * SPEEDS[index].1 / SPEEDS[index].0 >= micros;
-        Self((0..SPEEDS.len()).rev().find(takes).unwrap_or(0))
+        let is_slow_enough = |&index: &usize| length.0 * SPEEDS[index].1 / SPEEDS[index].0 >= micros;
+        Self((0..SPEEDS.len()).rev().find(is_slow_enough).unwrap_or(0))
     }
 
-    /// As it is written: `1/10×`, `5×`.
+    /// Formats the speed, such as `1/10×` or `5×`.
     pub fn label(self) -> String {
         match SPEEDS[self.0] {
             (num, 1) => format!("{num}×"),
@@ -92,18 +92,18 @@ impl Speed {
         }
     }
 
-    /// The speed that is written so.
+    /// Parses the output of [`Self::label`].
     pub fn from_label(label: &str) -> Option<Self> {
         (0..SPEEDS.len()).map(Self).find(|speed| speed.label() == label)
     }
 
-    /// How many microseconds of simulated time `seconds` of real time are.
+    /// Converts `seconds` of real time to microseconds of simulated time.
     pub fn simulated_micros(self, seconds: u64) -> u64 {
         let (num, den) = SPEEDS[self.0];
         seconds * 1_000_000 * num / den
     }
 
-    /// How much simulated time `elapsed` real time is. What is left of a microsecond stays in `carry`.
+    /// Converts `elapsed` real time to simulated time. The fraction of a microsecond that remains is kept in `carry`.
     pub fn advance(self, elapsed: Duration, carry: &mut TimeRemainder) -> Duration {
         let (num, den) = SPEEDS[self.0];
         let total = elapsed.0 * num * (1_000 / den) + carry.0;
@@ -112,7 +112,7 @@ impl Speed {
     }
 }
 
-/// Thousandths of a microsecond that were not yet simulated: every denominator of the ladder divides a thousand.
+/// Thousandths of a microsecond that have not been simulated yet. The value is exact, because every denominator in `SPEEDS` divides 1,000.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TimeRemainder(u64);
 
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn ratios_are_written_as_people_say_them() {
+    fn labels_are_ratios_and_can_be_parsed() {
         assert_eq!(Speed::at(3).label(), "1/100×");
         assert_eq!(Speed::default().label(), "1×");
         assert_eq!(Speed::at(999).label(), "200000×");

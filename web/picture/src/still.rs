@@ -1,8 +1,6 @@
-//! Still figures: one moment of a run, or its course until then, as SVG that stands by itself.
+//! Static figures ("stills"): the state of a run at one time, or its history up to then, as self-contained SVG.
 //!
-//! Pure: a player goes in, text comes out, the same natively and in the browser to the last byte. What is drawn is what the
-//! page draws, with the page's own places, tracks, faces and words; only the pen is another. A figure has its title and a
-//! transcript in words inside, no script, and nothing that it would load.
+//! Rendering does no I/O, and its output is byte-identical natively and in the browser. A figure uses the same layouts, models and texts as the live page; only the renderer differs. Each figure contains its title and a text transcript, has no script, and loads nothing.
 
 mod text_fit;
 mod legend;
@@ -35,32 +33,32 @@ use switchyard::clock::Time;
 use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
 use text_fit::{truncate, wrap};
 
-/// What a figure shows.
+/// The kind of figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
-    /// The stage at one moment.
+    /// The stage, which is the diagram of the whole cluster at one time.
     #[default]
     Stage,
-    /// The messages from lane to lane, over the time before.
+    /// A space-time diagram of the recent messages.
     Lanes,
-    /// What ran when.
+    /// A Gantt chart of the tasks.
     Gantt,
     /// The logs of the control nodes.
     Log,
-    /// Figures over time.
+    /// Charts of metrics over time.
     Charts,
-    /// The stage at the moments that tell the run.
+    /// The cluster diagram at each key event of the run.
     Storyboard,
-    /// The picture of the scenario's subject; the stage where that is the whole cluster.
+    /// The picture for the scenario's topic, or the cluster diagram if the topic is the whole cluster.
     Subject,
 }
 
 impl Kind {
-    /// All of them.
+    /// All kinds.
     pub const ALL: [Self; 7] =
         [Self::Stage, Self::Lanes, Self::Gantt, Self::Log, Self::Charts, Self::Storyboard, Self::Subject];
 
-    /// Its name on the command line and in files.
+    /// Returns the name used on the command line and in files.
     pub fn key(self) -> &'static str {
         match self {
             Self::Stage => "stage",
@@ -73,7 +71,7 @@ impl Kind {
         }
     }
 
-    /// What it is called.
+    /// Returns the display name.
     pub fn label(self) -> Text {
         match self {
             Self::Stage => Text::Stage,
@@ -89,31 +87,31 @@ impl Kind {
 
 /// The widths that a figure can have, in CSS pixels.
 pub const WIDTHS: std::ops::RangeInclusive<u32> = 480..=3_000;
-/// The picture of a subject adapts to a phone, and can be narrower.
+/// The minimum width of a topic picture, which adapts to phones and can be narrower than other figures.
 const PICTURE_WIDTH_MIN: u32 = 360;
-/// The room of a picture's main part: the least in which it is laid out as on a desktop.
+/// The height of a picture's main part: the smallest at which it gets the desktop layout.
 const MAIN_HEIGHT: f64 = 340.0;
-/// The most frames of a storyboard.
+/// The maximum number of frames in a storyboard.
 pub const FRAMES_MAX: usize = 24;
 
-/// A figure that is asked for.
+/// The options for rendering a figure.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Request {
-    /// What it shows.
+    /// The kind of figure.
     pub kind: Kind,
-    /// Whether the picture of a subject is limited to its main part.
+    /// Whether a [`Kind::Subject`] figure is limited to its main part.
     pub main_only: bool,
-    /// In which language.
+    /// The language of the texts.
     pub lang: Lang,
-    /// For which ground.
+    /// The colour scheme, which should suit the background.
     pub colour_scheme: ColourScheme,
-    /// How wide it is, in CSS pixels; what is beyond [`WIDTHS`] is not taken.
+    /// The width in CSS pixels. It is clamped to [`WIDTHS`], except that a topic picture may be narrower.
     pub width: u32,
-    /// How many frames a storyboard has, at most [`FRAMES_MAX`].
+    /// The number of frames in a storyboard, at most [`FRAMES_MAX`].
     pub frames: usize,
-    /// Whether title, moment and a sentence stand below it.
+    /// Whether to show the title, the time and a summary sentence below the figure.
     pub caption: bool,
-    /// Where the run can be opened: an address that begins with `https://` or `http://`. Others are left out.
+    /// A URL at which the run can be opened. It is ignored unless it begins with `https://` or `http://`.
     pub link: Option<String>,
 }
 
@@ -132,7 +130,7 @@ impl Default for Request {
     }
 }
 
-/// Draws the figure of a run at `at`, or at its end where it ends before. The player is another afterwards.
+/// Renders the figure of a run at time `at`, or at its end if that is earlier. Changes the position of `player`.
 pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     player.seek(at);
     let frame = player.settled_frame();
@@ -140,10 +138,10 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     if request.kind == Kind::Subject && picture.is_none() {
         return draw(player, at, &Request { kind: Kind::Stage, ..request.clone() });
     }
-    let least = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTHS.start() };
-    let width = f64::from(request.width.clamp(least, *WIDTHS.end()));
+    let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTHS.start() };
+    let width = f64::from(request.width.clamp(min_width, *WIDTHS.end()));
     let lang = request.lang;
-    let mut pen = SvgBuilder::new(request.colour_scheme);
+    let mut svg = SvgBuilder::new(request.colour_scheme);
     let events = match request.kind {
         Kind::Storyboard => {
             let frames = request.frames.clamp(1, FRAMES_MAX);
@@ -154,95 +152,95 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     let title =
         format!("{} · {} · {}", title(&frame, lang), lang.translate(request.kind.label()), format_time(frame.view.now));
     let sentence = picture.map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).text);
-    let told = transcript::transcript(player, &frame, request, &events, sentence.clone());
+    let alt_text = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
     let mut bottom = match request.kind {
-        Kind::Stage if !frame.protocol_frames.is_empty() => protocols::protocols(&mut pen, &frame, lang, width),
-        Kind::Stage => stage::stage(&mut pen, &frame, lang, width, true),
-        Kind::Subject => picture.map_or(0.0, |picture| draw_picture(&mut pen, picture, &frame, request, width)),
-        Kind::Lanes => lanes::lanes(&mut pen, &frame, lang, width),
-        Kind::Gantt => gantt::gantt(&mut pen, &frame, lang, width),
-        Kind::Log => log::log(&mut pen, &frame, lang, width),
-        Kind::Charts => charts::charts(&mut pen, &frame, lang, width),
-        Kind::Storyboard => storyboard::storyboard(&mut pen, player, lang, width, &events),
+        Kind::Stage if !frame.protocol_frames.is_empty() => protocols::protocols(&mut svg, &frame, lang, width),
+        Kind::Stage => stage::stage(&mut svg, &frame, lang, width, true),
+        Kind::Subject => picture.map_or(0.0, |picture| draw_picture(&mut svg, picture, &frame, request, width)),
+        Kind::Lanes => lanes::lanes(&mut svg, &frame, lang, width),
+        Kind::Gantt => gantt::gantt(&mut svg, &frame, lang, width),
+        Kind::Log => log::log(&mut svg, &frame, lang, width),
+        Kind::Charts => charts::charts(&mut svg, &frame, lang, width),
+        Kind::Storyboard => storyboard::storyboard(&mut svg, player, lang, width, &events),
     };
-    for line in broken_rules(&frame, lang).iter().flat_map(|said| wrap(said, 13.0, width - 48.0, 3)) {
+    for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3)) {
         bottom += 20.0;
-        pen.text(24.0, bottom, TextStyle::new(13.0, Colour::Bad), &line);
+        svg.text(24.0, bottom, TextStyle::new(13.0, Colour::Bad), &line);
     }
     let link = request.link.as_deref().filter(|link| link.starts_with("https://") || link.starts_with("http://"));
-    let below =
-        if request.caption { caption(&mut pen, lang, &title, &sentence, link, bottom + 12.0, width) } else { bottom };
-    let ground = if matches!(request.kind, Kind::Stage | Kind::Subject) { Colour::Stage } else { Colour::Panel };
-    pen.finish([width, (below + 16.0).ceil()], ground, lang.tag(), &title, &told)
+    let content_bottom =
+        if request.caption { caption(&mut svg, lang, &title, &sentence, link, bottom + 12.0, width) } else { bottom };
+    let background = if matches!(request.kind, Kind::Stage | Kind::Subject) { Colour::Stage } else { Colour::Panel };
+    svg.finish([width, (content_bottom + 16.0).ceil()], background, lang.tag(), &title, &alt_text)
 }
 
-/// Draws a picture within margins; returns where it ends.
-fn draw_picture(pen: &mut SvgBuilder, picture: Picture, frame: &Frame, request: &Request, width: f64) -> f64 {
+/// Draws `picture` within margins and returns the y of its bottom edge.
+fn draw_picture(svg: &mut SvgBuilder, picture: Picture, frame: &Frame, request: &Request, width: f64) -> f64 {
     const MARGIN: f64 = 20.0;
-    let room = if request.main_only { MAIN_HEIGHT } else { (width * 0.42).max(460.0) };
-    let canvas = Canvas::new(frame, request.lang, [width - 2.0 * MARGIN, room]);
-    let mut height = if request.main_only { 0.0 } else { room };
-    pen.moved(MARGIN, MARGIN, 1.0, |pen| {
-        height = height.max((picture.main_only_if(request.main_only).draw)(pen, &canvas))
+    let canvas_height = if request.main_only { MAIN_HEIGHT } else { (width * 0.42).max(460.0) };
+    let canvas = Canvas::new(frame, request.lang, [width - 2.0 * MARGIN, canvas_height]);
+    let mut height = if request.main_only { 0.0 } else { canvas_height };
+    svg.moved(MARGIN, MARGIN, 1.0, |svg| {
+        height = height.max((picture.main_only_if(request.main_only).draw)(svg, &canvas))
     });
-    for element in pen.take() {
-        pen.gather(pen.count(), strip_interactivity(element));
+    for element in svg.take() {
+        svg.gather(svg.count(), strip_interactivity(element));
     }
     MARGIN + height
 }
 
-/// The element without what makes its parts controls on the page. In an image such labels are not allowed.
+/// Removes the attributes that make elements interactive on the page. Such labels are not allowed in an image.
 fn strip_interactivity(mut element: Element) -> Element {
     element.attributes.retain(|(name, _)| !["data-touch", "aria-label"].contains(name));
     element.children = element.children.into_iter().map(strip_interactivity).collect();
     element
 }
 
-/// The title of the run's scenario, in the figure's language where it is one of those that come with the program.
+/// Returns the title of the run's scenario, translated into `lang` if the scenario is built in.
 pub fn title(frame: &Frame, lang: Lang) -> String {
     let session = frame.session();
     let scenario = session.scenario();
-    let own = builtin::origin_of(scenario).and_then(|key| scenario_title(lang, key));
-    match own {
+    let translated = builtin::origin_of(scenario).and_then(|key| scenario_title(lang, key));
+    match translated {
         Some(title) => title.to_owned(),
         None if scenario.title.is_empty() => lang.translate(Text::OwnScenario).to_owned(),
         None => scenario.title.clone(),
     }
 }
 
-/// The rules that are broken on purpose. Every figure names them, with a caption or without.
+/// Describes the protocol rules that the scenario breaks on purpose. Every figure lists them, with or without a caption.
 fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
     let lanes = if frame.protocol_frames.is_empty() { std::slice::from_ref(frame) } else { &frame.protocol_frames };
-    let said = |(lane, name): (&Frame, String)| {
+    let describe = |(lane, name): (&Frame, String)| {
         Some(format!(
             "{name} · {} {}",
             lang.translate(Text::RuleBroken),
             wording::vocabulary::mistake_question(&lane.view, lang)?
         ))
     };
-    lanes.iter().zip(lane_names(lanes, lang)).filter_map(said).collect()
+    lanes.iter().zip(lane_names(lanes, lang)).filter_map(describe).collect()
 }
 
-/// The last thing worth telling, or how things are.
+/// Returns a sentence about the latest notable event, or else about the current state.
 fn sentence(frame: &Frame, lang: Lang) -> String {
     if !frame.protocol_frames.is_empty() {
         let names = || lang.list(&lane_names(&frame.protocol_frames, lang));
         return headline(&frame.protocol_frames, lang).unwrap_or_else(names);
     }
-    let told = wording::narrate(frame, lang);
+    let narration = wording::narrate(frame, lang);
     // Without a workload, task counts mean nothing.
     match centre_label(frame, lang) {
-        Some([term, said, committed]) if !told.is_news && frame.view.classes.is_empty() => {
-            format!("{term} · {said} · {committed}{}", lang.translate(Text::FullStop))
+        Some([term, status, committed]) if !narration.is_news && frame.view.classes.is_empty() => {
+            format!("{term} · {status} · {committed}{}", lang.translate(Text::FullStop))
         }
-        _ => told.text,
+        _ => narration.text,
     }
 }
 
-/// What stands below: what it is and when, what happens, and where to open it. Tells where it ends.
+/// Draws the title, summary sentence and link below a figure. Returns the y of the last line.
 fn caption(
-    pen: &mut SvgBuilder,
+    svg: &mut SvgBuilder,
     lang: Lang,
     title: &str,
     sentence: &str,
@@ -251,23 +249,23 @@ fn caption(
     width: f64,
 ) -> f64 {
     const MARGIN: f64 = 24.0;
-    let room = width - 2.0 * MARGIN;
-    pen.line([MARGIN, top, width - MARGIN, top], Style::line(Colour::Line, 1.0));
+    let max_width = width - 2.0 * MARGIN;
+    svg.line([MARGIN, top, width - MARGIN, top], Style::line(Colour::Line, 1.0));
     let mut y = top + 24.0;
-    for line in wrap(title, 14.0, room, 2) {
-        pen.text(MARGIN, y, TextStyle::new(14.0, Colour::Text).bold(), &line);
+    for line in wrap(title, 14.0, max_width, 2) {
+        svg.text(MARGIN, y, TextStyle::new(14.0, Colour::Text).bold(), &line);
         y += 20.0;
     }
-    for line in wrap(sentence, 13.0, room, 3) {
-        pen.text(MARGIN, y, TextStyle::new(13.0, Colour::Soft), &line);
+    for line in wrap(sentence, 13.0, max_width, 3) {
+        svg.text(MARGIN, y, TextStyle::new(13.0, Colour::Soft), &line);
         y += 18.0;
     }
     if let Some(link) = link {
-        // The fragment holds the whole run: it is for browsers to read.
-        let shown = link.split(['#', '?']).next().unwrap_or_default();
-        let shown = shown.split_once("://").map_or(shown, |(_, rest)| rest).trim_end_matches('/');
-        let said = lang.fill(Text::FigureOpenIn, &[shown]);
-        pen.linked(link, |pen| pen.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), &truncate(&said, 12.0, room)));
+        // The fragment encodes the whole run, so leave it out of the visible text.
+        let display_url = link.split(['#', '?']).next().unwrap_or_default();
+        let display_url = display_url.split_once("://").map_or(display_url, |(_, rest)| rest).trim_end_matches('/');
+        let text = lang.fill(Text::FigureOpenIn, &[display_url]);
+        svg.linked(link, |svg| svg.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), &truncate(&text, 12.0, max_width)));
         y += 18.0;
     }
     y - 18.0
@@ -293,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn names_with_markup_stay_words() {
+    fn markup_in_names_is_escaped() {
         let text = r#"
 version: 1
 until: 10s
@@ -313,7 +311,7 @@ workload: [{class: "<script>&\"'", tasks: [{name: "]]><i>&\"'", arrival: 1s, wor
     }
 
     #[test]
-    fn only_addresses_of_the_web_are_linked() {
+    fn only_http_urls_are_linked() {
         let mut player = player("first-election");
         let mut linked = |link: &str| {
             let request = Request { link: Some(link.to_owned()), ..Request::default() };

@@ -1,8 +1,6 @@
-//! A picture for each [`PictureKind`], with its caption, its description and its knob.
+//! A dedicated picture for each scenario topic ([`PictureKind`]), with its caption, its text description and its knob (the one setting that the user can adjust beside it).
 //!
-//! A picture is a pure function of one [`Frame`]: it keeps nothing, so it rewinds with the run, and the page, the lecture, an embed
-//! and a still draw the same. The page draws it for every animation frame, so it looks at a bounded part of the run, and
-//! summarises what is too much to draw. A picture is a leaf here, a file of texts, and a line in [`Picture::of_kind`].
+//! A picture is a pure function of one [`Frame`]. It has no state, so it rewinds with the run and looks the same on the page, in presentations, in embeds and in exported images. The page redraws it in every animation frame, so it reads only a bounded part of the run and summarises what is too large to draw. Adding a picture takes a submodule here, a file of texts, and a line in [`Picture::of_kind`].
 
 mod canvas;
 #[cfg(test)]
@@ -36,40 +34,41 @@ use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
 
-/// The usual [`Picture::main_height`], and that of a main part which is a single row.
+/// The default [`Picture::main_height`].
 pub(crate) const MAIN_TALL: u32 = 420;
+/// The [`Picture::main_height`] of a main part that is a single row.
 const MAIN_ROW: u32 = 300;
 
-/// The picture of a subject.
+/// The functions that draw and describe the picture for one scenario topic.
 #[derive(Clone, Copy)]
 pub struct Picture {
-    /// Draws within the canvas, and returns the height that it took: more than the canvas has only where less cannot be read.
+    /// Draws the picture and returns its height. The height exceeds the canvas only if the picture would otherwise be illegible.
     pub draw: fn(&mut SvgBuilder, &Canvas) -> f64,
-    /// Draws its main part alone, with which a lesson begins, and returns the height that it took.
+    /// Draws only the picture's main part, with which a lesson begins, and returns its height.
     pub main: fn(&mut SvgBuilder, &Canvas) -> f64,
-    /// The height of a stage that shows the main part alone, in CSS pixels.
+    /// The display height for the main part alone, in CSS pixels.
     pub main_height: u32,
-    /// What just happened to the subject; at the end of the run its result, with the number.
+    /// Returns a caption about what has just happened or, at the end of the run, about its result and key metric.
     pub caption: fn(&Frame, Lang) -> StageCaption,
-    /// What is drawn, in sentences for a screen reader.
+    /// Describes the picture in sentences for a screen reader.
     pub describe: fn(&Frame, Lang) -> Vec<String>,
-    /// The setting that matters most in a scenario.
+    /// Returns the control for the scenario's most important setting.
     pub knob: fn(&Scenario, Lang) -> Option<Knob>,
 }
 
 impl Picture {
-    /// The picture of a scenario; none where the whole cluster is its subject.
-    pub fn of(scenario: &Scenario) -> Option<Self> {
+    /// Returns the picture for `scenario`, or `None` if its topic is the whole cluster.
+    /*>>for_scenario*/ pub fn of(scenario: &Scenario) -> Option<Self> {
         Self::of_kind(PictureKind::of(scenario))
     }
 
-    /// Itself, or with `is_main_only` its main part.
+    /// Returns this picture, reduced to its main part if `is_main_only` is set.
     #[must_use]
     pub fn main_only_if(self, is_main_only: bool) -> Self {
         if is_main_only { Self { draw: self.main, ..self } } else { self }
     }
 
-    /// The same where the subject is known, as in a frame.
+    /// Returns the picture for a topic, or `None` if the topic is the whole cluster.
     pub fn of_kind(subject: PictureKind) -> Option<Self> {
         Some(match subject {
             PictureKind::Queue => queue::PICTURE,

@@ -1,4 +1,4 @@
-//! The curve of a search: the goal's statistic by the value that was varied, with confidence intervals.
+//! Plots the result of a capacity search: the goal's latency statistic against the varied value, with confidence intervals.
 
 use super::goal::Goal;
 use super::system::Variable;
@@ -9,71 +9,71 @@ use crate::text::{Lang, Text};
 use switchyard::race::Findings;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
-/// The axis ends at most at so many times the goal; what is higher stands at its top, with an arrow.
+/// The largest multiple of the goal for which the y axis is extended. A value beyond the axis is drawn as an arrow at the top.
 const HEADROOM: f64 = 4.0;
 
-/// Draws what is known so far.
+/// Draws the trials that the search has completed so far.
 pub fn draw_curve(
-    pen: &mut SvgBuilder,
+    svg: &mut SvgBuilder,
     area: Area,
     lang: Lang,
     (goal, variable): (&Goal, &Variable),
-    found: &Findings,
+    findings: &Findings,
 ) {
-    let (Some((low, _)), Some((high, _))) = (found.trials.first(), found.trials.last()) else { return };
-    let means = || found.trials.iter().filter_map(|(_, trials)| trials.estimate()).map(|estimate| estimate.mean);
-    let top = means().filter(|mean| *mean <= HEADROOM * goal.max).fold(1.6 * goal.max, f64::max) * 1.15;
-    let shown = |mean: Option<f64>| mean.filter(|mean| *mean <= top).unwrap_or(f64::NAN);
-    let points = found.trials.iter().map(|(at, it)| (f64::from(*at), shown(it.estimate().map(|it| it.mean)))).collect();
+    let (Some((low, _)), Some((high, _))) = (findings.trials.first(), findings.trials.last()) else { return };
+    let means = || findings.trials.iter().filter_map(|(_, trials)| trials.estimate()).map(|estimate| estimate.mean);
+    let y_max = means().filter(|mean| *mean <= HEADROOM * goal.max).fold(1.6 * goal.max, f64::max) * 1.15;
+    let plotted_value = |mean: Option<f64>| mean.filter(|mean| *mean <= y_max).unwrap_or(f64::NAN);
+    let points = findings.trials.iter().map(|(value, trials)| (f64::from(*value), plotted_value(trials.estimate().map(|estimate| estimate.mean)))).collect();
     let series = [Series::new("", points, Style::line(Colour::Soft, 1.5))];
-    // Neighbours that are too close share no label.
+    // Drop tick labels that are too close to the previous one.
     let step = (f64::from(high - low + 1) * 44.0 / area.width).ceil();
-    let mut ticks: Vec<_> = found.trials.iter().map(|(at, _)| (f64::from(*at), at.to_string())).collect();
+    let mut ticks: Vec<_> = findings.trials.iter().map(|(value, _)| (f64::from(*value), value.to_string())).collect();
     ticks.dedup_by(|later, first| later.0 - first.0 < step);
     let title = lang.fill(Text::BuildCurve, &[Goal::name(lang, goal.statistic()), &variable.label(lang)]);
-    let y_ticks = vec![(0.0, "0".to_owned()), (top, String::new())];
+    let y_ticks = vec![(0.0, "0".to_owned()), (y_max, String::new())];
     let span = (f64::from(*low) - 0.9, f64::from(*high) + 0.5);
     let scale =
-        LineChart { title: &title, series: &series, span, x_ticks: &ticks, x_name: "", y_ticks }.draw(pen, area);
-    let inner = scale.area;
-    let bound = scale.y(goal.max);
-    pen.rect(
-        Area::new(inner.x, bound, inner.width, inner.bottom() - bound),
+        LineChart { title: &title, series: &series, span, x_ticks: &ticks, x_name: "", y_ticks }.draw(svg, area);
+    let plot_area = scale.area;
+    let goal_y = scale.y(goal.max);
+    svg.rect(
+        Area::new(plot_area.x, goal_y, plot_area.width, plot_area.bottom() - goal_y),
         0.0,
         Style::fill(Colour::Good).fill_opacity(0.1),
     );
-    pen.line([inner.x, bound, inner.right(), bound], Style::line(Colour::Good, 1.0));
-    pen.text(
-        inner.x + 4.0,
-        (bound + 14.0).min(inner.bottom() - 2.0),
+    svg.line([plot_area.x, goal_y, plot_area.right(), goal_y], Style::line(Colour::Good, 1.0));
+    svg.text(
+        plot_area.x + 4.0,
+        (goal_y + 14.0).min(plot_area.bottom() - 2.0),
         small_style(),
         &lang.fill(Text::BuildGoalAt, &[&format_seconds(goal.max)]),
     );
-    for (value, trials) in &found.trials {
+    for (value, trials) in &findings.trials {
         let x = scale.x(f64::from(*value));
-        let estimate = trials.estimate().filter(|it| it.mean <= top);
+        let estimate = trials.estimate().filter(|it| it.mean <= y_max);
         let colour = if trials.met as usize == trials.values.len() { Colour::Good } else { Colour::Bad };
         let Some(estimate) = estimate else {
-            pen.line([x, inner.y + 16.0, x, inner.y + 2.0], Style::line(colour, 1.5));
-            pen.head((x, inner.y + 16.0), (x, inner.y), colour);
+            svg.line([x, plot_area.y + 16.0, x, plot_area.y + 2.0], Style::line(colour, 1.5));
+            svg.head((x, plot_area.y + 16.0), (x, plot_area.y), colour);
             continue;
         };
         let y = scale.y(estimate.mean);
         if let Some([low, high]) = estimate.interval {
-            pen.line([x, scale.y(low.max(0.0)), x, scale.y(high.min(top))], Style::line(colour, 1.5));
+            svg.line([x, scale.y(low.max(0.0)), x, scale.y(high.min(y_max))], Style::line(colour, 1.5));
         }
-        if found.fewest == Some(*value) {
-            pen.circle(x, y, 8.5, Style::fill(Colour::Panel).edge(colour, 1.5));
+        if findings.fewest == Some(*value) {
+            svg.circle(x, y, 8.5, Style::fill(Colour::Panel).edge(colour, 1.5));
         }
-        pen.circle(x, y, 4.0, Style::fill(colour));
+        svg.circle(x, y, 4.0, Style::fill(colour));
         if step <= 1.0 {
-            // Values that meet the goal stand above its line, where there is room.
-            let (at, style) = if y < bound - 14.0 {
+            // Labels of values that meet the goal go above the goal line, where there is space.
+            let (position, style) = if y < goal_y - 14.0 {
                 ((x + 9.0, y + 2.0), small_style())
             } else {
-                ((x, y.min(bound) - 9.0), small_style().middle())
+                ((x, y.min(goal_y) - 9.0), small_style().middle())
             };
-            pen.haloed(at, style, Colour::Panel, &format_seconds(estimate.mean));
+            svg.haloed(position, style, Colour::Panel, &format_seconds(estimate.mean));
         }
     }
 }

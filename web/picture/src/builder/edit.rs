@@ -1,4 +1,4 @@
-//! What the builder's controls do to a scenario.
+//! The edits that the builder's controls apply to a scenario.
 
 use super::fault::Fault;
 use super::goal::Goal;
@@ -8,44 +8,44 @@ use crate::library::OpenError;
 use switchyard::policy::{Policy, Value};
 use switchyard::scenario::{Call, Input, RunConfig, Scenario};
 
-/// Numbers are indexes: of a source, unless the variant says otherwise.
+/// A change to a scenario. A `usize` is the index of a workload source, unless the variant documents otherwise.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
-    /// Writes YAML to a path.
+    /// Sets the field at a path (first) to a YAML value (second).
     Set(String, String),
-    /// Puts a policy in force from the start.
+    /// Selects a policy from the start of the run.
     Policy(Input),
-    /// A number of retries, under the policy in force or a new one.
+    /// Sets the number of retries, using the current retry policy or a new one.
     Retries(usize, u32),
     Calls(usize, Vec<Call>),
     /// Adds a tier that the source calls.
     AddBehind(usize),
-    /// Adds a tier that takes the source's clients and calls it.
+    /// Adds a tier that takes over the source's clients and calls the source.
     AddInFront(usize),
     Remove(usize),
     Rename(usize, String),
-    /// Of a tier.
+    /// Turns autoscaling on or off. The index is that of a tier.
     Autoscale(usize, bool),
-    /// Takes the fault at an index away, adds one, or both.
+    /// Removes the fault at an index, adds a fault, or both.
     Fault(Option<usize>, Option<Fault>),
-    /// A statistic and its bound as typed; without a bound there is no goal.
+    /// Sets the goal from a statistic and its upper bound as typed. An empty bound removes the goal.
     Goal(String, String),
 }
 
 impl Edit {
-    /// Sets a path to what was typed, which stays one value whatever it contains. Nothing typed is the default.
+    /// Creates an edit that sets `path` to the user's `text`. The text is always treated as a single scalar; empty text restores the default.
     pub fn typed(path: &str, text: &str) -> Self {
         Self::Set(path.to_owned(), scalar(text))
     }
 
-    /// The edited scenario, checked. `system` is that of `config`.
+    /// Applies the edit and returns the validated result. `system` must have been derived from `config`.
     ///
     /// # Errors
-    /// Why the result would be no scenario.
+    /// Returns an error if the result is not a valid scenario.
     pub fn apply(&self, mut config: RunConfig, system: &System) -> Result<RunConfig, OpenError> {
-        let mut set = None;
+        let mut assignment = None;
         match self {
-            Self::Set(path, value) => set = Some((path.clone(), value.clone())),
+            Self::Set(path, value) => assignment = Some((path.clone(), value.clone())),
             Self::Policy(input) => _ = config.scenario.policies.set(input),
             Self::Retries(source, count) => set_retries(&mut config.scenario, *source, *count),
             Self::Calls(source, calls) => tiers::set_calls(&mut config, *source, calls.clone()),
@@ -74,11 +74,11 @@ impl Edit {
                 }
             }
         }
-        // The summary was about the scenario as it stood.
+        // The summary described the scenario before the edit.
         config.scenario.summary.clear();
-        let sets: Vec<_> = set.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-        let mut config = RunConfig::new(config.scenario, config.additions.trimmed()).changed(&sets)?;
-        // A system that has gained or lost its clients keeps its goal.
+        let overrides: Vec<_> = assignment.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let mut config = RunConfig::new(config.scenario, config.additions.trimmed()).changed(&overrides)?;
+        // The goal's metric depends on whether there are clients, so move the goal when that changes.
         if let Some(goal) = system.goal.as_ref().filter(|_| !matches!(self, Self::Goal(..)))
             && config.scenario.has_clients() != system.scenario().has_clients()
         {
@@ -89,7 +89,7 @@ impl Edit {
     }
 }
 
-fn scalar(text: &str) -> String {
+/*>>to_yaml_scalar*/ fn scalar(text: &str) -> String {
     match text.trim() {
         "" => "null".to_owned(),
         number if number.parse::<f64>().is_ok_and(f64::is_finite) => number.to_owned(),
@@ -98,7 +98,7 @@ fn scalar(text: &str) -> String {
 }
 
 impl System {
-    /// How often a failed request to a source is tried again.
+    /// Returns the maximum number of times that a failed request to `source` is retried.
     pub fn retries(&self, source: usize) -> u32 {
         let scenario = self.scenario();
         let policy = scenario.workload[source].retry.as_ref().or(scenario.policies.retry.as_ref());
@@ -110,15 +110,15 @@ impl System {
     }
 }
 
-/// A source says nothing that the scenario's policy says already.
+/// Sets the retry count of `source`. The source gets its own retry policy only if that differs from the scenario's.
 fn set_retries(scenario: &mut Scenario, source: usize, count: u32) {
-    let shared = &scenario.policies.retry;
-    let own = &mut scenario.workload[source].retry;
+    let default_policy = &scenario.policies.retry;
+    let source_policy = &mut scenario.workload[source].retry;
     let with_attempts =
         |mut policy: Policy<_>| policy.set("attempts", Value::Integer(i64::from(count) + 1)).is_ok().then_some(policy);
     let policy = match count {
-        0 => shared.as_ref().and_then(|_| Policy::new("none")),
-        _ => [own.take(), shared.clone(), Policy::new("full_jitter")].into_iter().flatten().find_map(with_attempts),
+        0 => default_policy.as_ref().and_then(|_| Policy::new("none")),
+        _ => [source_policy.take(), default_policy.clone(), Policy::new("full_jitter")].into_iter().flatten().find_map(with_attempts),
     };
-    *own = policy.filter(|policy| shared.as_ref() != Some(policy));
+    *source_policy = policy.filter(|policy| default_policy.as_ref() != Some(policy));
 }

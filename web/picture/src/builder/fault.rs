@@ -1,4 +1,4 @@
-//! Faults as bars on the timeline: a step of the script, and the later step that ends it.
+//! Faults shown as bars on the timeline. A fault consists of a step of the scenario's script and the later step that ends it.
 
 use crate::numbers::{format_duration, format_percent};
 use crate::text::{Lang, Text};
@@ -9,17 +9,17 @@ use switchyard::scenario::{Input, Slow, Step};
 pub enum FaultKind {
     Crash,
     Pause,
-    /// With the factor on the speed.
+    /// A slowdown, with the factor by which the node's speed is multiplied.
     Slow(f64),
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fault {
     pub kind: FaultKind,
-    /// A name or a selector.
+    /// A node name or a node selector.
     pub node: String,
     pub from: Time,
-    /// `None` for one that lasts.
+    /// The end time, or `None` if the fault never ends.
     pub to: Option<Time>,
 }
 
@@ -42,7 +42,7 @@ impl FaultKind {
         }
     }
 
-    /// The inputs that begin it and end it.
+    /// Returns the inputs that begin and end this kind of fault on `node`.
     fn inputs(self, node: &str) -> [Input; 2] {
         let slow = |factor| Input::Slow(Slow { node: node.to_owned(), factor: Some(factor), delay: None });
         match self {
@@ -54,7 +54,7 @@ impl FaultKind {
 }
 
 impl Fault {
-    /// The faults of a script, each with the indexes of its steps.
+    /// Returns the faults in `script`, each with the indexes of its steps.
     pub(super) fn all(script: &[Step]) -> Vec<(Self, Vec<usize>)> {
         let mut faults: Vec<(Self, Vec<usize>)> = Vec::new();
         for (index, Step { at, input }) in script.iter().enumerate() {
@@ -78,7 +78,7 @@ impl Fault {
         faults
     }
 
-    /// Adds its steps, and leaves the others in their order.
+    /// Inserts the fault's steps into `script`, preserving the order of the existing steps.
     pub(super) fn insert_into(&self, script: &mut Vec<Step>) {
         for (at, input) in [Some(self.from), self.to].into_iter().zip(self.kind.inputs(&self.node)) {
             let Some(at) = at else { continue };
@@ -87,29 +87,28 @@ impl Fault {
         }
     }
 
-    /// It after its start and its end have moved by so many microseconds, within a run that ends at `end`. A fault that is
-    /// stretched to the end lasts.
+    /// Returns the fault with its start and end shifted by the given microseconds, clamped to a run that ends at `end`. A fault that is stretched to `end` becomes permanent.
     #[must_use]
-    pub fn moved(&self, [start, finish]: [i64; 2], end: Time) -> Self {
-        let least = (end.0 / 100).max(1);
-        let length = self.to.map_or(least, |to| to.0 - self.from.0);
-        let from = self.from.0.saturating_add_signed(start).min(end.0.saturating_sub(length).max(self.from.0));
-        let to = match (self.to, start == 0) {
-            (to, true) => Some(to.unwrap_or(end).0.saturating_add_signed(finish).max(from + least)),
+    pub fn moved(&self, [start_shift, end_shift]: [i64; 2], end: Time) -> Self {
+        let min_length = (end.0 / 100).max(1);
+        let length = self.to.map_or(min_length, |to| to.0 - self.from.0);
+        let from = self.from.0.saturating_add_signed(start_shift).min(end.0.saturating_sub(length).max(self.from.0));
+        let to = match (self.to, start_shift == 0) {
+            (to, true) => Some(to.unwrap_or(end).0.saturating_add_signed(end_shift).max(from + min_length)),
             (to, false) => to.map(|_| from + length),
         };
-        Self { from: Time(from), to: to.filter(|to| *to < end.0 || start != 0).map(Time), ..self.clone() }
+        Self { from: Time(from), to: to.filter(|to| *to < end.0 || start_shift != 0).map(Time), ..self.clone() }
     }
 
     pub fn describe(&self, lang: Lang) -> String {
-        let what = match self.kind {
+        let description = match self.kind {
             FaultKind::Crash => lang.fill(Text::BuildIsDown, &[&self.node]),
             FaultKind::Pause => lang.fill(Text::BuildIsPaused, &[&self.node]),
             FaultKind::Slow(factor) => lang.fill(Text::BuildIsSlow, &[&self.node, &format_percent(factor)]),
         };
         match self.to {
-            Some(to) => lang.fill(Text::BuildLasting, &[&what, &format_duration(to.since(self.from))]),
-            None => what,
+            Some(to) => lang.fill(Text::BuildLasting, &[&description, &format_duration(to.since(self.from))]),
+            None => description,
         }
     }
 }

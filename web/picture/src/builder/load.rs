@@ -1,4 +1,4 @@
-//! How busy the tiers are: as measured in a run, and by the utilisation law.
+//! The utilisation of tiers, both measured in a run and predicted by the utilisation law.
 
 use super::goal::{Goal, format_load};
 use super::system::{System, Tier};
@@ -8,19 +8,21 @@ use crate::text::{Lang, Text};
 use switchyard::expect;
 use switchyard::view::{View, WorkerView};
 
-/// From this utilisation on, a tier is saturated.
+/// The utilisation at or above which a tier is saturated.
 const SATURATED: f64 = 0.95;
-/// Below this one, no tier is called a bottleneck.
+/// The minimum utilisation at which a tier is reported as a bottleneck.
 const BUSY: f64 = 0.6;
+/// The ratio of a worker's utilisation to its tier's at which the load is reported as uneven.
+const UNEVEN_RATIO: f64 = 1.3;
 
-/// What is measured of the tiers.
+/// The measured utilisation of the tiers and their workers.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TierLoad {
-    /// By tier.
+    /// The utilisation of each tier.
     pub utilisations: Vec<f64>,
-    /// By worker, unless containers serve its tier.
+    /// The utilisation of each worker, or `None` if its tier is served by containers.
     pub workers: Vec<Option<f64>>,
-    /// The busiest tier. Among saturated ones it is the deepest, for which the others hold their workers.
+    /// The index of the busiest tier. Among saturated tiers the deepest is chosen, because the others hold their workers while waiting for it.
     pub busiest: Option<usize>,
 }
 
@@ -28,22 +30,22 @@ pub struct TierLoad {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
     pub load: TierLoad,
-    /// The statistic that the goal bounds, else p99.
+    /// The value of the statistic that the goal bounds, or the p99 latency if there is no goal.
     pub latency: Option<f64>,
     pub median: Option<f64>,
-    /// The share of requests that failed, where there are clients.
+    /// The fraction of requests that failed, if the scenario has clients.
     pub failed: Option<f64>,
 }
 
 impl Tier {
-    /// Its replicas at a moment.
+    /// Returns the workers in `view` that belong to this tier.
     pub fn replicas<'a>(&'a self, view: &'a View) -> impl Iterator<Item = &'a WorkerView> + Clone {
         view.workers.iter().filter(|worker| self.is_open || self.workers.binary_search(&worker.id.index()).is_ok())
     }
 }
 
 impl System {
-    /// The source of a tier whose tasks run in containers.
+    /// Returns the first workload source of `tier` if its tasks run in containers.
     fn served_source(&self, tier: &Tier) -> Option<usize> {
         let has_service =
             |source: usize| self.config.additions.workload.get(source).is_some_and(|it| it.served_by.is_some());
@@ -51,22 +53,22 @@ impl System {
     }
 }
 
-/// The mean number of CPUs that a source's finished tasks have held since the warm-up.
+/// Returns the mean number of CPUs that the finished tasks of `source` have held since the warm-up.
 fn busy_cpus(system: &System, source: usize, view: &View) -> f64 {
     let source = &system.scenario().workload[source];
     let Some(class) = view.classes.iter().find(|class| class.name == source.class) else { return 0.0 };
-    let held = class.metrics.tasks as f64 * (class.metrics.turnaround.mean - class.metrics.wait.mean);
+    let held_seconds = class.metrics.tasks as f64 * (class.metrics.turnaround.mean - class.metrics.wait.mean);
     let seconds = view.now.as_secs_f64() - system.config.additions.warm_up.as_secs_f64();
-    held * source.cpu.unwrap_or(1.0) / seconds.max(f64::MIN_POSITIVE)
+    held_seconds * source.cpu.unwrap_or(1.0) / seconds.max(f64::MIN_POSITIVE)
 }
 
 impl TierLoad {
-    pub fn of(system: &System, view: &View) -> Self {
+    /*>>measure*/ pub fn of(system: &System, view: &View) -> Self {
         let utilisation = |tier: &Tier| {
-            let sum = |of: fn(&WorkerView) -> f64| tier.replicas(view).map(|it| it.capacity[0] * of(it)).sum::<f64>();
+            let sum = |weight: fn(&WorkerView) -> f64| tier.replicas(view).map(|worker| worker.capacity[0] * weight(worker)).sum::<f64>();
             let used = sum(|worker| worker.utilisation);
             match system.served_source(tier) {
-                // A node counts the requests of its containers as used, so the work is taken from the class.
+                // A node counts the CPU requests of its containers as used, so the actual work comes from the metrics of the task class.
                 Some(source) => (busy_cpus(system, source, view) / used.max(f64::MIN_POSITIVE)).min(1.0),
                 None => used / sum(|_| 1.0).max(f64::MIN_POSITIVE),
             }
@@ -77,8 +79,8 @@ impl TierLoad {
         };
         let busiest = (0..utilisations.len()).max_by(|a, b| rank(a).total_cmp(&rank(b)));
         let mut workers = vec![None; view.workers.iter().map(|it| it.id.index() + 1).max().unwrap_or(0)];
-        let plain = system.tiers.iter().filter(|tier| system.served_source(tier).is_none());
-        plain
+        let tiers_without_containers = system.tiers.iter().filter(|tier| system.served_source(tier).is_none());
+        tiers_without_containers
             .flat_map(|tier| tier.replicas(view))
             .for_each(|worker| workers[worker.id.index()] = Some(worker.utilisation));
         Self { busiest: busiest.filter(|tier| utilisations[*tier] > 0.0), utilisations, workers }
@@ -90,13 +92,13 @@ impl TierLoad {
 }
 
 impl Outcome {
-    /// Of the frame at the run's end.
-    pub fn of(system: &System, end: &Frame) -> Self {
+    /// Measures the outcome from `end`, the last frame of the run.
+    /*>>measure*/ pub fn of(system: &System, end: &Frame) -> Self {
         let session = end.session();
         let measure = |metric: &str| expect::measured(&end.view, session.world(), metric);
         let latency = |statistic| measure(&Goal::metric(system.scenario(), statistic));
         let failed =
-            measure("clients.failed").zip(measure("clients.requests")).map(|(failed, all)| failed / all.max(1.0));
+            measure("clients.failed").zip(measure("clients.requests")).map(|(failed, total)| failed / total.max(1.0));
         Self {
             load: TierLoad::of(system, &end.view),
             latency: system.goal.as_ref().map_or_else(|| latency("p99"), |goal| measure(&goal.metric)),
@@ -106,18 +108,18 @@ impl Outcome {
     }
 }
 
-/// The sentence above the diagram.
+/// Returns the sentence above the diagram, which describes the load of the busiest tier.
 pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
     let Some(index) = load.busiest else { return lang.translate(Text::BuildIdle).to_owned() };
     let tier = &system.tiers[index];
     let utilisation = load.utilisations[index];
     let replicas = tier.workers.len() as f64;
-    let each = tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
-    if let Some((worker, own)) =
-        each.max_by(|a, b| a.1.total_cmp(&b.1)).filter(|it| it.1 >= BUSY.max(1.3 * utilisation))
+    let worker_loads = tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
+    if let Some((worker, worker_load)) =
+        worker_loads.max_by(|a, b| a.1.total_cmp(&b.1)).filter(|it| it.1 >= BUSY.max(UNEVEN_RATIO * utilisation))
     {
-        let [own, all] = [own, utilisation].map(format_percent);
-        return lang.fill(Text::BuildUneven, &[&system.scenario().node_names()[worker], &own, &all]);
+        let [worker_percent, tier_percent] = [worker_load, utilisation].map(format_percent);
+        return lang.fill(Text::BuildUneven, &[&system.scenario().node_names()[worker], &worker_percent, &tier_percent]);
     }
     let text = if utilisation >= SATURATED {
         Text::BuildSaturated
@@ -131,45 +133,44 @@ pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
     lang.fill(text, &[&tier.name, &format_percent(utilisation)])
 }
 
-/// The utilisation law for a tier, as a title and lines. `None` where it is not one product: for several classes, other speeds,
-/// or a load that depends on the answers.
+/// Explains the load of tier `index` with the utilisation law, as a title and three lines. Returns `None` if the load is not a simple product, such as with several classes, speeds other than 1, or an arrival rate that depends on the responses.
 pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String, [String; 3])> {
     let scenario = system.scenario();
     let tier = &system.tiers[index];
     let [source] = tier.sources[..] else { return None };
     let is_shared = |other: &Tier| other != tier && other.groups.iter().any(|group| tier.groups.contains(group));
-    let is_plain = scenario.nodes.iter().all(|spec| spec.speed == 1.0) && scenario.workload[source].cpu.is_none();
+    let has_default_resources = scenario.nodes.iter().all(|spec| spec.speed == 1.0) && scenario.workload[source].cpu.is_none();
     let rate = system.rates[source].filter(|_| {
-        is_plain
+        has_default_resources
             && tier.groups.len() == 1
             && system.served_source(tier).is_none()
             && !system.tiers.iter().any(is_shared)
     })?;
-    let own = |source: usize| Some(scenario.workload[source].service.as_ref()?.mean_micros()? / 1e6);
-    // The time of a call without queueing, callees first. Calls in parallel take at least as long as the longest.
+    let service_seconds = |source: usize| Some(scenario.workload[source].service.as_ref()?.mean_micros()? / 1e6);
+    // Compute the duration of each call without queueing, callees first. Parallel calls take at least as long as the longest one.
     let mut times = vec![0.0; scenario.workload.len()];
     let longest = |stage: &[(usize, f64)], times: &[f64]| {
         stage.iter().copied().max_by(|a, b| (a.1 * times[a.0]).total_cmp(&(b.1 * times[b.0])))
     };
-    for &at in system.graph.order.iter().rev() {
-        let calls = system.graph.stages[at].iter().filter_map(|stage| longest(stage, &times));
-        times[at] = own(at).unwrap_or_default() + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
+    for &caller in system.graph.order.iter().rev() {
+        let calls = system.graph.stages[caller].iter().filter_map(|stage| longest(stage, &times));
+        times[caller] = service_seconds(caller).unwrap_or_default() + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
     }
-    let holds = system.holds_worker(source);
-    let held = if holds { times[source] } else { own(source)? };
+    let holds_worker = system.holds_worker(source);
+    let held_seconds = if holds_worker { times[source] } else { service_seconds(source)? };
     let term = |(callee, probability): (usize, f64)| {
-        let whole = format!("{} {}", format_seconds(times[callee]), scenario.workload[callee].class);
-        if probability < 1.0 { format!("{} % × {whole}", format_percent(probability)) } else { whole }
+        let call_text = format!("{} {}", format_seconds(times[callee]), scenario.workload[callee].class);
+        if probability < 1.0 { format!("{} % × {call_text}", format_percent(probability)) } else { call_text }
     };
-    let calls = system.graph.stages[source].iter().filter_map(|stage| longest(stage, &times)).filter(|_| holds);
+    let calls = system.graph.stages[source].iter().filter_map(|stage| longest(stage, &times)).filter(|_| holds_worker);
     let terms: Vec<_> =
-        [lang.fill(Text::BuildHere, &[&format_seconds(own(source)?)])].into_iter().chain(calls.map(term)).collect();
+        [lang.fill(Text::BuildHere, &[&format_seconds(service_seconds(source)?)])].into_iter().chain(calls.map(term)).collect();
     let workers: f64 = tier.workers.len() as f64 * scenario.nodes[*tier.groups.first()?].cpu.floor();
-    let product = [format_load(rate), format_seconds(held), format_trimmed(rate * held, 2), format_trimmed(workers, 0)];
+    let product = [format_load(rate), format_seconds(held_seconds), format_trimmed(rate * held_seconds, 2), format_trimmed(workers, 0)];
     let lines = [
-        lang.fill(Text::BuildHolds, &[&format_seconds(held)]),
+        lang.fill(Text::BuildHolds, &[&format_seconds(held_seconds)]),
         if terms.len() > 1 { terms.join(" + ") } else { String::new() },
         lang.fill(Text::BuildProduct, &product.each_ref().map(String::as_str)),
     ];
-    Some((lang.fill(Text::BuildOffered, &[&format_percent(rate * held / workers.max(1.0))]), lines))
+    Some((lang.fill(Text::BuildOffered, &[&format_percent(rate * held_seconds / workers.max(1.0))]), lines))
 }

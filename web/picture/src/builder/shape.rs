@@ -1,4 +1,4 @@
-//! Distributions as forms: a choice of shapes with the same mean, and a field for each parameter that the scenario writes.
+//! Forms for editing distributions: a choice of shapes with the same mean, and an input field for each parameter in the scenario.
 
 use super::edit::Edit;
 use super::system::{System, format_value};
@@ -6,7 +6,7 @@ use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard::clock::Duration;
 
-/// A shape's key, its name, and its YAML for a mean. `{k}` is k times the mean time, and `[k]` k times the rate.
+/// A distribution's key, display name and YAML template. In the template, `{k}` means k times the mean time, and `[k]` means k times the rate.
 type Choice = (&'static str, Text, &'static str);
 
 const SERVICE: &[Choice] = &[
@@ -38,12 +38,12 @@ const PARAMS: &[(&str, Text)] = &[
     ("period", Text::BuildPeriod),
 ];
 
-/// The service time of a source, or its arrivals.
+/// The distribution of a workload source's service times or arrivals.
 pub struct Shape<'a> {
     system: &'a System,
     path: String,
     choices: &'static [Choice],
-    /// In seconds.
+    /// The mean service time or interarrival time, in seconds.
     mean: f64,
 }
 
@@ -67,31 +67,31 @@ impl<'a> Shape<'a> {
     }
 
     pub fn name(&self, lang: Lang) -> &'a str {
-        let known = SERVICE.iter().chain(ARRIVALS).find(|(key, ..)| *key == self.key());
-        known.map_or(self.key(), |(_, name, _)| lang.translate(*name))
+        let choice = SERVICE.iter().chain(ARRIVALS).find(|(key, ..)| *key == self.key());
+        choice.map_or(self.key(), |(_, name, _)| lang.translate(*name))
     }
 
-    /// Key, name and edit of each shape. The one in force is among them, and has no edit.
+    /// Returns the key and name of each distribution, and the edit that selects it. The current distribution is included and has no edit.
     pub fn choices(&self, lang: Lang) -> Vec<(&'a str, &'a str, Option<Edit>)> {
-        let edit = |key: &str, form: &str| {
-            let body = self.fill(form);
+        let edit = |key: &str, template: &str| {
+            let body = self.fill(template);
             let yaml = if body.contains(':') { format!("{{{key}: {{{body}}}}}") } else { format!("{{{key}: {body}}}") };
             Edit::Set(self.path.clone(), yaml)
         };
-        let mut all: Vec<_> = (self.choices.iter())
-            .map(|(key, name, form)| (*key, lang.translate(*name), (*key != self.key()).then(|| edit(key, form))))
+        let mut choices: Vec<_> = (self.choices.iter())
+            .map(|(key, name, template)| (*key, lang.translate(*name), (*key != self.key()).then(|| edit(key, template))))
             .collect();
-        if all.iter().all(|(.., edit)| edit.is_some()) {
-            all.push((self.key(), self.name(lang), None));
+        if choices.iter().all(|(.., edit)| edit.is_some()) {
+            choices.push((self.key(), self.name(lang), None));
         }
-        all
+        choices
     }
 
-    fn fill(&self, form: &str) -> String {
+    /*>>expand_template*/ fn fill(&self, template: &str) -> String {
         let mut text = String::new();
-        for part in form.split_inclusive(['}', ']']) {
-            let (plain, factor) = part.split_once(['{', '[']).unwrap_or((part, ""));
-            text += plain;
+        for part in template.split_inclusive(['}', ']']) {
+            let (literal, factor) = part.split_once(['{', '[']).unwrap_or((part, ""));
+            text += literal;
             match factor.trim_end_matches(['}', ']']).parse::<f64>() {
                 Ok(k) if factor.ends_with('}') => text += &Duration((k * self.mean * 1e6).round() as u64).to_string(),
                 Ok(k) => text += &crate::numbers::format_trimmed(k / self.mean, 6),
@@ -101,12 +101,12 @@ impl<'a> Shape<'a> {
         text
     }
 
-    /// Label, path and text of each parameter that is one value.
+    /// Returns the label, path and text of each scalar parameter.
     pub fn params(&self, lang: Lang) -> Vec<(&'a str, String, String)> {
         let label = |key: &'a str| PARAMS.iter().find(|it| it.0 == key).map_or(key, |it| lang.translate(it.1));
         match self.variant() {
             Some((kind, Value::Object(params))) => (params.iter())
-                .map(|(key, it)| (label(key), format!("{}.{kind}.{key}", self.path), format_value(it)))
+                .map(|(key, value)| (label(key), format!("{}.{kind}.{key}", self.path), format_value(value)))
                 .collect(),
             Some((_, Value::Array(_))) => Vec::new(),
             Some((kind, value)) => vec![(label(kind), format!("{}.{kind}", self.path), format_value(value))],

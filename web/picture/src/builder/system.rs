@@ -1,4 +1,4 @@
-//! A scenario, read as tiers. What the builder has no control for stays in the scenario, and is listed.
+//! A view of a scenario as tiers. Settings for which the builder has no UI control are preserved and listed.
 
 use super::fault::Fault;
 use super::goal::Goal;
@@ -6,21 +6,22 @@ use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard::scenario::{Arrivals, CallGraph, RunConfig, Scenario, ServiceSpec, Source};
 
-/// Labels with this prefix are the builder's: they tie nodes to a tier that cannot name them.
+/// The prefix of node labels that the builder creates. They tie nodes to a tier that cannot select them by name.
 pub(super) const TIER_LABEL: &str = "tier/";
 
-/// The most groups and sources of a tier that get controls. An imported cluster has a group for each node.
+/// The maximum number of node groups, and of workload sources, that get UI controls in one tier. An imported cluster has a group for each node.
 pub const CONTROLS_MAX: usize = 12;
 
-/// The keys that have controls, or say nothing about the run: of the scenario, its policies, a group and a source.
-const CONTROLLED: [&str; 4] = [
-    "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale",
-    "queue balance queue_limit detect client retry guard admit heal",
-    "name count cpu speed labels",
-    "class nodes arrivals service calls holds_worker timeout retry",
-];
+/// The top-level scenario keys that have UI controls or do not affect the run.
+const CONTROLLED_SCENARIO_KEYS: &str = "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale";
+/// The keys of `policies` that have UI controls.
+const CONTROLLED_POLICY_KEYS: &str = "queue balance queue_limit detect client retry guard admit heal";
+/// The keys of a node group that the builder handles.
+const CONTROLLED_GROUP_KEYS: &str = "name count cpu speed labels";
+/// The keys of a workload source that the builder handles.
+const CONTROLLED_SOURCE_KEYS: &str = "class nodes arrivals service calls holds_worker timeout retry";
 
-/// Sources that run on the same nodes. A source that calls or is called is a tier by itself.
+/// A set of workload sources that run on the same nodes. A source that makes or receives calls forms its own tier.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Tier {
     pub name: String,
@@ -28,49 +29,49 @@ pub struct Tier {
     pub sources: Vec<usize>,
     /// Indexes into `nodes`.
     pub groups: Vec<usize>,
-    /// Indexes of the workers that are there from the start.
+    /// Indexes of the workers that exist from the start.
     pub workers: Vec<usize>,
-    /// True when it runs on workers that are added later too.
-    pub is_open: bool,
-    /// The name of its first replica, in the form that holds for every number of replicas.
+    /// Whether the tier also runs on workers that are added later.
+    /*>>uses_all_workers*/ pub is_open: bool,
+    /// The name of the first replica, in the form that stays valid when the number of replicas changes.
     pub first_replica: Option<String>,
-    /// The longest chain of calls that leads to it.
+    /// The length of the longest chain of calls that leads to this tier.
     pub depth: usize,
     /// Index into `autoscale.services`.
     pub autoscaler: Option<usize>,
 }
 
-/// A whole number that a search may vary.
+/// An integer setting that a capacity search may vary.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variable {
     pub path: String,
     pub value: u32,
     pub tier: usize,
-    /// The name of its group.
+    /// The name of the node group that the setting belongs to.
     pub group: String,
-    /// Replicas, or else workers per replica.
+    /// Whether the setting is the number of replicas rather than the number of workers per replica.
     pub is_replicas: bool,
 }
 
 #[derive(Debug)]
 pub struct System {
-    /// The scenario without its listed tasks, which may be a million.
+    /// The configuration without its explicitly listed tasks, of which there may be a million.
     pub config: RunConfig,
     pub graph: CallGraph,
     pub tiers: Vec<Tier>,
-    /// By source: requests a second without retries, where the scenario fixes them.
+    /// The requests per second of each source, excluding retries, if the scenario determines them.
     pub rates: Vec<Option<f64>>,
-    /// By source: how many tasks it lists.
-    pub listed: Vec<usize>,
+    /// The number of explicitly listed tasks of each source.
+    /*>>listed_task_counts*/ pub listed: Vec<usize>,
     pub faults: Vec<Fault>,
     pub goal: Option<Goal>,
     pub variables: Vec<Variable>,
-    /// The paths of what has no control.
-    pub kept: Vec<String>,
+    /// The paths of the settings that have no UI control.
+    /*>>uneditable_paths*/ pub kept: Vec<String>,
     document: Value,
 }
 
-/// Values of one `Rc` are equal, and comparing others would only cost time.
+/// Compares by address: clones of one `Rc` are equal, and a deep comparison of others would only cost time.
 impl PartialEq for System {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
@@ -78,8 +79,8 @@ impl PartialEq for System {
 }
 
 impl System {
-    /// Of a configuration that was checked.
-    pub fn of(mut config: RunConfig) -> Self {
+    /// Builds the system from a validated configuration.
+    /*>>from_config*/ pub fn of(mut config: RunConfig) -> Self {
         let listed =
             config.scenario.workload.iter_mut().map(|source| std::mem::take(&mut source.tasks).len()).collect();
         config.additions.workload.iter_mut().for_each(|source| source.tasks.clear());
@@ -88,8 +89,8 @@ impl System {
         let mut rates: Vec<_> = scenario.workload.iter().map(arrival_rate).collect();
         for &source in &graph.order {
             for (callee, probability) in graph.callees(source) {
-                let own = rates[callee].or(scenario.workload[callee].think.is_none().then_some(0.0));
-                rates[callee] = own.zip(rates[source]).map(|(own, caller)| own + caller * probability);
+                let callee_rate = rates[callee].or(scenario.workload[callee].think.is_none().then_some(0.0));
+                rates[callee] = callee_rate.zip(rates[source]).map(|(rate, caller_rate)| rate + caller_rate * probability);
             }
         }
         let mut system = Self {
@@ -104,7 +105,8 @@ impl System {
             graph,
             config,
         };
-        (system.variables, system.kept) = (system.find_variables(), system.kept_paths());
+        system.variables = system.find_variables();
+system.kept = system.kept_paths();
         system
     }
 
@@ -116,7 +118,7 @@ impl System {
         self.document.pointer(&format!("/{}", path.replace('.', "/")))
     }
 
-    /// The value at a path as a field shows it; empty if there is none.
+    /// Returns the value at `path` formatted for an input field, or an empty string if there is none.
     pub fn text(&self, path: &str) -> String {
         self.value(path).map(format_value).unwrap_or_default()
     }
@@ -125,7 +127,7 @@ impl System {
         self.tiers.iter().position(|tier| tier.sources.contains(&source)).unwrap_or_default()
     }
 
-    /// The sources that have requests of their own.
+    /// Returns the indexes of the sources at which requests enter the system.
     pub fn entries(&self) -> impl Iterator<Item = usize> {
         let is_entry = |(index, source): (usize, &Source)| {
             (source.arrivals.is_some() || self.listed[index] > 0 || self.graph.depths[index] == 0).then_some(index)
@@ -133,12 +135,12 @@ impl System {
         self.scenario().workload.iter().enumerate().filter_map(is_entry)
     }
 
-    /// The requests a second that a source's own clients send.
+    /// Returns the requests per second that clients send directly to `source`.
     pub fn arrival_rate(&self, source: usize) -> Option<f64> {
         arrival_rate(&self.scenario().workload[source])
     }
 
-    /// The name of a group, or of its first node.
+    /// Returns the name of a node group, or the name of its first node if the group has none.
     pub fn group_name(&self, group: usize) -> String {
         let nodes = &self.scenario().nodes;
         let first: usize = nodes[..group].iter().map(|spec| usize::from(spec.count)).sum();
@@ -146,22 +148,22 @@ impl System {
     }
 
     pub fn holds_worker(&self, source: usize) -> bool {
-        self.config.additions.workload.get(source).is_some_and(|own| own.holds_worker)
+        self.config.additions.workload.get(source).is_some_and(|additions| additions.holds_worker)
     }
 
     fn find_variables(&self) -> Vec<Variable> {
-        let mut all: Vec<Variable> = Vec::new();
+        let mut variables: Vec<Variable> = Vec::new();
         for (tier, group) in self
             .tiers
             .iter()
             .enumerate()
-            .flat_map(|(at, it)| it.groups.iter().take(CONTROLS_MAX).map(move |g| (at, *g)))
+            .flat_map(|(index, tier)| tier.groups.iter().take(CONTROLS_MAX).map(move |group| (index, *group)))
         {
             let spec = &self.scenario().nodes[group];
             for (key, value) in [("count", spec.count.into()), ("cpu", spec.cpu.ceil() as u32)] {
                 let path = format!("nodes.{group}.{key}");
-                if all.iter().all(|known| known.path != path) {
-                    all.push(Variable {
+                if variables.iter().all(|existing| existing.path != path) {
+                    variables.push(Variable {
                         path,
                         value,
                         tier,
@@ -171,28 +173,28 @@ impl System {
                 }
             }
         }
-        all
+        variables
     }
 
-    fn kept_paths(&self) -> Vec<String> {
+    /*>>find_uneditable_paths*/ fn kept_paths(&self) -> Vec<String> {
         let scenario = self.scenario();
-        let mut kept = Vec::new();
-        let plain = document(&super::TEMPLATES[0].config(""));
-        let mut note = |path: String, plain: &Value, controlled: &str| {
+        let mut paths = Vec::new();
+        let defaults = document(&super::TEMPLATES[0].config(""));
+        let mut collect_paths = |path: String, defaults: &Value, controlled: &str| {
             let keys = if path.is_empty() { Some(&self.document) } else { self.value(path.trim_end_matches('.')) };
             for (key, value) in keys.and_then(Value::as_object).into_iter().flatten() {
-                if !controlled.split(' ').any(|known| known == key) && plain.get(key) != Some(value) {
-                    kept.push(format!("{path}{key}"));
+                if !controlled.split(' ').any(|candidate| candidate == key) && defaults.get(key) != Some(value) {
+                    paths.push(format!("{path}{key}"));
                 }
             }
         };
-        note(String::new(), &plain, CONTROLLED[0]);
-        note("policies.".to_owned(), &plain["policies"], CONTROLLED[1]);
-        (0..scenario.nodes.len()).for_each(|at| note(format!("nodes.{at}."), &plain["nodes"][0], CONTROLLED[2]));
-        (0..self.listed.len()).for_each(|at| note(format!("workload.{at}."), &plain["workload"][0], CONTROLLED[3]));
-        let has_labels = |at: &usize| scenario.nodes[*at].labels.keys().any(|key| !key.starts_with(TIER_LABEL));
-        kept.extend((0..scenario.nodes.len()).filter(has_labels).map(|at| format!("nodes.{at}.labels")));
-        kept.extend((0..self.listed.len()).filter(|at| self.listed[*at] > 0).map(|at| format!("workload.{at}.tasks")));
+        collect_paths(String::new(), &defaults, CONTROLLED_SCENARIO_KEYS);
+        collect_paths("policies.".to_owned(), &defaults["policies"], CONTROLLED_POLICY_KEYS);
+        (0..scenario.nodes.len()).for_each(|index| collect_paths(format!("nodes.{index}."), &defaults["nodes"][0], CONTROLLED_GROUP_KEYS));
+        (0..self.listed.len()).for_each(|index| collect_paths(format!("workload.{index}."), &defaults["workload"][0], CONTROLLED_SOURCE_KEYS));
+        let has_labels = |index: &usize| scenario.nodes[*index].labels.keys().any(|key| !key.starts_with(TIER_LABEL));
+        paths.extend((0..scenario.nodes.len()).filter(has_labels).map(|index| format!("nodes.{index}.labels")));
+        paths.extend((0..self.listed.len()).filter(|index| self.listed[*index] > 0).map(|index| format!("workload.{index}.tasks")));
         let fault_steps: usize = self.faults.iter().map(|fault| 1 + usize::from(fault.to.is_some())).sum();
         let has_services = !scenario.services.iter().all(is_own_service);
         let exceeds = |list: fn(&Tier) -> &Vec<usize>| self.tiers.iter().any(|tier| list(tier).len() > CONTROLS_MAX);
@@ -204,8 +206,8 @@ impl System {
             ("autoscale", scenario.autoscale.as_ref().is_some_and(|it| has_services || !it.pools.is_empty())),
             ("expect", scenario.expect.len() > usize::from(self.goal.is_some())),
         ];
-        kept.extend(others.into_iter().filter(|(_, is_kept)| *is_kept).map(|(path, _)| path.to_owned()));
-        kept
+        paths.extend(others.into_iter().filter(|(_, is_uneditable)| *is_uneditable).map(|(path, _)| path.to_owned()));
+        paths
     }
 }
 
@@ -214,7 +216,7 @@ impl Variable {
         lang.fill(if self.is_replicas { Text::BuildReplicasOf } else { Text::BuildWorkersOf }, &[&self.group])
     }
 
-    /// "4 replicas".
+    /// Formats `value` with its unit, such as "4 replicas".
     pub fn amount(&self, lang: Lang, value: u32) -> String {
         let text = match (self.is_replicas, value) {
             (true, 1) => Text::BuildOneReplica,
@@ -226,8 +228,8 @@ impl Variable {
     }
 }
 
-/// True for a service that the builder made to be scaled.
-pub(super) fn is_own_service(service: &ServiceSpec) -> bool {
+/// Returns whether the builder created `service` in order to autoscale a tier.
+/*>>is_builder_service*/ pub(super) fn is_own_service(service: &ServiceSpec) -> bool {
     service.node_selector.keys().any(|key| key.starts_with(TIER_LABEL))
 }
 
@@ -250,8 +252,8 @@ fn arrival_rate(source: &Source) -> Option<f64> {
 fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     let scenario = &config.scenario;
     let names = scenario.node_names();
-    let group_of: Vec<_> = (0..).zip(&scenario.nodes).flat_map(|(at, spec)| vec![at; spec.count.into()]).collect();
-    let on = |selectors: &[String]| {
+    let group_of: Vec<_> = (0..).zip(&scenario.nodes).flat_map(|(index, spec)| vec![index; spec.count.into()]).collect();
+    let tier_for_selectors = |selectors: &[String]| {
         let workers: Vec<_> = match selectors {
             [] => (0..names.len()).collect(),
             _ => scenario.select_workers(&names, selectors).into_iter().flatten().collect(),
@@ -260,12 +262,12 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
         groups.dedup();
         let first_replica = workers.first().map(|&first| {
             let numbered = [format!("{}1", names[first])];
-            let is_alias = scenario.select_workers(&names, &numbered).is_ok_and(|meant| meant.iter().eq([&first]));
+            let is_alias = scenario.select_workers(&names, &numbered).is_ok_and(|selected| selected.iter().eq([&first]));
             if is_alias { &numbered[0] } else { &names[first] }.clone()
         });
         Tier { groups, workers, first_replica, is_open: selectors.is_empty(), ..Tier::default() }
     };
-    let is_alone = |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
+    let needs_separate_tier = |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
     let mut tiers: Vec<Tier> = Vec::new();
     for (index, source) in scenario.workload.iter().enumerate() {
         let mut scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
@@ -275,18 +277,18 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
             sources: vec![index],
             depth: graph.depths[index],
             autoscaler,
-            ..on(&source.nodes)
+            ..tier_for_selectors(&source.nodes)
         };
-        let is_same = |known: &&mut Tier| {
-            (&known.workers, known.autoscaler) == (&tier.workers, autoscaler) && !is_alone(known.sources[0])
+        let can_merge = |existing: &&mut Tier| {
+            (&existing.workers, existing.autoscaler) == (&tier.workers, autoscaler) && !needs_separate_tier(existing.sources[0])
         };
-        match tiers.iter_mut().find(is_same).filter(|_| !is_alone(index)) {
-            Some(known) => known.sources.push(index),
+        match tiers.iter_mut().find(can_merge).filter(|_| !needs_separate_tier(index)) {
+            Some(existing) => existing.sources.push(index),
             None => tiers.push(tier),
         }
     }
     if tiers.is_empty() && !names.is_empty() {
-        tiers.push(on(&[]));
+        tiers.push(tier_for_selectors(&[]));
     }
     for tier in tiers.iter_mut().filter(|tier| tier.sources.len() != 1) {
         let named = if let [group] = tier.groups[..] { scenario.nodes[group].name.clone() } else { None };

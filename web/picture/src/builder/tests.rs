@@ -11,18 +11,18 @@ fn edited(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenErr
     edit.apply(config.clone(), &System::of(config.clone()))
 }
 
-fn after(template: usize, edits: &[Edit]) -> RunConfig {
+/*>>edited_template*/ fn after(template: usize, edits: &[Edit]) -> RunConfig {
     edits.iter().fold(TEMPLATES[template].config(""), |config, edit| edited(&config, edit).unwrap())
 }
 
-fn finished(config: &RunConfig) -> World {
+/*>>run_to_end*/ fn finished(config: &RunConfig) -> World {
     let mut world = World::from_config(config).unwrap();
     assert!(world.run_some(Time::NEVER, u64::MAX, &mut ()));
     world
 }
 
-/// Edits of every kind with their opposites.
-fn pairs(system: &System) -> Vec<[Edit; 2]> {
+/// Returns edits of every kind, each paired with the edit that undoes it.
+/*>>edits_with_inverses*/ fn pairs(system: &System) -> Vec<[Edit; 2]> {
     let scenario = system.scenario();
     let set = |path: &str, new: String, old: String| [Edit::typed(path, &new), Edit::typed(path, &old)];
     let mut pairs = vec![set("seed", "99".to_owned(), scenario.seed.to_string())];
@@ -62,7 +62,7 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         session.fingerprint()
     };
     let mut tried = 0;
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for (index, (key, _)) in library::builtins().enumerate() {
         let mut config = RunConfig::from(library::builtin(index).unwrap());
         config.scenario.summary.clear();
@@ -70,18 +70,18 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         assert!(columns(&system).iter().flat_map(|it| &it.wires).flat_map(|it| it.ends).all(|end| end < 1.0), "{key}");
         let before = tried;
         for [edit, opposite] in pairs(&system) {
-            // A refusal leaves the scenario as it is.
+            // A rejected edit leaves the scenario unchanged.
             let Ok(changed) = edited(&config, &edit) else { continue };
             tried += 1;
-            // Equal scenarios have equal runs, and only the others need to be run.
+            // Equal scenarios have equal runs, so only differing ones need to be run.
             match edited(&changed, &opposite) {
-                Ok(back) if back == config || fingerprint(&back) == fingerprint(&config) => {}
-                back => wrong.push(format!("{key}: {edit:?}: {:?}", back.err())),
+                Ok(restored) if restored == config || fingerprint(&restored) == fingerprint(&config) => {}
+                restored => failures.push(format!("{key}: {edit:?}: {:?}", restored.err())),
             }
         }
         assert!(tried > before, "{key}");
     }
-    assert_eq!(wrong, [""; 0]);
+    assert_eq!(failures, [""; 0]);
     assert!(tried > 4 * library::builtins().count(), "{tried}");
 }
 
@@ -97,26 +97,26 @@ fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
 }
 
 #[test]
-fn what_has_no_control_is_named() {
+fn settings_without_a_control_are_listed() {
     let text = "{version: 1, nodes: [{memory: 2}], network: {loss: 0.1}, policies: {binding: late}, script: [{at: 1, heal: all}],
         workload: [{priority: 2, tasks: [{arrival: 0, work: 1}]}]}";
-    let kept = System::of(RunConfig::parse(text).unwrap()).kept;
+    let paths = System::of(RunConfig::parse(text).unwrap()).kept;
     assert_eq!(
-        kept,
+        paths,
         ["network", "policies.binding", "nodes.0.memory", "workload.0.priority", "workload.0.tasks", "script"]
     );
 }
 
 #[test]
-fn the_utilisation_law_gives_what_the_run_measures() {
+fn utilisation_law_matches_the_measured_load() {
     let config = after(1, &[Edit::typed("until", "20s")]);
     let system = System::of(config.clone());
     let (title, lines) = explain_load(&system, 0, Lang::En).unwrap();
     assert_eq!(title, "Offered load: 90 %");
     assert_eq!(lines[1..], ["20 ms here + 2 ms cache + 20 % × 25 ms database", "400 /s × 27 ms = 10.8 of 12 workers."]);
     let load = TierLoad::of(&system, &finished(&config).view());
-    for (measured, law) in load.utilisations.iter().zip([0.9, 0.2, 0.4]) {
-        assert!((measured - law).abs() < 0.04, "{measured} {law}");
+    for (measured, predicted) in load.utilisations.iter().zip([0.9, 0.2, 0.4]) {
+        assert!((measured - predicted).abs() < 0.04, "{measured} {predicted}");
     }
     assert!(headline(&system, &load, Lang::En).ends_with("with no room for a crash."));
 }
@@ -170,15 +170,15 @@ fn a_call_that_skips_a_column_has_a_slot_in_it() {
 #[test]
 fn bad_edits_are_refused_and_typed_text_stays_one_value() {
     let config = after(1, &[]);
-    let refusal = |edit: Edit| library::describe_error(Lang::En, &edited(&config, &edit).unwrap_err());
-    assert!(refusal(Edit::Calls(2, vec![Call::to("web")])).contains("cycle"));
-    assert!(refusal(Edit::Rename(1, "web".to_owned())).contains("already"));
-    assert!(refusal(Edit::typed("nodes.0.count", "many")).contains("nodes.0.count"));
+    let error_message = |edit: Edit| library::describe_error(Lang::En, &edited(&config, &edit).unwrap_err());
+    assert!(error_message(Edit::Calls(2, vec![Call::to("web")])).contains("cycle"));
+    assert!(error_message(Edit::Rename(1, "web".to_owned())).contains("already"));
+    assert!(error_message(Edit::typed("nodes.0.count", "many")).contains("nodes.0.count"));
     assert_eq!(edited(&config, &Edit::typed("title", "{a: b} # c")).unwrap().scenario.title, "{a: b} # c");
 }
 
 #[test]
-fn a_removed_or_renamed_tier_takes_its_faults_along() {
+fn faults_are_removed_or_renamed_with_their_tier() {
     let node = System::of(after(1, &[])).tiers[2].first_replica.clone().unwrap();
     let fault = Edit::Fault(None, Some(Fault { kind: FaultKind::Crash, node, from: Time(5), to: Some(Time(9)) }));
     let renamed = System::of(after(1, &[fault.clone(), Edit::Rename(2, "store".to_owned())]));
@@ -191,7 +191,7 @@ fn a_removed_or_renamed_tier_takes_its_faults_along() {
 #[test]
 fn a_fault_moves_and_stretches_within_the_run() {
     let fault = Fault { kind: FaultKind::Crash, node: String::new(), from: Time(100), to: Some(Time(300)) };
-    let moved = |by| fault.moved(by, Time(1_000));
+    let moved = |shifts| fault.moved(shifts, Time(1_000));
     let spans =
         [[-500, -500], [5_000, 5_000], [0, -900], [0, 900]].map(moved).map(|it| (it.from.0, it.to.map(|to| to.0)));
     assert_eq!(spans, [(0, Some(200)), (800, Some(1_000)), (100, Some(110)), (100, None)]);

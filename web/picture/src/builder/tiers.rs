@@ -1,42 +1,42 @@
-//! Edits of a system's structure: tiers come, go and are renamed, call each other and get an autoscaler.
+//! Structural edits of a system: adding, removing and renaming tiers, and setting their calls and autoscalers.
 
 use super::fault::Fault;
 use super::system::{System, TIER_LABEL, Tier, is_own_service};
 use switchyard::clock::Duration;
 use switchyard::scenario::{Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, from_text};
 
-/// The value of a label of the builder.
+/// The value of every node label that the builder creates.
 const MEMBER: &str = "member";
 const NEW_SERVICE_TIME: Duration = Duration::from_millis(5);
 const NEW_WORKERS: f64 = 4.0;
 
-/// Writes a source's calls in the oldest form that can say them.
+/// Sets the calls of `source`, using the oldest scenario syntax that can express them.
 pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>) {
     config.scenario.workload[source].calls = calls.first().map(|call| call.class.clone());
-    let own = config.additions.source_mut(source);
-    own.holds_worker &= !calls.is_empty();
-    own.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) { Vec::new() } else { calls };
+    let additions = config.additions.source_mut(source);
+    additions.holds_worker &= !calls.is_empty();
+    additions.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) { Vec::new() } else { calls };
 }
 
-/// Replaces each call to `class`.
-fn replace_calls(config: &mut RunConfig, class: &str, new: &dyn Fn(Call) -> Vec<Call>) {
+/// Replaces each call to `class` with the calls that `replacement` returns for it.
+fn replace_calls(config: &mut RunConfig, class: &str, replacement: &dyn Fn(Call) -> Vec<Call>) {
     for source in 0..config.scenario.workload.len() {
         let calls = config.additions.calls(&config.scenario, source);
         if calls.iter().any(|call| call.class == class) {
-            let replace = |call: Call| if call.class == class { new(call) } else { vec![call] };
+            let replace = |call: Call| if call.class == class { replacement(call) } else { vec![call] };
             set_calls(config, source, calls.into_iter().flat_map(replace).collect());
         }
     }
 }
 
-/// Gives groups a label of the builder, and returns its key.
-fn label(scenario: &mut Scenario, tier: &Tier) -> String {
+/// Adds a tier label to the node groups of `tier`, and returns the label's key.
+/*>>add_tier_label*/ fn label(scenario: &mut Scenario, tier: &Tier) -> String {
     let key = format!("{TIER_LABEL}{}", tier.name.replace(['=', ' '], "-"));
     tier.groups.iter().for_each(|group| _ = scenario.nodes[*group].labels.insert(key.clone(), MEMBER.to_owned()));
     key
 }
 
-/// Takes away the builder's selectors that select all nodes, and then its labels that nothing reads.
+/// Removes tier selectors that match all nodes, and then the tier labels that no selector uses.
 fn tidy_labels(scenario: &mut Scenario) {
     let Scenario { nodes, workload, services, .. } = scenario;
     let key_of =
@@ -46,18 +46,18 @@ fn tidy_labels(scenario: &mut Scenario) {
         source.nodes.retain(|selector| !key_of(selector).is_some_and(is_everywhere));
     }
     let selected = workload.iter().flat_map(|source| &source.nodes).filter_map(key_of);
-    let read: Vec<_> = selected.chain(services.iter().flat_map(|it| it.node_selector.keys().cloned())).collect();
-    nodes.iter_mut().for_each(|spec| spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || read.contains(key)));
+    let used_keys: Vec<_> = selected.chain(services.iter().flat_map(|it| it.node_selector.keys().cloned())).collect();
+    nodes.iter_mut().for_each(|spec| spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || used_keys.contains(key)));
 }
 
-/// Adds a tier with nodes of its own, as the last source.
+/// Adds a tier with its own nodes, in front of or behind `source`. The tier becomes the last workload source.
 pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_front: bool) {
     let scenario = &mut config.scenario;
     for tier in system.tiers.iter().filter(|tier| tier.is_open) {
         let selector = format!("{}={MEMBER}", label(scenario, tier));
         tier.sources.iter().for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
     }
-    // A name that ends with a digit would be that of another tier's replica.
+    // Use letters, because a name that ends with a digit could clash with a replica of another tier.
     let mut names = (0..).map(|n| format!("tier-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25)));
     let is_free = |name: &String| {
         scenario.workload.iter().all(|it| it.class != *name)
@@ -79,7 +79,7 @@ pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_
     }
 }
 
-/// Swaps what two sources say about the requests that come from outside.
+/// Swaps the settings for external requests between two sources.
 fn swap_clients(a: &mut Source, b: &mut Source) {
     use std::mem::swap;
     swap(&mut a.arrivals, &mut b.arrivals);
@@ -90,8 +90,7 @@ fn swap_clients(a: &mut Source, b: &mut Source) {
     swap(&mut a.think, &mut b.think);
 }
 
-/// Removes a source, with the nodes and faults that are only its own. Its callers call what it called, and its clients go to
-/// its first callee.
+/// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its calls, and its first callee inherits its clients.
 pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
     let index = system.tier_of(source);
     let tier = &system.tiers[index];
@@ -107,18 +106,18 @@ pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
     config.additions.workload.remove(source);
     let scenario = &mut config.scenario;
     let mut old = scenario.workload.remove(source);
-    let heir = scenario.workload.iter_mut().find(|it| calls.first().is_some_and(|call| call.class == it.class));
-    if let Some(heir) = heir.filter(|heir| heir.arrivals.is_none() && system.graph.depths[source] == 0) {
-        swap_clients(&mut old, heir);
+    let first_callee = scenario.workload.iter_mut().find(|it| calls.first().is_some_and(|call| call.class == it.class));
+    if let Some(first_callee) = first_callee.filter(|first_callee| first_callee.arrivals.is_none() && system.graph.depths[source] == 0) {
+        swap_clients(&mut old, first_callee);
     }
-    let others = || (0..).zip(&system.tiers).filter(|(at, _)| *at != index).map(|(_, other)| other);
+    let others = || (0..).zip(&system.tiers).filter(|(other_index, _)| *other_index != index).map(|(_, other)| other);
     if tier.sources.len() == 1 && tier.groups.iter().all(|group| others().all(|other| !other.groups.contains(group))) {
         let names = scenario.node_names();
-        let is_own = |fault: &Fault| {
-            let meant = scenario.select_workers(&names, std::slice::from_ref(&fault.node)).unwrap_or_default();
-            meant.first().is_some_and(|worker| tier.workers.contains(worker))
+        let targets_tier = |fault: &Fault| {
+            let selected = scenario.select_workers(&names, std::slice::from_ref(&fault.node)).unwrap_or_default();
+            selected.first().is_some_and(|worker| tier.workers.contains(worker))
         };
-        let faults = Fault::all(&scenario.script).into_iter().filter(|(fault, _)| is_own(fault));
+        let faults = Fault::all(&scenario.script).into_iter().filter(|(fault, _)| targets_tier(fault));
         let steps: Vec<_> = faults.flat_map(|(_, steps)| steps).collect();
         remove_at(&mut scenario.script, &steps);
         remove_at(&mut scenario.nodes, &tier.groups);
@@ -127,11 +126,11 @@ pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
 }
 
 pub(super) fn remove_at<T>(items: &mut Vec<T>, indexes: &[usize]) {
-    let mut all = 0..;
-    items.retain(|_| all.next().is_some_and(|index| !indexes.contains(&index)));
+    let mut counter = 0..;
+    items.retain(|_| counter.next().is_some_and(|index| !indexes.contains(&index)));
 }
 
-/// Renames a class, and the group of the same name.
+/// Renames the task class of `source`, and the node group of the same name.
 pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
     let old = std::mem::replace(&mut config.scenario.workload[source].class, new.to_owned());
     replace_calls(config, &old, &|mut call| {
@@ -146,12 +145,12 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
     let Some(spec) = scenario.nodes.iter_mut().find(|spec| spec.name.as_ref() == Some(&old)) else { return };
     spec.name = Some(new.to_owned());
     let is_member = |name: &str| name.strip_prefix(&old).is_some_and(|rest| rest.bytes().all(|b| b.is_ascii_digit()));
-    let of_sources = scenario.workload.iter_mut().flat_map(|source| &mut source.nodes).filter(|name| is_member(name));
-    let of_steps = scenario.script.iter_mut().filter_map(|step| step.input.selector_mut(&is_member));
-    of_sources.chain(of_steps).for_each(|name| name.replace_range(..old.len(), new));
+    let source_selectors = scenario.workload.iter_mut().flat_map(|source| &mut source.nodes).filter(|name| is_member(name));
+    let step_selectors = scenario.script.iter_mut().filter_map(|step| step.input.selector_mut(&is_member));
+    source_selectors.chain(step_selectors).for_each(|name| name.replace_range(..old.len(), new));
 }
 
-/// Serves a tier from containers, one to a node, of which an autoscaler starts as many as the load needs; or no longer.
+/// Turns autoscaling of `tier` on or off. An autoscaled tier is served by containers, one per node, and the autoscaler starts as many as the load needs.
 pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
     let scenario = &mut config.scenario;
     let mut autoscale: Autoscale = scenario.autoscale.as_deref().cloned().unwrap_or_default();

@@ -1,7 +1,6 @@
-//! The Gantt chart of a run: a row of lanes for each node, a bar for each span, and the known future dimmed.
+//! The Gantt chart of a run: a row of lanes for each node, and a bar for each span. Time that is already simulated but lies after the playhead is dimmed.
 //!
-//! A node that runs several tasks at once has a lane for each; below them are lanes for the tasks that do I/O. What is beyond the
-//! lanes that a row has room for is drawn in the last. A long run shows a window that moves on in steps.
+//! A node that runs several tasks at once has a lane for each, followed by lanes for tasks that do I/O. Spans beyond the lane limit are drawn in the last lane. A long run shows a window that advances in steps.
 
 use super::Scale;
 use super::bars::{Bars, bar_area, caption_bar};
@@ -12,54 +11,54 @@ use switchyard::ids::NodeId;
 use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder};
 
-/// More bars than this in one window and the window becomes shorter: bars would be too short to read and point at.
+/// The number of bars above which the window is shortened, because the bars would be too narrow to read and point at.
 pub const BARS_MAX: usize = 400;
-/// More workers than this and only those with bars have a row, so many at most.
+/// The maximum number of rows. If there are more workers, only those with bars get a row.
 const ROWS_MAX: usize = 120;
-/// The most lanes of one row for tasks that run, and for tasks that do I/O.
+/// The maximum number of lanes per row, applied separately to running tasks and to tasks that do I/O.
 const LANES_MAX: u32 = 16;
 
-/// The stretch of time that the chart shows.
+/// The time interval that the chart shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
-    /// Its left end.
+    /// The time at the left edge.
     pub from: Time,
-    /// Its right end.
+    /// The time at the right edge.
     pub to: Time,
 }
 
 impl Window {
-    /// The whole timeline, or as much around now as holds a readable number of bars.
-    pub fn of(now: Time, reach: Time, bars: usize) -> Self {
+    /// Returns the whole timeline, or, if it has too many `bars`, a window around `now` that holds a readable number of them.
+    /*>>around*/ pub fn of(now: Time, timeline_end: Time, bars: usize) -> Self {
         if bars <= BARS_MAX {
-            return Self { from: Time::ZERO, to: reach };
+            return Self { from: Time::ZERO, to: timeline_end };
         }
-        let wanted = reach.0 as f64 * BARS_MAX as f64 / bars as f64;
-        let step = ticks::time_step(switchyard::clock::Duration(wanted as u64), 5).0;
+        let target_length = timeline_end.0 as f64 * BARS_MAX as f64 / bars as f64;
+        let step = ticks::time_step(switchyard::clock::Duration(target_length as u64), 5).0;
         let last = (now.0 / step + 1) * step;
         Self { from: Time(last.saturating_sub(5 * step)), to: Time(last.max(5 * step)) }
     }
 
-    /// True for a bar of which some part lies in it.
+    /// Returns whether any part of `span` lies in the window.
     pub fn shows(&self, span: &Span) -> bool {
         span.start < self.to && span.end.is_none_or(|end| end > self.from)
     }
 
-    /// A moment's place, in percent of the chart's width.
+    /// Returns the position of time `at`, in percent of the chart's width.
     pub fn percent(&self, at: Time) -> f64 {
         let at = at.max(self.from).min(self.to);
         at.since(self.from).0 as f64 / self.to.since(self.from).0.max(1) as f64 * 100.0
     }
 }
 
-/// The stretch of time to show, and the bars in it.
+/// Returns the window to show and the spans that overlap it.
 pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a Span>) {
-    let reach = ticks::timeline_end(frame.known_until).min(frame.timeline_end);
-    let window = Window::of(frame.view.now, reach, spans.len());
+    let timeline_end = ticks::timeline_end(frame.known_until).min(frame.timeline_end);
+    let window = Window::of(frame.view.now, timeline_end, spans.len());
     (window, spans.iter().filter(|span| window.shows(span)).collect())
 }
 
-/// A node's row: its first lane, counted over all rows, and how many it has, those of I/O last.
+/// A node's row. `top` is the index of its first lane, counted over all rows, and `lanes` is its number of lanes. The I/O lanes come last.
 #[derive(Clone)]
 pub struct Row {
     pub node: NodeId,
@@ -70,7 +69,7 @@ pub struct Row {
 }
 
 impl Row {
-    /// Which of its lanes a bar is in.
+    /// Returns the index of the lane of `span` within this row.
     fn lane(&self, span: &Span) -> u32 {
         let lane = u32::from(span.lane).min(LANES_MAX - 1);
         match span.stretch {
@@ -80,34 +79,34 @@ impl Row {
     }
 }
 
-/// How many lanes the bars of each node take, those that run and those of I/O.
-fn lanes(shown: &[&Span]) -> Vec<[u32; 2]> {
+/// Returns the number of lanes that each node needs, as `[running, I/O]`.
+fn lanes(spans: &[&Span]) -> Vec<[u32; 2]> {
     let mut lanes = Vec::new();
-    for span in shown {
+    for span in spans {
         if lanes.len() <= span.node.index() {
             lanes.resize(span.node.index() + 1, [0; 2]);
         }
-        let most = &mut lanes[span.node.index()][usize::from(span.stretch == TaskPhase::Io)];
-        *most = (u32::from(span.lane) + 1).min(LANES_MAX).max(*most);
+        let count = &mut lanes[span.node.index()][usize::from(span.stretch == TaskPhase::Io)];
+        *count = (u32::from(span.lane) + 1).min(LANES_MAX).max(*count);
     }
     lanes
 }
 
-/// The rows of the nodes, in order.
-pub fn rows(workers: &[WorkerView], shown: &[&Span]) -> Vec<Row> {
+/// Returns the rows of the nodes, in order.
+pub fn rows(workers: &[WorkerView], spans: &[&Span]) -> Vec<Row> {
     let mut top = 0;
-    let taken = lanes(shown);
-    // Of very many, those that have something to show.
-    let many = workers.len() > ROWS_MAX;
+    let lane_counts = lanes(spans);
+    // If there are too many workers, keep only those that have bars.
+    let has_too_many = workers.len() > ROWS_MAX;
     workers
         .iter()
         .filter_map(|worker| {
-            let [run_lanes, blocked] = taken.get(worker.id.index()).copied().unwrap_or_default();
-            if run_lanes == 0 && (many || worker.health == Health::Removed) {
+            let [run_lanes, io_lanes] = lane_counts.get(worker.id.index()).copied().unwrap_or_default();
+            if run_lanes == 0 && (has_too_many || worker.health == Health::Removed) {
                 return None;
             }
             let run_lanes = run_lanes.max(1);
-            let lanes = run_lanes + blocked;
+            let lanes = run_lanes + io_lanes;
             let row = Row { node: worker.id, name: worker.name.clone(), top, lanes, run_lanes };
             top += lanes;
             Some(row)
@@ -116,7 +115,7 @@ pub fn rows(workers: &[WorkerView], shown: &[&Span]) -> Vec<Row> {
         .collect()
 }
 
-/// The lanes of all rows.
+/// Returns the total number of lanes in `rows`.
 pub fn lane_count(rows: &[Row]) -> u32 {
     rows.last().map_or(1, |row| row.top + row.lanes)
 }
@@ -125,7 +124,7 @@ pub struct Gantt<'a> {
     pub scale: Scale,
     pub rows: &'a [Row],
     pub now: Time,
-    /// Where a bar ends that has no end yet: later than now after a rewind.
+    /// The time at which unfinished bars end. After a rewind it is later than `now`.
     pub known_until: Time,
     /// The caption of a bar.
     pub caption: &'a dyn Fn(&Span) -> String,
@@ -140,7 +139,7 @@ impl Gantt<'_> {
         Area { y: area.y + f64::from(row.top) * lane, height: f64::from(row.lanes) * lane, ..area }
     }
 
-    /// Where the part of a bar between two times lies, if it has one.
+    /// Returns the rectangle for the part of `span` between two times, or `None` if that part is empty.
     pub fn area(&self, span: &Span, (from, to): (Time, Time)) -> Option<Area> {
         let row = &self.rows[self.rows.binary_search_by_key(&span.node, |row| row.node).ok()?];
         let lane = self.row_area(row).cell(row.lane(span) as usize, [1, row.lanes as usize], 0.0);
@@ -150,68 +149,68 @@ impl Gantt<'_> {
         (area.width > 0.0).then_some(area)
     }
 
-    /// Draws the grid, the time axis, the outages and the playhead around [`Self::draw_bars`]; true if there is an outage.
-    pub fn draw(&self, pen: &mut SvgBuilder, frame: &Frame, spans: &[&Span]) -> bool {
+    /// Draws the bars, the grid, the time axis, the outages and the playhead. Returns whether an outage was drawn.
+    pub fn draw(&self, svg: &mut SvgBuilder, frame: &Frame, spans: &[&Span]) -> bool {
         let scale = self.scale;
         let line = Style::line(Colour::Line, 1.0);
         let ticks = self.scale.ticks();
-        ticks.iter().for_each(|(at, _)| scale.draw_rule(pen, *at, line));
-        scale.draw_axis(pen, &ticks);
+        ticks.iter().for_each(|(at, _)| scale.draw_rule(svg, *at, line));
+        scale.draw_axis(svg, &ticks);
         let mut has_outage = false;
         for row in self.rows {
             let area = self.row_area(row);
-            pen.line([area.x, area.bottom(), area.right(), area.bottom()], line);
+            svg.line([area.x, area.bottom(), area.right(), area.bottom()], line);
             for (from, to) in frame.timeline.down_intervals(row.node) {
                 let down = bar_area(scale, area.inset(0.0, 1.0), (from, to.unwrap_or(self.known_until)));
-                let first = pen.count();
+                let first_element = svg.count();
                 if down.width > 0.5 {
-                    pen.hatch(down, 8.0, Style::line(Colour::Bad, 2.0).opacity(0.35));
+                    svg.hatch(down, 8.0, Style::line(Colour::Bad, 2.0).opacity(0.35));
                     has_outage = true;
                 }
-                if from >= self.now && pen.count() > first {
-                    pen.gather(first, future());
+                if from >= self.now && svg.count() > first_element {
+                    svg.gather(first_element, future());
                 }
             }
         }
-        self.draw_bars(pen, spans);
-        scale.draw_rule(pen, self.now, Style::line(Colour::Accent, 2.0));
+        self.draw_bars(svg, spans);
+        scale.draw_rule(svg, self.now, Style::line(Colour::Accent, 2.0));
         has_outage
     }
 
-    pub fn draw_bars(&self, pen: &mut SvgBuilder, spans: &[&Span]) {
-        self.draw_part(pen, spans, (Time::ZERO, self.now));
+    pub fn draw_bars(&self, svg: &mut SvgBuilder, spans: &[&Span]) {
+        self.draw_part(svg, spans, (Time::ZERO, self.now));
         if self.now < self.scale.span.1 {
-            pen.within(future(), |pen| self.draw_part(pen, spans, (self.now, Time::NEVER)));
+            svg.within(future(), |svg| self.draw_part(svg, spans, (self.now, Time::NEVER)));
         }
     }
 
-    fn draw_part(&self, pen: &mut SvgBuilder, spans: &[&Span], part: (Time, Time)) {
+    fn draw_part(&self, svg: &mut SvgBuilder, spans: &[&Span], part: (Time, Time)) {
         let mut bars = Bars::default();
         let mut captions = Vec::new();
         for span in spans {
             let Some(area) = self.area(span, part) else { continue };
-            let first = pen.count();
-            bars.add(pen, area, style(span));
+            let first_element = svg.count();
+            bars.add(svg, area, style(span));
             if let Some(group) = self.group {
-                std::mem::take(&mut bars).finish(pen);
-                pen.gather(first, group(span));
+                std::mem::take(&mut bars).finish(svg);
+                svg.gather(first_element, group(span));
             }
-            // A bar that the playhead divides is named on its longer part.
+            // A bar that the playhead divides is labelled on its longer part.
             let is_longer =
-                self.area(span, (Time::ZERO, Time::NEVER)).is_some_and(|whole| 2.0 * area.width > whole.width);
+                self.area(span, (Time::ZERO, Time::NEVER)).is_some_and(|full_bar| 2.0 * area.width > full_bar.width);
             if is_longer && area.width > 12.0 && span.stretch == TaskPhase::Run && span.outcome != Outcome::Lost {
                 captions.push((area, (self.caption)(span)));
             }
         }
-        bars.finish(pen);
+        bars.finish(svg);
         let colour = if part.1 == Time::NEVER { Colour::Text } else { Colour::OnClass };
-        pen.within(Element::new("g").with("class", "span-names"), |pen| {
-            captions.iter().for_each(|(area, text)| caption_bar(pen, *area, colour, &[text]));
+        svg.within(Element::new("g").with("class", "span-names"), |svg| {
+            captions.iter().for_each(|(area, text)| caption_bar(svg, *area, colour, &[text]));
         });
     }
 }
 
-/// The group of what is known to come, which the page's style sheet dims.
+/// Returns the SVG group for content after the playhead, which the page's style sheet dims.
 fn future() -> Element {
     Element::new("g").with("class", "future")
 }
@@ -240,11 +239,11 @@ mod tests {
 
     #[test]
     fn a_long_run_is_shown_in_steps_around_now() {
-        let at = |now| Window::of(Time(now), Time(600_000_000), 10 * BARS_MAX);
-        assert_eq!(at(301_000_000), at(318_000_000));
-        assert!(at(301_000_000).from <= Time(301_000_000));
-        assert!(at(301_000_000).to > Time(301_000_000));
-        assert_eq!(at(0).from, Time(0));
+        let window_at = |now| Window::of(Time(now), Time(600_000_000), 10 * BARS_MAX);
+        assert_eq!(window_at(301_000_000), window_at(318_000_000));
+        assert!(window_at(301_000_000).from <= Time(301_000_000));
+        assert!(window_at(301_000_000).to > Time(301_000_000));
+        assert_eq!(window_at(0).from, Time(0));
     }
 
     #[test]

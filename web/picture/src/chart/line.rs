@@ -10,41 +10,41 @@ pub struct LineChart<'a, X = Time> {
     pub title: &'a str,
     pub series: &'a [Series<'a, X>],
     pub span: (X, X),
-    /// Empty for round ones.
+    /// The ticks of the horizontal axis. If empty, round values are chosen.
     pub x_ticks: &'a [(X, String)],
-    /// Stands below the horizontal axis.
+    /// The label below the horizontal axis.
     pub x_name: &'a str,
-    /// Ascending; the first and the last are the ends of the axis.
+    /// The ticks of the vertical axis in ascending order. The first and the last are the ends of the axis.
     pub y_ticks: Vec<(f64, String)>,
 }
 
 pub struct Series<'a, X = Time> {
-    /// Empty for one that is not in the legend.
+    /// The name in the legend. A series with an empty name is left out of the legend.
     pub name: &'a str,
-    /// Ascending, and a few hundred at most. A value of NaN breaks the line.
+    /// The points in ascending order of x, a few hundred at most. A value of NaN breaks the line.
     pub points: Vec<(X, f64)>,
     pub style: Style,
-    /// True for a quantity that keeps each value until the next.
+    /// Whether each value holds until the next point, as in a step chart.
     pub is_stepped: bool,
     /// The style of the area below the line.
     pub fill: Option<Style>,
-    /// The number of its markers' shape, and their colour.
+    /// The shape index and the colour of the point markers.
     pub marker: Option<(usize, Colour)>,
 }
 
 impl<'a, X: Coordinate> LineChart<'a, X> {
-    /// With values from 0 to `top`.
+    /// Creates a chart whose vertical axis runs from 0 to `top`.
     pub fn new(title: &'a str, series: &'a [Series<'a, X>], span: (X, X), top: f64, format: fn(f64) -> String) -> Self {
         let y_ticks = [0.0, top / 2.0, top].map(|value| (value, format(value))).into();
         Self { title, series, span, x_ticks: &[], x_name: "", y_ticks }
     }
 
     /// Draws into an area of at least 80 pixels in height.
-    pub fn draw(&self, pen: &mut SvgBuilder, area: Area) -> Scale<X> {
-        let y = area.y + self.draw_header(pen, area);
-        let below = if self.x_name.is_empty() { 20.0 } else { 40.0 };
-        let height = area.bottom() - below - y;
-        // A low chart names only the ends of its axis.
+    pub fn draw(&self, svg: &mut SvgBuilder, area: Area) -> Scale<X> {
+        let y = area.y + self.draw_header(svg, area);
+        let bottom_margin = if self.x_name.is_empty() { 20.0 } else { 40.0 };
+        let height = area.bottom() - bottom_margin - y;
+        // A short chart labels only the ends of its vertical axis.
         let stride = if height < 60.0 { self.y_ticks.len().max(2) - 1 } else { 1 };
         let ticks = || self.y_ticks.iter().step_by(stride);
         let left = ticks().map(|(_, text)| text_width(small_style(), text) + 8.0).fold(0.0, f64::max);
@@ -54,72 +54,72 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
             Scale { area: inner, span: self.span, range: (end(self.y_ticks.first()), end(self.y_ticks.last())) };
         for (value, text) in ticks() {
             let y = scale.y(*value);
-            pen.line([inner.x, y, inner.right(), y], Style::line(Colour::Line, 1.0));
-            pen.text(inner.x - 6.0, y + 3.0, small_style().end(), text);
+            svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Line, 1.0));
+            svg.text(inner.x - 6.0, y + 3.0, small_style().end(), text);
         }
         if self.x_ticks.is_empty() {
-            scale.draw_round_axis(pen)
+            scale.draw_round_axis(svg)
         } else {
-            scale.draw_axis(pen, self.x_ticks)
+            scale.draw_axis(svg, self.x_ticks)
         }
-        pen.text(inner.middle().0, inner.bottom() + 36.0, heading_style().middle(), self.x_name);
-        self.series.iter().for_each(|series| series.draw(pen, scale));
+        svg.text(inner.middle().0, inner.bottom() + 36.0, heading_style().middle(), self.x_name);
+        self.series.iter().for_each(|series| series.draw(svg, scale));
         for series in self.series {
-            series.points.iter().for_each(|(at, value)| series.draw_marker(pen, (scale.x(*at), scale.y(*value))));
+            series.points.iter().for_each(|(at, value)| series.draw_marker(svg, (scale.x(*at), scale.y(*value))));
         }
         scale
     }
 
-    /// Title and legend, in one row where both fit; returns their height.
-    fn draw_header(&self, pen: &mut SvgBuilder, area: Area) -> f64 {
-        label(pen, (area.x, area.y + 12.0), heading_style(), area.width, self.title);
+    /// Draws the title and legend, in one row if both fit, and returns their height.
+    fn draw_header(&self, svg: &mut SvgBuilder, area: Area) -> f64 {
+        label(svg, (area.x, area.y + 12.0), heading_style(), area.width, self.title);
         let named = || self.series.iter().filter(|series| !series.name.is_empty());
-        let extent = |series: &Series<X>| text_width(small_style(), series.name) + 34.0;
-        let all: f64 = named().map(extent).sum();
-        let (mut x, mut y) = if text_width(heading_style(), self.title) + all <= area.width {
-            (area.right() - all + 12.0, area.y + 12.0)
+        let entry_width = |series: &Series<X>| text_width(small_style(), series.name) + 34.0;
+        let legend_width: f64 = named().map(entry_width).sum();
+        let (mut x, mut y) = if text_width(heading_style(), self.title) + legend_width <= area.width {
+            (area.right() - legend_width + 12.0, area.y + 12.0)
         } else {
-            (area.x, area.y + if self.title.is_empty() || all == 0.0 { 12.0 } else { 29.0 })
+            (area.x, area.y + if self.title.is_empty() || legend_width == 0.0 { 12.0 } else { 29.0 })
         };
         for series in named() {
-            if x > area.x && x + extent(series) - 12.5 > area.right() {
+            if x > area.x && x + entry_width(series) - 12.5 > area.right() {
                 x = area.x;
                 y += 16.0;
             }
-            pen.line([x, y - 4.0, x + 16.0, y - 4.0], series.style);
-            series.draw_marker(pen, (x + 8.0, y - 4.0));
-            label(pen, (x + 22.0, y), small_style(), area.width - 22.0, series.name);
-            x += extent(series);
+            svg.line([x, y - 4.0, x + 16.0, y - 4.0], series.style);
+            series.draw_marker(svg, (x + 8.0, y - 4.0));
+            label(svg, (x + 22.0, y), small_style(), area.width - 22.0, series.name);
+            x += entry_width(series);
         }
         y - area.y + 14.0
     }
 }
 
 impl<'a, X: Coordinate> Series<'a, X> {
-    /// Straight lines from point to point.
+    /// Creates a series whose points are joined by straight lines.
     pub fn new(name: &'a str, points: Vec<(X, f64)>, style: Style) -> Self {
         Self { name, points, style, is_stepped: false, fill: None, marker: None }
     }
 
-    /// A staircase.
+    /// Creates a series that is drawn as a step line.
     pub fn stepped(name: &'a str, points: Vec<(X, f64)>, style: Style) -> Self {
         Self { is_stepped: true, ..Self::new(name, points, style) }
     }
 
-    /// The greatest value of some series, or `least`.
-    pub fn peak(all: &[Self], least: f64) -> f64 {
-        all.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(least, f64::max)
+    /// Returns the greatest value in `all_series`, but at least `min`.
+    pub fn peak(all_series: &[Self], min: f64) -> f64 {
+        all_series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(min, f64::max)
     }
 
-    /// Draws its line and the area below it, without axes.
-    pub fn draw(&self, pen: &mut SvgBuilder, scale: Scale<X>) {
+    /// Draws the line and the area below it, without axes.
+    pub fn draw(&self, svg: &mut SvgBuilder, scale: Scale<X>) {
         if let Some(fill) = self.fill {
-            pen.path(&self.area_path(scale), fill);
+            svg.path(&self.area_path(scale), fill);
         }
-        pen.path(&self.path(scale), self.style);
+        svg.path(&self.path(scale), self.style);
     }
 
-    /// The outline of the area below an unbroken line, as the data of a path.
+    /// Returns the SVG path data for the area below the line, which must be unbroken.
     pub fn area_path(&self, scale: Scale<X>) -> String {
         let close =
             |(at, _): &(X, f64)| format!("{}V{}H{}Z", self.path(scale), number(scale.y(0.0)), number(scale.x(*at)));
@@ -128,29 +128,29 @@ impl<'a, X: Coordinate> Series<'a, X> {
 
     fn path(&self, scale: Scale<X>) -> String {
         let mut data = String::new();
-        let mut is_down = false;
+        let mut is_drawing = false;
         for (at, value) in &self.points {
             let x = number(scale.x(*at));
             let y = number(scale.y(*value));
-            let _ = match (is_down, self.is_stepped, value.is_nan()) {
+            let _ = match (is_drawing, self.is_stepped, value.is_nan()) {
                 (true, true, true) => write!(data, "H{x}"),
                 (_, _, true) => Ok(()),
                 (true, true, false) => write!(data, "H{x}V{y}"),
                 (true, false, false) => write!(data, "L{x} {y}"),
                 (false, _, false) => write!(data, "M{x} {y}"),
             };
-            is_down = !value.is_nan();
+            is_drawing = !value.is_nan();
         }
         data
     }
 
-    /// Discs, squares and rings in turn, so that series differ without colour too.
-    fn draw_marker(&self, pen: &mut SvgBuilder, (x, y): (f64, f64)) {
+    /// Draws a point marker. The shapes cycle through disc, square and ring, so that series can be distinguished without colour.
+    fn draw_marker(&self, svg: &mut SvgBuilder, (x, y): (f64, f64)) {
         let Some((shape, colour)) = self.marker else { return };
         match shape % 3 {
-            0 => pen.circle(x, y, 4.5, Style::fill(colour)),
-            1 => pen.rect(Area::around((x, y), 8.0, 8.0), 1.0, Style::fill(colour)),
-            _ => pen.circle(x, y, 4.0, Style::fill(Colour::Panel).edge(colour, 2.0)),
+            0 => svg.circle(x, y, 4.5, Style::fill(colour)),
+            1 => svg.rect(Area::around((x, y), 8.0, 8.0), 1.0, Style::fill(colour)),
+            _ => svg.circle(x, y, 4.0, Style::fill(Colour::Panel).edge(colour, 2.0)),
         }
     }
 }

@@ -9,13 +9,14 @@ use switchyard::clock::{Duration, Time};
 use switchyard::view::{self, Metrics, Trend};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
-/// The most buckets that a chart draws: of levels, and of rates, which say little in short buckets.
+/// The maximum number of buckets drawn for a level, such as a queue length.
 const LEVEL_BUCKETS_MAX: f64 = 96.0;
+/// The maximum number of buckets drawn for a rate, which is noisy in short buckets.
 const RATE_BUCKETS_MAX: f64 = 32.0;
 
-/// A metric, with a value for each bucket: NaN where there is none.
+/// A metric with one value per bucket. Missing values are NaN.
 pub struct Line {
-    /// The number of its style; 0 is solid.
+    /// The index of the line style; 0 is solid.
     pub style: usize,
     pub name: Option<Text>,
     pub values: Vec<f64>,
@@ -28,15 +29,15 @@ pub struct Chart {
     pub bucket_width: Duration,
     /// The end of the time axis.
     pub axis_end: Time,
-    /// The top of the value axis, where that is fixed.
+    /// The top of the value axis, if it is fixed.
     pub y_max: Option<f64>,
     pub format: fn(f64) -> String,
-    /// The most buckets that are drawn; neighbours are joined by their mean.
+    /// The maximum number of buckets to draw. Beyond it, adjacent buckets are averaged.
     pub buckets_max: f64,
 }
 
 impl Line {
-    pub fn of(style: usize, name: Option<Text>, values: &[f32]) -> Self {
+    /*>>new*/ pub fn of(style: usize, name: Option<Text>, values: &[f32]) -> Self {
         Self { style, name, values: values.iter().copied().map(f64::from).collect() }
     }
 
@@ -59,16 +60,16 @@ impl Chart {
         }
     }
 
-    pub fn draw(&self, pen: &mut SvgBuilder, lang: Lang, area: Area) -> Scale {
+    pub fn draw(&self, svg: &mut SvgBuilder, lang: Lang, area: Area) -> Scale {
         let series = self.series(lang);
         // An empty chart has an axis of whole numbers.
         let top =
             self.y_max.unwrap_or_else(|| Some(max(&series)).filter(|max| *max > 0.0).map_or(2.0, ticks::axis_max));
         LineChart::new(lang.translate(self.title), &series, (Time::ZERO, self.axis_end), top, self.format)
-            .draw(pen, area)
+            .draw(svg, area)
     }
 
-    /// Its value at `now` and its greatest, in words.
+    /// Returns a text description with the chart's value at `now` and its maximum.
     pub fn describe(&self, lang: Lang, now: Time) -> String {
         let series = self.series(lang);
         let latest = |series: &Series| series.points.iter().rfind(|(at, value)| *at <= now && !value.is_nan()).copied();
@@ -77,18 +78,18 @@ impl Chart {
     }
 
     fn series(&self, lang: Lang) -> Vec<Series<'static>> {
-        let joined = ((self.axis_end.0 as f64 / self.bucket_width.0.max(1) as f64 / self.buckets_max) as usize).max(1);
+        let group_size = ((self.axis_end.0 as f64 / self.bucket_width.0.max(1) as f64 / self.buckets_max) as usize).max(1);
         let solid = Style::line(Colour::Accent, 2.0);
         let styles = [solid, solid.edge(Colour::Class1, 1.8).dash("5 2"), solid.edge(Colour::Class2, 1.8).dash("2 2")];
         let series = |line: &Line| {
-            let points = bucket_points(downsample(&line.values, joined), Duration(self.bucket_width.0 * joined as u64));
+            let points = bucket_points(downsample(&line.values, group_size), Duration(self.bucket_width.0 * group_size as u64));
             Series::stepped(line.name.map_or("", |name| lang.translate(name)), points, styles[line.style])
         };
         self.lines.iter().map(series).collect()
     }
 }
 
-/// The points of a staircase with a step of this length for each value.
+/// Returns the points of a step line that holds each value for `length`.
 pub fn bucket_points(values: impl IntoIterator<Item = f64>, length: Duration) -> Vec<(Time, f64)> {
     (0..).map(|index| Time(index * length.0)).zip(values.into_iter().chain([f64::NAN])).collect()
 }
@@ -97,25 +98,25 @@ fn max(series: &[Series]) -> f64 {
     series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(0.0, f64::max)
 }
 
-/// The means of so many neighbours each; a group that is not yet full is left out, unless it is the only one.
+/// Returns the mean of each group of `count` adjacent values. An incomplete last group is dropped, unless it is the only group.
 pub(crate) fn downsample(values: &[f64], count: usize) -> Vec<f64> {
     let mean = |group: &[f64]| {
-        let known = || group.iter().filter(|value| !value.is_nan());
-        known().sum::<f64>() / known().count() as f64
+        let present = || group.iter().filter(|value| !value.is_nan());
+        present().sum::<f64>() / present().count() as f64
     };
     values.chunks_exact(count.min(values.len()).max(1)).map(mean).collect()
 }
 
-/// Queue lengths, turnaround, utilisation and throughput.
-pub fn metrics_charts(series: &view::Series, reach: Time) -> [Chart; 4] {
-    let chart = |title, lines| Chart::new(title, lines, series.width, reach);
-    let tail = |style, name, values: &[f32]| {
+/// Returns the charts of queue length, turnaround time, utilisation and throughput.
+pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
+    let chart = |title, lines| Chart::new(title, lines, series.width, axis_end);
+    let percentile_line = |style, name, values: &[f32]| {
         let values = values.iter().map(|value| if *value > 0.0 { f64::from(*value) } else { f64::NAN }).collect();
         Line { style, name: Some(name), values }
     };
     let latency = &series.latency;
-    let tails =
-        vec![tail(0, Text::Median, &latency.p50), tail(1, Text::P95, &latency.p95), tail(2, Text::P99, &latency.p99)];
+    let percentiles =
+        vec![percentile_line(0, Text::Median, &latency.p50), percentile_line(1, Text::P95, &latency.p95), percentile_line(2, Text::P99, &latency.p99)];
     let tasks =
         vec![Line::of(1, Some(Text::Waiting), &series.waiting), Line::of(0, Some(Text::Running), &series.running)];
     let busy = vec![Line::of(0, None, &series.busy)];
@@ -123,7 +124,7 @@ pub fn metrics_charts(series: &view::Series, reach: Time) -> [Chart; 4] {
     let done = vec![done.per_second(series.width)];
     [
         chart(Text::OverTime, tasks),
-        Chart { bucket_width: latency.width, format: format_seconds, ..chart(Text::LatencyOverTime, tails) },
+        Chart { bucket_width: latency.width, format: format_seconds, ..chart(Text::LatencyOverTime, percentiles) },
         Chart {
             y_max: Some(1.0),
             format: |share| format!("{} %", format_percent(share)),
@@ -137,20 +138,20 @@ pub fn metrics_charts(series: &view::Series, reach: Time) -> [Chart; 4] {
     ]
 }
 
-/// Those of a run's clients and its failure detector.
-pub(crate) fn resilience_charts(metrics: &Metrics, reach: Time) -> Vec<Chart> {
+/// Returns the charts for the run's clients and its failure detector.
+pub(crate) fn resilience_charts(metrics: &Metrics, axis_end: Time) -> Vec<Chart> {
     let suspicion = |trend: &Trend| {
         let lines = trend.lines.iter().map(|line| Line::of(0, None, line)).collect();
-        Chart { y_max: Some(1.0), buckets_max: 128.0, ..Chart::new(Text::Suspicion, lines, trend.width, reach) }
+        Chart { y_max: Some(1.0), buckets_max: 128.0, ..Chart::new(Text::Suspicion, lines, trend.width, axis_end) }
     };
-    let requests = metrics.clients().map(|figures| requests_chart(&figures.trend, reach));
-    requests.into_iter().chain(metrics.detector().map(|figures| suspicion(&figures.trend))).collect()
+    let requests = metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end));
+    requests.into_iter().chain(metrics.detector().map(|detector| suspicion(&detector.trend))).collect()
 }
 
-pub fn requests_chart(trend: &Trend, reach: Time) -> Chart {
+pub fn requests_chart(trend: &Trend, axis_end: Time) -> Chart {
     let line = |style, name, index: usize| Line::of(style, Some(name), &trend.lines[index]).per_second(trend.width);
     let lines = vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
-    Chart { buckets_max: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, reach) }
+    Chart { buckets_max: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, axis_end) }
 }
 
 #[cfg(test)]
@@ -158,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn neighbours_are_joined() {
+    fn downsample_averages_adjacent_values() {
         assert_eq!(downsample(&[1.0, 3.0, 5.0, 7.0, 9.0], 2), [2.0, 6.0]);
         assert_eq!(downsample(&[1.0, 3.0], 4), [2.0]);
         assert_eq!(format!("{:?}", downsample(&[f64::NAN, 4.0, f64::NAN, f64::NAN], 2)), "[4.0, NaN]");

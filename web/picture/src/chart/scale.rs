@@ -10,7 +10,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 pub trait Coordinate: Copy {
     fn to_f64(self) -> f64;
 
-    /// About `count` round values within a span, with their labels.
+    /// Returns about `count` round values within `span`, with their labels.
     fn ticks(span: (Self, Self), count: u64) -> Vec<(Self, String)>;
 }
 
@@ -46,7 +46,7 @@ pub struct Scale<X = Time> {
 }
 
 impl<X: Coordinate> Scale<X> {
-    /// For values from 0 to 1.
+    /// Creates a scale whose vertical range is 0 to 1.
     pub fn new(area: Area, span: (X, X)) -> Self {
         Self { area, span, range: (0.0, 1.0) }
     }
@@ -59,36 +59,36 @@ impl<X: Coordinate> Scale<X> {
         self.area.bottom() - self.area.height * fraction(value, self.range)
     }
 
-    /// As many round coordinates as the width has room for.
+    /// Returns as many round tick values as fit in the width.
     pub fn ticks(self) -> Vec<(X, String)> {
         X::ticks(self.span, (self.area.width / 80.0).max(2.0) as u64)
     }
 
     /// Draws ticks in the 20 pixels below the area. A label that would touch the one before is left out.
-    pub fn draw_axis(self, pen: &mut SvgBuilder, ticks: &[(X, String)]) {
+    pub fn draw_axis(self, svg: &mut SvgBuilder, ticks: &[(X, String)]) {
         let area = self.area;
         let mut free_from = f64::MIN;
         for (at, text) in ticks {
             let x = self.x(*at);
             let half = text_width(small_style(), text) / 2.0;
-            pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
+            svg.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
             let x = x.min(area.right() - half).max(area.x + half);
             if x - half >= free_from {
-                pen.text(x, area.bottom() + 17.0, small_style().middle(), text);
+                svg.text(x, area.bottom() + 17.0, small_style().middle(), text);
                 free_from = x + half + 6.0;
             }
         }
     }
 
     /// Draws [`Self::ticks`].
-    pub fn draw_round_axis(self, pen: &mut SvgBuilder) {
-        self.draw_axis(pen, &self.ticks());
+    pub fn draw_round_axis(self, svg: &mut SvgBuilder) {
+        self.draw_axis(svg, &self.ticks());
     }
 
-    /// Draws an upright line through the area.
-    pub fn draw_rule(self, pen: &mut SvgBuilder, at: X, style: Style) {
+    /// Draws a vertical line through the area.
+    pub fn draw_rule(self, svg: &mut SvgBuilder, at: X, style: Style) {
         let x = self.x(at);
-        pen.line([x, self.area.y, x, self.area.bottom()], style);
+        svg.line([x, self.area.y, x, self.area.bottom()], style);
     }
 }
 

@@ -1,9 +1,6 @@
 //! The `postMessage` protocol between a figure and its host page.
 //!
-//! Orders come as `{switchyard: 1, id, do, with}`: `play`, `pause`, `reset`, `state`, `seek` with a moment such as `12.5s`,
-//! `act` with an input such as `crash: w1`, `vary` with the text of a link, `theme` with `light` or `dark`. Each is answered with `{switchyard: 1, id, ok}` and the state as JSON, or with
-//! `error`. By itself a figure tells `ready`, `height`, `event` with lines of NDJSON, `solved` with a code, `key` on a slide, and `error`.
-//! Any site may host a figure, and may do what its visitors can; nothing here is a secret.
+//! Commands arrive as `{switchyard: 1, id, do, with}`. They are `play`, `pause`, `reset`, `state`, `seek` with a time such as `12.5s`, `act` with an input such as `crash: w1`, `vary` with the text of a link, and `theme` with `light` or `dark`. Each is answered with `{switchyard: 1, id, ok}` and the state as JSON, or with `error`. Unprompted, a figure sends `ready`, `height`, `event` with lines of NDJSON, `solved` with a completion code, `key` when it is on a slide, and `error`. Any site may host a figure and may do what its visitors can; nothing here is secret.
 
 use crate::theme::Theme;
 use switchyard::clock::{Duration, Time};
@@ -13,38 +10,38 @@ use switchyard::scenario::{Input, from_text};
 use switchyard::session::Session;
 use switchyard::trace::Sink;
 
-/// The longest text of an order, in bytes.
+/// The maximum length of a command's argument, in bytes.
 const COMMAND_BYTES_MAX: usize = 20_000;
-/// The most events that are told at once.
+/// The maximum number of events sent in one message.
 const EVENTS_MAX: u64 = 200;
 
-/// What the page around a figure may order.
+/// A command from the page that hosts a figure.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HostCommand {
-    /// Time passes.
+    /// Starts playback.
     Play,
-    /// It does not.
+    /// Pauses playback.
     Pause,
-    /// As it was at first.
+    /// Restores the figure's initial state.
     Reset,
-    /// How things are.
+    /// Requests the current state.
     State,
-    /// Another moment.
+    /// Moves the playhead to this time.
     Seek(Time),
-    /// The page around it has another theme.
+    /// Switches to the host page's theme.
     Theme(Theme),
-    /// The run of this link takes the place of the present one.
+    /// Replaces the current run with the one in this share link.
     LoadVariant(String),
-    /// Something is done to the run.
+    /// Applies an input, such as a crash, to the run.
     Act(Box<Input>),
 }
 
-/// Reads an order.
+/// Parses a command from a message's `do` field (`verb`) and `with` field (`argument`).
 ///
 /// # Errors
-/// What is wrong with it.
-pub fn parse_command(verb: &str, with: &str) -> Result<HostCommand, String> {
-    if with.len() > COMMAND_BYTES_MAX {
+/// Returns an error if the verb is unknown, or the argument is invalid or too long.
+pub fn parse_command(verb: &str, argument: &str) -> Result<HostCommand, String> {
+    if argument.len() > COMMAND_BYTES_MAX {
         return Err(format!("with: more than {COMMAND_BYTES_MAX} bytes"));
     }
     match verb {
@@ -53,12 +50,12 @@ pub fn parse_command(verb: &str, with: &str) -> Result<HostCommand, String> {
         "reset" => Ok(HostCommand::Reset),
         "state" => Ok(HostCommand::State),
         "seek" => {
-            with.parse::<Duration>().map(|at| HostCommand::Seek(Time(at.0))).map_err(|error| format!("seek: {error}"))
+            argument.parse::<Duration>().map(|at| HostCommand::Seek(Time(at.0))).map_err(|error| format!("seek: {error}"))
         }
-        "vary" => Ok(HostCommand::LoadVariant(with.to_owned())),
-        "theme" => Ok(HostCommand::Theme(Theme::of_key(with))),
+        "vary" => Ok(HostCommand::LoadVariant(argument.to_owned())),
+        "theme" => Ok(HostCommand::Theme(Theme::of_key(argument))),
         "act" => {
-            from_text(with).map(|input| HostCommand::Act(Box::new(input))).map_err(|error| format!("act: {error}"))
+            from_text(argument).map(|input| HostCommand::Act(Box::new(input))).map_err(|error| format!("act: {error}"))
         }
         other => Err(format!(
             "there is no order {:?}: expected play, pause, reset, state, seek, act, vary or theme",
@@ -67,7 +64,7 @@ pub fn parse_command(verb: &str, with: &str) -> Result<HostCommand, String> {
     }
 }
 
-/// How things are, as JSON.
+/// Returns the current state of `session` as JSON.
 pub fn state_json(session: &Session, playing: bool) -> String {
     let view = serde_json::to_value(session.view()).unwrap_or_default();
     serde_json::json!({
@@ -79,8 +76,7 @@ pub fn state_json(session: &Session, playing: bool) -> String {
     .to_string()
 }
 
-/// The lines of the events from `from` on that have happened, the newest of them where there are too many; and the number
-/// of the next.
+/// Returns the events from `from` up to the playhead as NDJSON, and the sequence number of the next event. Only the newest `EVENTS_MAX` events are included.
 pub fn event_lines(session: &Session, from: Seq) -> (String, Seq) {
     let next = session.world().next_seq();
     let first = Seq(from.0.max(next.0.saturating_sub(EVENTS_MAX)));
@@ -97,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn orders_are_read() {
+    fn commands_are_parsed() {
         assert_eq!(parse_command("seek", "12.5s"), Ok(HostCommand::Seek(Time(12_500_000))));
         assert_eq!(parse_command("act", "crash: w1"), Ok(HostCommand::Act(Box::new(Input::Crash("w1".to_owned())))));
         assert_eq!(parse_command("act", "{\"crash\": \"w1\"}"), parse_command("act", "crash: w1"));
@@ -107,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn events_are_told_once_and_never_too_many() {
+    fn events_are_sent_once_and_limited_in_number() {
         let mut session = Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(500_000));
         let (lines, next) = event_lines(&session, Seq(0));

@@ -1,44 +1,41 @@
-//! A figure as one file, which works from anywhere without a network.
+//! Exports a figure as a single HTML file that works anywhere without a network.
 //!
-//! The build leaves `embed/offline.tpl`: the page of a figure with its styles, its scripts and its program inside, and gaps
-//! where a run belongs. Here the gaps are filled, on the page and on the command line alike. The file's own policy lets
-//! nothing run but the scripts that the build put there, by their hashes, and lets nothing be fetched. Without script the
-//! still picture and its words are what there is to read; the program takes their place.
+//! The build produces `embed/offline.tpl`: the figure's page with its styles, scripts and program inlined, and placeholders for the run. This module fills the placeholders, for both the web page and the command line. The file's content security policy allows only the build's scripts, by hash, and forbids fetching anything. Without JavaScript the reader sees a static picture and its transcript; otherwise the live figure replaces them.
 
 use super::EmbedOptions;
 use super::snippet::{attribute_value, data_url};
 use crate::text::Lang;
 
-/// What the template is called, from the site's root.
+/// The path of the template, relative to the site's root.
 pub const TEMPLATE: &str = "embed/offline.tpl";
 
-/// How the template's line with the interpreter of scripts begins. A file without a script leaves it out.
+/// The start of the template line that holds the script interpreter. The line is omitted if the figure has no script.
 const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
 
-/// What fills the gaps.
+/// The values for the template's placeholders.
 pub struct OfflinePage<'a> {
-    /// What is asked for.
+    /// The options of the embedded figure.
     pub options: &'a EmbedOptions,
-    /// The language of the words around the picture.
+    /// The language of the text around the picture.
     pub lang: Lang,
-    /// What the figure is called.
+    /// The figure's title.
     pub title: &'a str,
-    /// The still picture, with its transcript in it.
+    /// The static SVG picture, which contains its transcript.
     pub svg: &'a str,
-    /// Where the site is, for the way to the playground; empty if unknown.
+    /// The site's URL, for the link to the playground. Empty if unknown.
     pub site: &'a str,
 }
 
 impl OfflinePage<'_> {
-    /// The file.
+    /// Fills the placeholders of `template` and returns the HTML.
     ///
     /// # Errors
-    /// When the template is not one of this version.
+    /// Returns an error if a placeholder is missing, which means that the template is from another version.
     pub fn fill(&self, template: &str) -> Result<String, String> {
         let query = self.options.query();
         let picture = data_url(self.svg);
-        // In the order of the template: no gap is looked for in what was filled in.
-        let gaps = [
+        // The placeholders are in template order, so inserted text is never searched for placeholders.
+        let placeholders = [
             ("{{LANG}}", self.lang.tag().to_owned()),
             ("{{QUERY}}", attribute_value(&query)),
             ("{{SITE}}", attribute_value(self.site)),
@@ -50,8 +47,8 @@ impl OfflinePage<'_> {
         ];
         let mut out = String::with_capacity(template.len() + 2 * self.svg.len());
         let mut rest = template;
-        for (gap, value) in gaps {
-            let (before, after) = rest.split_once(gap).ok_or_else(|| format!("{TEMPLATE} has no {gap}"))?;
+        for (placeholder, value) in placeholders {
+            let (before, after) = rest.split_once(placeholder).ok_or_else(|| format!("{TEMPLATE} has no {placeholder}"))?;
             out += before;
             out += &value;
             rest = after;
@@ -62,10 +59,10 @@ impl OfflinePage<'_> {
     }
 }
 
-/// What a picture says in words, escaped as it stands in its source: as good in HTML as it is in SVG.
+/// Returns the contents of the SVG's `<desc>` element. The text stays escaped, which is valid in HTML as well.
 fn transcript(svg: &str) -> &str {
-    let words = svg.split_once("<desc>").and_then(|(_, rest)| rest.split_once("</desc>"));
-    words.map_or("", |(words, _)| words)
+    let description = svg.split_once("<desc>").and_then(|(_, rest)| rest.split_once("</desc>"));
+    description.map_or("", |(description, _)| description)
 }
 
 #[cfg(test)]
@@ -76,28 +73,28 @@ mod tests {
     use switchyard::clock::Time;
     use switchyard::scenario::Scenario;
 
-    const GAPS: &str = "<html lang={{LANG}} data-embed=\"{{QUERY}}\" data-site=\"{{SITE}}\"><title>{{TITLE}}</title><h1>{{NAME}}</h1>\
+    /*>>TEST_TEMPLATE*/ const GAPS: &str = "<html lang={{LANG}} data-embed=\"{{QUERY}}\" data-site=\"{{SITE}}\"><title>{{TITLE}}</title><h1>{{NAME}}</h1>\
         <img src=\"{{PICTURE}}\" alt=\"{{ALT}}\"><p>{{WORDS}}</p>";
 
     #[test]
     fn only_a_figure_with_a_script_carries_the_interpreter() {
-        let carries = |field: &str, value: &str| {
-            let wanted = EmbedOptions::read(|key| (key == field).then(|| value.to_owned())).unwrap();
-            let offline = OfflinePage { options: &wanted, lang: Lang::En, title: "", svg: "", site: "" };
+        let has_interpreter = |field: &str, value: &str| {
+            let options = EmbedOptions::read(|key| (key == field).then(|| value.to_owned())).unwrap();
+            let offline = OfflinePage { options: &options, lang: Lang::En, title: "", svg: "", site: "" };
             offline.fill(&format!("{GAPS}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
         };
-        assert!(carries("exercise", "write-queues"));
-        assert!(!carries("scenario", "convoy-fcfs"));
+        assert!(has_interpreter("exercise", "write-queues"));
+        assert!(!has_interpreter("scenario", "convoy-fcfs"));
     }
 
     #[test]
-    fn gaps_are_filled_and_nothing_that_is_filled_in_is_a_gap_or_markup() {
+    fn inserted_values_are_never_treated_as_placeholders_or_markup() {
         let text = "version: 1\nuntil: 10s\ntitle: \"</title><script>{{ALT}}\"\nnodes: [{name: \"<b>&\", count: 2}]\n";
         let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
         let svg = draw(&mut player, Time(1_000_000), &Request::default());
-        let wanted = EmbedOptions::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
+        let options = EmbedOptions::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
         let offline = OfflinePage {
-            options: &wanted,
+            options: &options,
             lang: Lang::Zh,
             title: "</title><b>{{ALT}}\"",
             svg: &svg,

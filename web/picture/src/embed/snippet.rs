@@ -1,43 +1,36 @@
 //! The HTML snippet that embeds a figure in another page.
 //!
-//! It is one block of HTML without an empty line, made of what editors and Markdown converters let through: attributes are
-//! quoted, empty elements are closed (MDX reads them as JSX, where a `style` would be no text, too), and what is asked for
-//! stands in the `data-` attributes of a `<div>`. The one snippet has fallbacks that need only standard HTML:
-//! 1. Where our script runs, a live figure. It shows the picture until the reader starts the figure, and again, with the
-//!    reason, where the figure cannot run. The script is a plain one: for a module, the browser would ask the site's host for
-//!    a header that not every host sends.
-//! 2. Where the script is refused, taken out or never comes, the picture with a disclosure under it, which says so. In it is
-//!    the frame, which is lazy: nothing of it is fetched while it is closed, nor where the script runs, which hides it.
-//!    (`noscript` would be no help: it is inert wherever scripts are only refused, and a browser that runs none in a page
-//!    runs none in its frames.)
-//! 3. Where frames are refused as well, the picture, which leads to the run in the playground.
+//! The snippet is one block of HTML without empty lines, and uses only what editors and Markdown converters preserve. Attributes are quoted and empty elements are closed, because MDX reads them as JSX (where `style` could not be a string either). The options are in the `data-` attributes of a `<div>`. The snippet degrades in steps that need only standard HTML:
+//! 1. If our script runs, the reader gets a live figure. It shows the static picture until the reader starts it, and also, with the reason, if the figure cannot run. The script is a classic one, because a module would need a CORS header that not every host sends.
+//! 2. If the script is blocked, removed or never loads, the reader gets the picture with an explanatory `<details>` element below it. That element holds a lazy iframe, which is not fetched while it is closed, or if the script runs and hides it. (`noscript` would not help: it is inert when scripts are merely blocked, and a browser that runs no scripts in a page runs none in its frames.)
+//! 3. If iframes are blocked as well, the reader gets the picture, linked to the run in the playground.
 //!
-//! Everything that is not ours is escaped as an [`attribute_value`].
+//! All text from outside this module is escaped with [`attribute_value`].
 
 use super::EmbedOptions;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use std::fmt::Write as _;
 
-/// The longest picture that stands in the snippet itself unless the user asks for it, in characters.
+/// The maximum length, in characters, of a picture that is inlined in the snippet by default.
 pub const PICTURE_LIMIT: usize = 32_000;
 
-/// How a figure is put into a page.
+/// The kind of markup that embeds a figure in a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SnippetForm {
-    /// The element, which degrades to the others.
+    /// A `<div>` with a script, which falls back to the other forms.
     Element,
-    /// A frame, for places that take no scripts.
+    /// An iframe, for sites that do not allow scripts.
     Frame,
     /// The picture alone.
     Picture,
 }
 
 impl SnippetForm {
-    /// All of them.
+    /// All forms.
     pub const ALL: [Self; 3] = [Self::Element, Self::Frame, Self::Picture];
 
-    /// Its name.
+    /// Returns the form's string identifier.
     pub fn key(self) -> &'static str {
         match self {
             Self::Element => "element",
@@ -47,29 +40,29 @@ impl SnippetForm {
     }
 }
 
-/// What a snippet is made of.
+/// The inputs from which a snippet is generated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Snippet<'a> {
-    /// How it is put in.
+    /// The kind of markup to generate.
     pub form: SnippetForm,
-    /// What is asked for.
+    /// The options of the embedded figure.
     pub options: &'a EmbedOptions,
-    /// How high it is, in CSS pixels; without it the element is as high as it needs to be.
+    /// The height in CSS pixels. If `None`, the element is as tall as it needs to be.
     pub height: Option<u32>,
-    /// Where the site is: an absolute address with a slash at its end.
+    /// The site's absolute URL, with a trailing slash.
     pub site: &'a str,
-    /// What it is called, for those who do not see it.
+    /// The figure's accessible name.
     pub title: &'a str,
-    /// The address of the still picture.
+    /// The URL of the static picture.
     pub picture: &'a str,
-    /// The run in the playground; empty where no link is short enough.
+    /// The URL of the run in the playground. Empty if the link would be too long.
     pub playground_url: &'a str,
-    /// What starts the figure where the script does not run, and says that.
+    /// The label of the `<details>` element that starts the figure when the script does not run.
     pub start_label: &'a str,
 }
 
 impl Snippet<'_> {
-    /// The markup.
+    /// Returns the snippet's HTML.
     pub fn markup(&self) -> String {
         match self.form {
             SnippetForm::Element => self.element(),
@@ -78,20 +71,20 @@ impl Snippet<'_> {
         }
     }
 
-    /// The address of the frame. What is asked for stands after its `#`: no server sees it, and no server's limit cuts it.
+    /// Returns the iframe's URL. The options are in the fragment, so no server sees or truncates them.
     pub fn address(&self) -> String {
         format!("{}embed/#{}", self.site, self.options.query())
     }
 
     fn element(&self) -> String {
-        let asked = self.options.params();
-        let scenario = asked.iter().find(|(name, _)| *name == "scenario").map_or("", |(_, value)| value.as_str());
-        let others = asked.iter().filter(|(name, _)| *name != "scenario");
+        let params = self.options.params();
+        let scenario = params.iter().find(|(name, _)| *name == "scenario").map_or("", |(_, value)| value.as_str());
+        let others = params.iter().filter(|(name, _)| *name != "scenario");
         let mut attributes = vec![("data-switchyard".to_owned(), scenario.to_owned())];
         attributes.extend(others.map(|(name, value)| (format!("data-{name}"), value.clone())));
         attributes.extend(self.height.map(|height| ("data-height".to_owned(), height.to_string())));
         let attributes: Vec<_> = attributes.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-        // A frame cannot fetch a file that lies beside the host page.
+        // An iframe cannot fetch a file whose path is relative to the host page.
         let frame = if self.options.scenario.starts_with("./") {
             String::new()
         } else {
@@ -112,7 +105,7 @@ impl Snippet<'_> {
             ("loading", "lazy"),
             ("frameborder", "0"),
         ];
-        // A student copies a code or a script.
+        // Students need the clipboard to copy a completion code or a script.
         let allowed = self.options.exercise.as_ref().map(|_| ("allow", "clipboard-write"));
         tag("iframe", &attributes.into_iter().chain(allowed).collect::<Vec<_>>()) + "</iframe>"
     }
@@ -128,7 +121,7 @@ impl Snippet<'_> {
     }
 }
 
-/// A picture as an address that holds it.
+/// Encodes `svg` as a `data:` URL.
 pub fn data_url(svg: &str) -> String {
     format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg))
 }
@@ -142,12 +135,11 @@ fn tag(name: &str, attributes: &[(&str, &str)]) -> String {
     tag + ">"
 }
 
-/// A text as the value of an attribute between quotes. Lines are kept, but not broken: editors of other pages reflow what
-/// they are given.
+/// Escapes `text` for use in a quoted attribute. Line breaks become character references, because the editors of other sites reflow pasted text.
 pub fn attribute_value(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
+    for ch in text.chars() {
+        match ch {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
@@ -173,11 +165,11 @@ mod tests {
     /// A tag's name and its attributes.
     type Tag = (String, Vec<(String, String)>);
 
-    /// The tags of a page, and the letters between them.
+    /// The start tags of a page, and the text between them.
     #[derive(Default)]
-    struct Seen {
+    /*>>ParsedHtml*/ struct Seen {
         tags: RefCell<Vec<Tag>>,
-        words: RefCell<String>,
+        /*>>text*/ words: RefCell<String>,
     }
 
     impl TokenSink for Seen {
@@ -186,17 +178,17 @@ mod tests {
         fn process_token(&self, token: Token, _line: u64) -> TokenSinkResult<()> {
             match token {
                 Token::TagToken(tag) if tag.kind == TagKind::StartTag => {
-                    let attributes = tag.attrs.iter().map(|one| (one.name.local.to_string(), one.value.to_string()));
+                    let attributes = tag.attrs.iter().map(|attribute| (attribute.name.local.to_string(), attribute.value.to_string()));
                     self.tags.borrow_mut().push((tag.name.to_string(), attributes.collect()));
                 }
-                Token::CharacterTokens(words) => self.words.borrow_mut().push_str(&words),
+                Token::CharacterTokens(text) => self.words.borrow_mut().push_str(&text),
                 _ => {}
             }
             TokenSinkResult::Continue
         }
     }
 
-    fn seen(markup: &str) -> Seen {
+    /*>>parse_html*/ fn seen(markup: &str) -> Seen {
         let input = BufferQueue::default();
         input.push_back(StrTendril::from(markup));
         let tokenizer = Tokenizer::new(Seen::default(), Default::default());
@@ -205,16 +197,16 @@ mod tests {
         tokenizer.sink
     }
 
-    fn wanted(scenario: &str) -> EmbedOptions {
+    /*>>options_for*/ fn wanted(scenario: &str) -> EmbedOptions {
         EmbedOptions::read(|key| (key == "scenario").then(|| scenario.to_owned())).unwrap()
     }
 
     #[test]
-    fn a_snippet_is_short_and_says_only_what_is_not_usual() {
-        let wanted = wanted("leader-crash");
+    fn snippet_is_short_and_omits_defaults() {
+        let options = wanted("leader-crash");
         let snippet = Snippet {
             form: SnippetForm::Element,
-            options: &wanted,
+            options: &options,
             height: None,
             site: "https://example.org/",
             title: "The leader crashes",
@@ -231,13 +223,13 @@ mod tests {
         assert_eq!(snippet.markup(), expected);
         let picture = Snippet { form: SnippetForm::Picture, playground_url: "", ..snippet.clone() };
         assert_eq!(picture.markup(), "<img src=\"figure.svg\" alt=\"The leader crashes\" width=\"100%\" />\n");
-        let mut beside = wanted.clone();
-        beside.scenario = "./run.txt".to_owned();
-        assert!(!Snippet { options: &beside, ..snippet }.markup().contains("iframe"));
+        let mut relative = options.clone();
+        relative.scenario = "./run.txt".to_owned();
+        assert!(!Snippet { options: &relative, ..snippet }.markup().contains("iframe"));
         assert_eq!(data_url("<svg/>"), "data:image/svg+xml;base64,PHN2Zy8+");
     }
 
-    fn hostile() -> impl Strategy<Value = String> {
+    /*>>hostile_text*/ fn hostile() -> impl Strategy<Value = String> {
         let piece = prop_oneof![
             "[^\\x00]{0,12}",
             "[\"'<>&`= \\r\\n\\t#%+;]{1,8}",
@@ -257,50 +249,50 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(2_000))]
         #[test]
-        fn no_text_leaves_its_attribute_and_all_of_it_comes_back(
+        fn arbitrary_text_is_escaped_and_round_trips(
             scenario in hostile(),
             title in hostile(),
             open in hostile(),
             form in proptest::sample::select(SnippetForm::ALL.to_vec()),
             panel in proptest::sample::select(vec!["stage", "gantt", "stage,lanes"]),
-            more in any::<bool>(),
+            has_extras in any::<bool>(),
         ) {
-            let wanted = EmbedOptions::read(|key| match key {
+            let options = EmbedOptions::read(|key| match key {
                 "scenario" => Some(scenario.clone()),
                 "views" => Some(panel.to_owned()),
-                "autoplay" | "controls" if more => Some(if key == "autoplay" { "true" } else { "no" }.to_owned()),
-                "at" if more => Some("12.5s".to_owned()),
-                "theme" if more => Some("dark".to_owned()),
-                "language" if more => Some("zh".to_owned()),
+                "autoplay" | "controls" if has_extras => Some(if key == "autoplay" { "true" } else { "no" }.to_owned()),
+                "at" if has_extras => Some("12.5s".to_owned()),
+                "theme" if has_extras => Some("dark".to_owned()),
+                "language" if has_extras => Some("zh".to_owned()),
                 _ => None,
             }).unwrap();
             let snippet = Snippet {
-                form, options: &wanted, height: more.then_some(480), site: "https://example.org/s/", title: &title,
+                form, options: &options, height: has_extras.then_some(480), site: "https://example.org/s/", title: &title,
                 picture: "figure.svg", playground_url: &open, start_label: &title,
             };
             let markup = snippet.markup();
             // An empty line would end the block in Markdown.
             prop_assert!(!markup.contains("\n\n") && markup.lines().all(|line| !line.trim().is_empty()), "{}", markup);
-            let seen = seen(&markup);
-            let words = if form == SnippetForm::Element && !scenario.starts_with("./") { title.trim() } else { "" };
-            prop_assert_eq!(seen.words.borrow().trim().to_owned(), words);
-            let tags = seen.tags.borrow();
+            let parsed = seen(&markup);
+            let text = if form == SnippetForm::Element && !scenario.starts_with("./") { title.trim() } else { "" };
+            prop_assert_eq!(parsed.words.borrow().trim().to_owned(), text);
+            let tags = parsed.tags.borrow();
             for (tag, attributes) in &*tags {
-                let value = |name: &str| attributes.iter().find(|one| one.0 == name).map(|one| one.1.clone());
+                let value = |name: &str| attributes.iter().find(|pair| pair.0 == name).map(|pair| pair.1.clone());
                 match tag.as_str() {
                     "div" => {
                         let read = EmbedOptions::read(|key| match key {
                             "scenario" => value("data-switchyard"),
                             other => value(&format!("data-{other}")),
                         });
-                        prop_assert_eq!(&read, &Ok(wanted.clone()));
+                        prop_assert_eq!(&read, &Ok(options.clone()));
                     }
                     "iframe" => {
                         let address = value("src").unwrap();
                         let (_, query) = address.split_once('#').unwrap();
-                        let asked: Vec<(String, String)> = form_urlencoded::parse(query.as_bytes()).into_owned().collect();
-                        let read = EmbedOptions::read(|key| asked.iter().find(|one| one.0 == key).map(|one| one.1.clone()));
-                        prop_assert_eq!(&read, &Ok(wanted.clone()));
+                        let params: Vec<(String, String)> = form_urlencoded::parse(query.as_bytes()).into_owned().collect();
+                        let read = EmbedOptions::read(|key| params.iter().find(|pair| pair.0 == key).map(|pair| pair.1.clone()));
+                        prop_assert_eq!(&read, &Ok(options.clone()));
                         prop_assert_eq!(value("title"), Some(title.clone()));
                     }
                     "img" => prop_assert_eq!(value("alt"), Some(title.clone())),

@@ -1,11 +1,11 @@
-//! A worker's card: its health, its running and waiting tasks, its containers.
+//! The data shown on a worker's card: its health, its running and waiting tasks, and its containers.
 
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
 use switchyard::ids::{ContainerId, NodeId, TaskId};
 use switchyard::view::{ContainerStatus, Health, ResilienceView, TaskView, View, WorkerView};
 
-/// How much a card has room for.
+/// The maximum number of items of each kind that fit on a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CardSpace {
     /// Bars for running tasks.
@@ -14,60 +14,60 @@ pub struct CardSpace {
     pub slots: usize,
     /// Boxes for containers.
     pub containers: usize,
-    /// Containers with their names, where there are no tasks.
+    /// Containers shown with their names, in runs without tasks.
     pub names: usize,
 }
 
 impl CardSpace {
-    /// On one card of many.
+    /// The limits for a small card, used when there are many workers.
     pub const SMALL: Self = Self { bars: 4, slots: 6, containers: 14, names: 6 };
-    /// On one card of a few.
+    /// The limits for a large card, used when there are few workers.
     pub const LARGE: Self = Self { bars: 12, slots: 36, containers: 60, names: 12 };
 }
 
-/// What can be seen of a task in a slot or a bar.
+/// The visible state of a task in a queue slot or a progress bar.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
-    /// Which task.
+    /// The task's ID.
     pub id: TaskId,
-    /// Its name.
+    /// The task's name.
     pub name: String,
-    /// Its class, as a colour and a shape.
+    /// The index that selects the colour and shape of the task's class.
     pub class: u16,
-    /// How long it has waited, compared with its work: 0, 1 or 2.
+    /// The level of the task's waiting time relative to its work: 0, 1 (at least twice) or 2 (at least six times); or [`Self::ABANDONED`].
     pub age: u8,
 }
 
 impl Chip {
-    /// The age of a task whose client has left.
+    /// The value of `age` for a task whose client has given up.
     pub const ABANDONED: u8 = 3;
 
-    /// The same, as abandoned if it is.
+    /// Returns the chip with its age set to [`Self::ABANDONED`] if the task's client has given up.
     #[must_use]
     pub fn mark_abandoned(self, view: &View) -> Self {
-        let left = view.metrics.clients().is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
-        Self { age: if left { Self::ABANDONED } else { self.age }, ..self }
+        let is_abandoned = view.metrics.clients().is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
+        Self { age: if is_abandoned { Self::ABANDONED } else { self.age }, ..self }
     }
 
-    /// What can be seen of `task` now.
-    pub fn of(task: &TaskView, now: Time) -> Self {
-        let waited = now.since(task.since).0 / task.work.0.max(1);
-        let age = if waited >= 6 { 2 } else { u8::from(waited >= 2) };
+    /// Creates the chip for `task` at time `now`.
+    /*>>new*/ pub fn of(task: &TaskView, now: Time) -> Self {
+        let wait_ratio = now.since(task.since).0 / task.work.0.max(1);
+        let age = if wait_ratio >= 6 { 2 } else { u8::from(wait_ratio >= 2) };
         Self { id: task.id, name: task.name.clone(), class: task.class.0 % 8, age }
     }
 }
 
-/// What can be seen of a container.
+/// The visible state of a container.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ContainerModel {
     pub id: ContainerId,
     pub name: String,
-    /// Its service, as a colour.
+    /// The index that selects the colour of the container's service.
     pub service: u16,
     pub status: ContainerStatus,
 }
 
-/// How a container is drawn: its class in style sheets.
+/// Returns the CSS class for a container with this `status`.
 pub fn container_class(status: ContainerStatus) -> &'static str {
     match status {
         ContainerStatus::Pending | ContainerStatus::Placed | ContainerStatus::Pulling => "coming",
@@ -81,7 +81,7 @@ pub fn container_class(status: ContainerStatus) -> &'static str {
     }
 }
 
-/// What can be seen of a worker.
+/// The visible state of a worker.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WorkerModel {
     pub id: NodeId,
@@ -89,25 +89,25 @@ pub struct WorkerModel {
     pub health: Health,
     pub suspected: bool,
     pub cordoned: bool,
-    /// Whether it is ejected, a spare, or a unit that serves.
+    /// The label for the worker's role: ejected, spare or serving.
     duty: Option<Text>,
     pub running: Vec<Chip>,
     pub running_count: usize,
     pub waiting: Vec<Chip>,
     pub waiting_count: usize,
-    /// Those that do I/O.
+    /// The tasks that are blocked on I/O.
     pub blocked: Vec<Chip>,
     pub slots: usize,
     pub containers: Vec<ContainerModel>,
     /// `None` when the run has no containers at all.
     pub container_count: Option<usize>,
-    /// True when there is room for their names.
+    /// Whether there is space for the containers' names.
     pub shows_names: bool,
-    /// Percent of the time it was busy, in steps of five.
+    /// The percentage of time that the worker was busy, in steps of five.
     pub busy_percent: u8,
-    /// Percent of processors and memory in use; `None` where it has none.
+    /// The percentages of CPU and memory in use. An element is `None` if the worker lacks that resource.
     pub used_percent: [Option<u8>; 2],
-    /// Which control nodes it does not reach, in words.
+    /// A text that lists the control nodes which the worker cannot reach.
     pub unreachable_label: Option<String>,
 }
 
@@ -122,16 +122,16 @@ fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
 }
 
 impl WorkerModel {
-    /// What can be seen of `worker` now.
-    pub fn of(worker: &WorkerView, view: &View, room: CardSpace, unreachable_label: Option<String>) -> Self {
+    /// Creates the model of `worker`, truncating its lists to fit `space`.
+    /*>>new*/ pub fn of(worker: &WorkerView, view: &View, space: CardSpace, unreachable_label: Option<String>) -> Self {
         let now = view.now;
-        let own = view.containers.iter().filter(|container| container.node == Some(worker.id));
-        let used = |place: usize| {
-            let used = worker.used[place];
-            let all = worker.capacity[place];
-            (all > 0.0).then(|| (used / all * 100.0) as u8)
+        let containers = view.containers.iter().filter(|container| container.node == Some(worker.id));
+        let used = |resource: usize| {
+            let used = worker.used[resource];
+            let capacity = worker.capacity[resource];
+            (capacity > 0.0).then(|| (used / capacity * 100.0) as u8)
         };
-        let blocked = worker.queue.blocked.iter().take(room.slots);
+        let blocked = worker.queue.blocked.iter().take(space.slots);
         let limit = worker.queue.limit.map_or(CardSpace::SMALL.slots, |limit| limit as usize);
         Self {
             id: worker.id,
@@ -139,11 +139,11 @@ impl WorkerModel {
             health: worker.health,
             suspected: worker.suspected,
             cordoned: worker.cordoned,
-            duty: view.metrics.resilience.as_ref().and_then(|all| duty(all, worker.id)),
+            duty: view.metrics.resilience.as_ref().and_then(|resilience| duty(resilience, worker.id)),
             running: worker
                 .running
                 .iter()
-                .take(room.bars)
+                .take(space.bars)
                 .map(|task| Chip { age: 0, ..Chip::of(task, now) }.mark_abandoned(view))
                 .collect(),
             running_count: worker.running.len(),
@@ -151,16 +151,16 @@ impl WorkerModel {
                 .queue
                 .tasks
                 .iter()
-                .take(room.slots)
+                .take(space.slots)
                 .map(|task| Chip::of(task, now).mark_abandoned(view))
                 .collect(),
             waiting_count: worker.queue.length,
             blocked: blocked.map(|blocked| Chip { age: 0, ..Chip::of(&blocked.task, now) }).collect(),
-            slots: limit.min(room.slots),
-            shows_names: view.classes.is_empty() && own.clone().count() <= room.names,
-            container_count: (!view.services.is_empty()).then(|| own.clone().count()),
-            containers: own
-                .take(room.containers)
+            slots: limit.min(space.slots),
+            shows_names: view.classes.is_empty() && containers.clone().count() <= space.names,
+            container_count: (!view.services.is_empty()).then(|| containers.clone().count()),
+            containers: containers
+                .take(space.containers)
                 .map(|container| ContainerModel {
                     id: container.id,
                     name: container.name.clone(),
@@ -187,7 +187,7 @@ impl WorkerModel {
         }
     }
 
-    /// What it does, in a word or two.
+    /// Returns a short description of the worker's current activity.
     pub fn state_label(&self, lang: Lang) -> String {
         match (self.health, self.running.first()) {
             _ if let ("barred", duty) = self.health_label() => lang.translate(duty).to_owned(),
@@ -212,7 +212,7 @@ mod tests {
     use switchyard::ids::{ClassId, TenantId};
 
     #[test]
-    fn a_task_ages_with_what_it_waits_for() {
+    fn chip_age_grows_with_waiting_time_relative_to_work() {
         let task = TaskView {
             id: TaskId(3),
             name: "T4".to_owned(),

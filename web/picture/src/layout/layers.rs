@@ -1,171 +1,169 @@
-//! Layered graph layout: a layer for each wave, and each box as near as possible to its dependencies. A line that passes a
-//! layer has a lane of its own in it, so that it runs beside boxes and never behind them.
+//! Layered layout of a dependency graph: each box is placed in its layer, as near as possible to its dependencies. An edge that crosses a layer gets its own lane there, so that it runs beside boxes and never behind them.
 //!
-//! Layers stand side by side, or below each other; everything here is reckoned along and across them, and turned when
-//! it is told.
+//! Layers are arranged left to right or top to bottom. Coordinates are computed as (along, across), where "along" leads from one layer to the next, and are converted to (x, y) on output.
 
 use std::collections::BTreeMap;
 use switchyard::order::Sort as _;
 
-/// The space around everything.
+/// The margin around the whole graph.
 const MARGIN: u32 = 8;
 
-/// The height of a line's words.
+/// The height of an edge label.
 const LABEL_HEIGHT: u32 = 12;
 
-/// What is to stand somewhere.
+/// A node of the graph to lay out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Item {
-    /// In which layer: after those of all that it needs.
+    /// The index of the item's layer, which must come after the layers of all its dependencies.
     pub layer: usize,
-    /// What it needs, by place.
-    pub needs: Vec<usize>,
+    /// The indexes of the items that this item depends on.
+    /*>>dependencies*/ pub needs: Vec<usize>,
 }
 
-/// How large things are, in pixels.
+/// The dimensions of the layout, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sizes {
     /// The width and height of a box.
     pub cell: (u32, u32),
-    /// Between two layers.
+    /// The gap between two layers.
     pub layer_gap: u32,
-    /// Between two boxes of a layer.
+    /// The gap between two boxes of a layer.
     pub gap: u32,
     /// The breadth of a lane.
     pub lane: u32,
-    /// How many stand beside each other where nothing needs anything.
+    /// The number of boxes per layer when there are no dependencies.
     pub rows: usize,
-    /// True when layers stand below each other.
+    /// Whether the layers are arranged top to bottom.
     pub is_vertical: bool,
 }
 
-/// The corner of a box.
+/// The top left corner of a box.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Position {
-    /// From the left.
+    /// The distance from the left edge.
     pub x: u32,
-    /// From the top.
+    /// The distance from the top edge.
     pub y: u32,
 }
 
-/// The line from one to another that needs it.
+/// An edge from an item to another that depends on it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// What is needed.
+    /// The index of the dependency.
     pub from: usize,
-    /// Who needs it.
+    /// The index of the dependent item.
     pub to: usize,
     /// The data of an SVG path.
     pub path: String,
-    /// Where its words end: just before its own end.
+    /// The position at which the edge's label ends, just before the end of the edge.
     pub label: (u32, u32),
 }
 
-/// What stands in a layer: a box, or a line that passes.
+/// An entry of a layer: the box of an item, or the lane of an edge (from, to) that crosses the layer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Slot {
     Box(usize),
     Lane(usize, usize),
 }
 
-/// The places of all and the lines between them.
+/// A computed layout: the positions of all boxes and the edges between them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layers {
-    /// By layer, the boxes from first to last.
+    /// The item indexes of each layer, in display order.
     layers: Vec<Vec<usize>>,
     positions: Vec<Position>,
     lines: Vec<Line>,
     sizes: Sizes,
-    /// How large everything is.
+    /// The total width, in pixels.
     pub width: u32,
-    /// How large everything is.
+    /// The total height, in pixels.
     pub height: u32,
 }
 
 impl Layers {
-    /// Lays out things.
-    pub fn of(items: &[Item], sizes: Sizes) -> Self {
+    /// Lays out `items`.
+    /*>>new*/ pub fn of(items: &[Item], sizes: Sizes) -> Self {
         let slots = slots(items, sizes.rows);
-        let loose = items.iter().all(|item| item.needs.is_empty());
+        let has_no_edges = items.iter().all(|item| item.needs.is_empty());
         let (along, across) = sizes.extents();
         let breadth = |slot: &Slot| match slot {
             Slot::Box(_) => across + sizes.gap,
             Slot::Lane(..) => sizes.lane,
         };
-        let of_layer = |layer: &[Slot]| layer.iter().map(breadth).sum::<u32>().saturating_sub(sizes.gap);
-        let most = slots.iter().map(|layer| of_layer(layer)).max().unwrap_or(0).max(across);
-        // By place, how far along and across its corner is.
+        let layer_breadth = |layer: &[Slot]| layer.iter().map(breadth).sum::<u32>().saturating_sub(sizes.gap);
+        let max_breadth = slots.iter().map(|layer| layer_breadth(layer)).max().unwrap_or(0).max(across);
+        // The (along, across) coordinates of each item's corner.
         let mut corners = vec![(0, 0); items.len()];
         let mut lanes: BTreeMap<(usize, usize), Vec<(u32, u32)>> = BTreeMap::new();
-        for (number, layer) in slots.iter().enumerate() {
-            // Short layers stand in the middle, unless nothing needs anything.
-            let start = MARGIN + number as u32 * (along + sizes.layer_gap);
-            let mut at = MARGIN + if loose { 0 } else { most.saturating_sub(of_layer(layer)) / 2 };
+        for (layer_index, layer) in slots.iter().enumerate() {
+            // Short layers are centred, unless there are no dependencies.
+            let start = MARGIN + layer_index as u32 * (along + sizes.layer_gap);
+            let mut offset = MARGIN + if has_no_edges { 0 } else { max_breadth.saturating_sub(layer_breadth(layer)) / 2 };
             for slot in layer {
                 match *slot {
-                    Slot::Box(place) => corners[place] = (start, at),
-                    Slot::Lane(from, to) => lanes.entry((from, to)).or_default().push((start, at)),
+                    Slot::Box(index) => corners[index] = (start, offset),
+                    Slot::Lane(from, to) => lanes.entry((from, to)).or_default().push((start, offset)),
                 }
-                at += breadth(slot);
+                offset += breadth(slot);
             }
         }
         let length = MARGIN * 2 + (slots.len().max(1) as u32 - 1) * (along + sizes.layer_gap) + along;
-        let (width, height) = sizes.orient((length, MARGIN * 2 + most));
+        let (width, height) = sizes.orient((length, MARGIN * 2 + max_breadth));
         let only_boxes = |layer: &Vec<Slot>| layer.iter().filter_map(|slot| slot.box_index()).collect();
         let layers = slots.iter().map(only_boxes).collect();
         let lines = lines(items, &corners, &lanes, sizes);
-        let place = |corner: &(u32, u32)| {
+        let to_position = |corner: &(u32, u32)| {
             let (x, y) = sizes.orient(*corner);
             Position { x, y }
         };
-        Self { layers, positions: corners.iter().map(place).collect(), lines, sizes, width, height }
+        Self { layers, positions: corners.iter().map(to_position).collect(), lines, sizes, width, height }
     }
 
-    /// How many boxes and lanes there would be.
+    /// Returns the number of boxes and lanes that a layout of `items` would have.
     pub fn slot_count(items: &[Item]) -> usize {
         let lanes = |item: &Item| {
-            let passed = |from: &usize| item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1);
-            item.needs.iter().map(passed).sum::<usize>()
+            let crossed_layers = |from: &usize| item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1);
+            item.needs.iter().map(crossed_layers).sum::<usize>()
         };
         items.iter().map(lanes).sum::<usize>() + items.len()
     }
 
-    /// The corner of a box.
+    /// Returns the top left corner of the box of `item`.
     pub fn position(&self, item: usize) -> Option<Position> {
         self.positions.get(item).copied()
     }
 
-    /// The lines between boxes.
+    /// Returns the edges between boxes.
     pub fn lines(&self) -> impl Iterator<Item = &Line> {
         self.lines.iter()
     }
 
-    /// Those left and right of one, above and below it.
+    /// Returns the neighbours of `item` as `[left, right, above, below]`.
     pub fn neighbours(&self, item: usize) -> [Option<usize>; 4] {
-        let number = self.layers.iter().position(|layer| layer.contains(&item));
-        let Some((number, here)) = number.zip(self.position(item)) else { return [None; 4] };
-        let away = |other: &usize| {
-            let there = self.positions[*other];
-            if self.sizes.is_vertical { there.x.abs_diff(here.x) } else { there.y.abs_diff(here.y) }
+        let layer_index = self.layers.iter().position(|layer| layer.contains(&item));
+        let Some((layer_index, origin)) = layer_index.zip(self.position(item)) else { return [None; 4] };
+        let distance = |other: &usize| {
+            let position = self.positions[*other];
+            if self.sizes.is_vertical { position.x.abs_diff(origin.x) } else { position.y.abs_diff(origin.y) }
         };
-        let nearest = |number: Option<usize>| self.layers.get(number?)?.iter().copied().min_by_key(away);
-        let layer = &self.layers[number];
+        let nearest = |layer_index: Option<usize>| self.layers.get(layer_index?)?.iter().copied().min_by_key(distance);
+        let layer = &self.layers[layer_index];
         let row = layer.iter().position(|other| *other == item).unwrap_or(0);
-        let beside = |row: Option<usize>| layer.get(row?).copied();
-        let layers = [nearest(number.checked_sub(1)), nearest(Some(number + 1))];
-        let rows = [beside(row.checked_sub(1)), beside(Some(row + 1))];
+        let item_in_row = |row: Option<usize>| layer.get(row?).copied();
+        let layers = [nearest(layer_index.checked_sub(1)), nearest(Some(layer_index + 1))];
+        let rows = [item_in_row(row.checked_sub(1)), item_in_row(Some(row + 1))];
         let [first, second] = if self.sizes.is_vertical { [rows, layers] } else { [layers, rows] };
         [first[0], first[1], second[0], second[1]]
     }
 }
 
 impl Sizes {
-    /// The extent of a box along and across the layers.
+    /// Returns the size of a box as (along, across).
     fn extents(self) -> (u32, u32) {
         self.orient(self.cell)
     }
 
-    /// Along and across as x and y, or the other way round.
+    /// Converts (along, across) to (x, y), or the reverse.
     fn orient(self, (along, across): (u32, u32)) -> (u32, u32) {
         if self.is_vertical { (across, along) } else { (along, across) }
     }
@@ -174,51 +172,50 @@ impl Sizes {
 impl Slot {
     fn box_index(self) -> Option<usize> {
         match self {
-            Self::Box(place) => Some(place),
+            Self::Box(index) => Some(index),
             Self::Lane(..) => None,
         }
     }
 }
 
-/// What stands in each layer, from first to last.
+/// Returns the slots of each layer, in display order.
 fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
     let count = items.iter().map(|item| item.layer + 1).max().unwrap_or(0);
     if count == 1 {
         let all: Vec<Slot> = (0..items.len()).map(Slot::Box).collect();
         return all.chunks(rows).map(<[Slot]>::to_vec).collect();
     }
-    // By layer, what is in it.
     let mut layers: Vec<Vec<Slot>> = vec![Vec::new(); count];
-    for (place, item) in items.iter().enumerate() {
-        layers[item.layer].push(Slot::Box(place));
+    for (index, item) in items.iter().enumerate() {
+        layers[item.layer].push(Slot::Box(index));
         for from in &item.needs {
-            let passed = items.get(*from).map_or(item.layer, |from| from.layer + 1)..item.layer;
-            passed.for_each(|number| layers[number].push(Slot::Lane(*from, place)));
+            let crossed_layers = items.get(*from).map_or(item.layer, |from| from.layer + 1)..item.layer;
+            crossed_layers.for_each(|layer_index| layers[layer_index].push(Slot::Lane(*from, index)));
         }
     }
-    // By slot, how far across it stands: 0 to 1.
-    let mut stands: BTreeMap<Slot, f64> = BTreeMap::new();
-    for (number, layer) in layers.iter_mut().enumerate() {
-        let before = |from: usize, to: usize| match number {
+    // The relative position of each slot within its layer, from 0 to 1.
+    let mut positions: BTreeMap<Slot, f64> = BTreeMap::new();
+    for (layer_index, layer) in layers.iter_mut().enumerate() {
+        let predecessor_position = |from: usize, to: usize| match layer_index {
             0 => 0.0,
-            _ => *stands.get(&Slot::Lane(from, to)).or_else(|| stands.get(&Slot::Box(from))).unwrap_or(&0.5),
+            _ => *positions.get(&Slot::Lane(from, to)).or_else(|| positions.get(&Slot::Box(from))).unwrap_or(&0.5),
         };
-        // Each wants to stand at the mean of those it needs.
-        let wish = |slot: &Slot| match *slot {
-            Slot::Lane(from, to) => before(from, to),
-            Slot::Box(place) if items[place].needs.is_empty() => place as f64 / items.len() as f64,
-            Slot::Box(place) => {
-                let needs = &items[place].needs;
-                needs.iter().map(|from| before(*from, place)).sum::<f64>() / needs.len() as f64
+        // Barycentre heuristic: each slot prefers the mean position of its dependencies.
+        let preferred_position = |slot: &Slot| match *slot {
+            Slot::Lane(from, to) => predecessor_position(from, to),
+            Slot::Box(index) if items[index].needs.is_empty() => index as f64 / items.len() as f64,
+            Slot::Box(index) => {
+                let dependencies = &items[index].needs;
+                dependencies.iter().map(|from| predecessor_position(*from, index)).sum::<f64>() / dependencies.len() as f64
             }
         };
-        let mut wishes: Vec<(f64, Slot)> = layer.iter().map(|slot| (wish(slot), *slot)).collect();
-        wishes.order_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
-        let size = wishes.len().max(1) as f64;
-        for (row, (_, slot)) in wishes.iter().enumerate() {
-            stands.insert(*slot, (row as f64 + 0.5) / size);
+        let mut preferences: Vec<(f64, Slot)> = layer.iter().map(|slot| (preferred_position(slot), *slot)).collect();
+        preferences.order_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+        let size = preferences.len().max(1) as f64;
+        for (row, (_, slot)) in preferences.iter().enumerate() {
+            positions.insert(*slot, (row as f64 + 0.5) / size);
         }
-        *layer = wishes.into_iter().map(|(_, slot)| slot).collect();
+        *layer = preferences.into_iter().map(|(_, slot)| slot).collect();
     }
     layers
 }
@@ -232,25 +229,25 @@ fn lines(
     let (along, across) = sizes.extents();
     let mut lines = Vec::new();
     for (to, item) in items.iter().enumerate() {
-        let own = corners[to];
-        // Those from before come in before: lines that end at one box do not cross just before it.
-        let last = |from: &usize| {
+        let target = corners[to];
+        // Order incoming edges by where they come from, so that they do not cross just before the box.
+        let incoming_offset = |from: &usize| {
             let lane = lanes.get(&(*from, to)).and_then(|lane| lane.last());
             lane.copied().unwrap_or(corners[*from]).1
         };
-        let mut needs = item.needs.clone();
-        needs.order_by_key(|from| (last(from), *from));
-        let count = needs.len() as u32;
-        for (row, from) in needs.into_iter().enumerate() {
+        let mut dependencies = item.needs.clone();
+        dependencies.order_by_key(|from| (incoming_offset(from), *from));
+        let count = dependencies.len() as u32;
+        for (row, from) in dependencies.into_iter().enumerate() {
             let start = corners[from];
-            let end = (own.0, own.1 + across * (row as u32 + 1) / (count + 1));
+            let end = (target.0, target.1 + across * (row as u32 + 1) / (count + 1));
             let mut points = vec![(start.0 + along, start.1 + across / 2)];
             for lane in lanes.get(&(from, to)).into_iter().flatten() {
                 points.extend([(lane.0, lane.1 + sizes.lane / 2), (lane.0 + along, lane.1 + sizes.lane / 2)]);
             }
             points.push(end);
             let (x, y) = sizes.orient(end);
-            // Lines that come from above end beside each other: their words stand on a line each.
+            // In a vertical layout, edges end side by side, so each label gets its own text line.
             let raised = if sizes.is_vertical { LABEL_HEIGHT * (count - 1 - row as u32) } else { 0 };
             let label = (x.saturating_sub(8), y.saturating_sub(4 + raised));
             lines.push(Line { from, to, path: path(&points, sizes), label });
@@ -259,29 +256,29 @@ fn lines(
     lines
 }
 
-/// Curves between layers, straight lines through lanes.
+/// Returns SVG path data with curves between layers and straight lines through lanes.
 fn path(points: &[(u32, u32)], sizes: Sizes) -> String {
-    let told = |point: (u32, u32)| {
+    let format_point = |point: (u32, u32)| {
         let (x, y) = sizes.orient(point);
         format!("{x} {y}")
     };
-    let mut data = format!("M{}", told(points[0]));
+    let mut data = format!("M{}", format_point(points[0]));
     for pair in points.windows(2) {
         let [(a, row), (b, other)] = [pair[0], pair[1]];
         if row == other {
-            data += &format!("L{}", told((b, other)));
+            data += &format!("L{}", format_point((b, other)));
         } else {
             let bend = b.saturating_sub(a) / 2;
-            data += &format!("C{} {} {}", told((a + bend, row)), told((b - bend, other)), told((b, other)));
+            data += &format!("C{} {} {}", format_point((a + bend, row)), format_point((b - bend, other)), format_point((b, other)));
         }
     }
     data
 }
 
-/// A name cut to so many characters.
-pub fn truncate(name: &str, most: usize) -> String {
-    match name.chars().nth(most) {
-        Some(_) => name.chars().take(most - 1).chain(['…']).collect(),
+/// Shortens `name` to at most `max_chars` characters, ending with an ellipsis if it was cut.
+pub fn truncate(name: &str, max_chars: usize) -> String {
+    match name.chars().nth(max_chars) {
+        Some(_) => name.chars().take(max_chars - 1).chain(['…']).collect(),
         None => name.to_owned(),
     }
 }
@@ -292,41 +289,41 @@ mod tests {
 
     const SIZES: Sizes = Sizes { cell: (164, 58), layer_gap: 112, gap: 14, lane: 24, rows: 3, is_vertical: false };
 
-    /// `0:1,2 0 1`: for each its layer and what it needs.
+    /// Parses items from text such as `1:1,2 0 0`. Each word is a layer, optionally followed by dependencies.
     fn items(text: &str) -> Vec<Item> {
         let item = |text: &str| {
-            let (layer, needs) = text.split_once(':').unwrap_or((text, ""));
-            let needs = needs.split(',').filter(|need| !need.is_empty()).map(|need| need.parse().unwrap());
-            Item { layer: layer.parse().unwrap(), needs: needs.collect() }
+            let (layer, dependencies) = text.split_once(':').unwrap_or((text, ""));
+            let dependencies = dependencies.split(',').filter(|need| !need.is_empty()).map(|need| need.parse().unwrap());
+            Item { layer: layer.parse().unwrap(), needs: dependencies.collect() }
         };
         text.split(' ').map(item).collect()
     }
 
-    const FOUR: &str = "1:1,2 0 0 1:2";
+    /*>>FOUR_ITEMS*/ const FOUR: &str = "1:1,2 0 0 1:2";
 
     #[test]
-    fn things_stand_in_their_layer_beside_what_they_need() {
+    fn items_are_placed_in_their_layer_near_their_dependencies() {
         let layers = Layers::of(&items(FOUR), SIZES);
         assert_eq!(layers.layers, [vec![1, 2], vec![0, 3]]);
         assert_eq!(layers.position(3), Some(Position { x: MARGIN + 276, y: MARGIN + 58 + 14 }));
         assert_eq!(layers.width, MARGIN * 2 + 276 + 164);
         assert_eq!(layers.height, MARGIN * 2 + 2 * 58 + 14);
-        let down = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
-        assert_eq!(down.position(3), Some(Position { x: MARGIN + 164 + 14, y: MARGIN + 58 + 112 }));
-        assert_eq!(down.width, MARGIN * 2 + 2 * 164 + 14);
-        assert_eq!(down.height, MARGIN * 2 + 2 * 58 + 112);
+        let vertical = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
+        assert_eq!(vertical.position(3), Some(Position { x: MARGIN + 164 + 14, y: MARGIN + 58 + 112 }));
+        assert_eq!(vertical.width, MARGIN * 2 + 2 * 164 + 14);
+        assert_eq!(vertical.height, MARGIN * 2 + 2 * 58 + 112);
     }
 
     #[test]
-    fn arrows_lead_to_the_nearest_in_each_direction() {
+    fn neighbours_are_the_nearest_boxes_in_each_direction() {
         let layers = Layers::of(&items(FOUR), SIZES);
         assert_eq!(layers.neighbours(1), [None, Some(0), None, Some(2)]);
         assert_eq!(layers.neighbours(3), [Some(2), None, Some(0), None]);
-        let down = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
-        let words: Vec<_> = down.lines().take(2).map(|line| line.label.1).collect();
-        assert_eq!(words[1] - words[0], LABEL_HEIGHT, "words of two lines to one box do not run into each other");
-        assert_eq!(down.neighbours(1), [None, Some(2), None, Some(0)]);
-        assert_eq!(down.neighbours(9), [None; 4]);
+        let vertical = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
+        let label_ys: Vec<_> = vertical.lines().take(2).map(|line| line.label.1).collect();
+        assert_eq!(label_ys[1] - label_ys[0], LABEL_HEIGHT, "words of two lines to one box do not run into each other");
+        assert_eq!(vertical.neighbours(1), [None, Some(2), None, Some(0)]);
+        assert_eq!(vertical.neighbours(9), [None; 4]);
     }
 
     #[test]
@@ -335,20 +332,20 @@ mod tests {
         assert_eq!(Layers::slot_count(&all), 4);
         let layers = Layers::of(&all, SIZES);
         let line = layers.lines().find(|line| (line.from, line.to) == (1, 0)).unwrap();
-        let beside = layers.position(2).unwrap();
+        let middle_box = layers.position(2).unwrap();
         let x = MARGIN + 276;
         let y = line.path.split('L').nth(1).unwrap().split(' ').nth(1).unwrap();
         let y: u32 = y.split(|c: char| !c.is_ascii_digit()).next().unwrap().parse().unwrap();
-        assert!(y < beside.y || y > beside.y + 58, "{y} is beside the box at {beside:?}");
+        assert!(y < middle_box.y || y > middle_box.y + 58, "{y} is beside the box at {middle_box:?}");
         assert!(line.path.contains(&format!("{x} {y}")));
     }
 
     #[test]
-    fn things_that_need_nothing_fill_layers() {
+    fn independent_items_wrap_into_layers() {
         let layers = Layers::of(&items("0 0 0 0"), SIZES);
         assert_eq!(layers.layers.iter().map(Vec::len).collect::<Vec<_>>(), [3, 1]);
         assert_eq!(layers.lines().count(), 0);
-        assert_eq!(layers.position(3).map(|place| place.y), Some(MARGIN), "from the top");
+        assert_eq!(layers.position(3).map(|position| position.y), Some(MARGIN), "from the top");
         assert_eq!(Layers::of(&[], SIZES).lines().count(), 0);
     }
 

@@ -1,29 +1,29 @@
-//! The mark of a message: its shape says what it is, its hue whose it is.
+//! The symbol drawn for a message. The shape shows the kind of message, and the colour shows its term or task class.
 
 use crate::wording::vocabulary::ordinal;
 use switchyard::consensus::Purpose;
 use switchyard::trace::{MessageKind, ResilienceMessage, Site};
 use switchyard::view::{MessageView, View};
 
-/// What stands inside a reply that grants.
+/// The SVG path of the plus sign inside a reply that grants a request.
 pub const PLUS: &str = "M-2.3 0h4.6M0 -2.3v4.6";
-/// What stands inside one that refuses.
+/// The SVG path of the minus sign inside a reply that refuses a request.
 pub const MINUS: &str = "M-2.3 0h4.6";
 
-/// What a message's colour stands for.
+/// The property that determines a message's colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Hue {
-    /// The term of its sender, between control nodes.
+    /// The sender's term, for messages between control nodes.
     Term(u64),
-    /// The class of its task.
+    /// The class of the message's task.
     Class(u16),
-    /// Nothing.
+    /// No specific colour.
     None,
 }
 
-/// The shape of a kind of message, as a class.
-pub(crate) fn shape_of(what: MessageKind) -> &'static str {
-    match what {
+/// Returns the CSS classes that select the shape for a kind of message.
+pub(crate) fn shape_of(kind: MessageKind) -> &'static str {
+    match kind {
         MessageKind::Submit
         | MessageKind::Order
         | MessageKind::Recall
@@ -49,7 +49,7 @@ pub(crate) fn shape_of(what: MessageKind) -> &'static str {
     }
 }
 
-/// What gives a message its colour: what control nodes say to each other has that of the sender's term.
+/// Returns the source of a message's colour: the sender's term between control nodes, and otherwise the task's class, if any.
 pub(crate) fn hue_of(message: &MessageView, view: &View) -> Hue {
     let term = match (message.from, message.to) {
         (Site::Control(from), Site::Control(_)) => {

@@ -1,4 +1,4 @@
-//! The text of the protocol comparison.
+//! The text of the protocol comparison, which runs one scenario under several consensus protocols side by side. Each protocol's run is called a lane.
 
 use crate::frame::Frame;
 use crate::numbers::{self, format_decimal, format_duration};
@@ -11,25 +11,25 @@ use switchyard::consensus::{Consensus, Milestone, ROSETTA, Role};
 use switchyard::policy::{Family as _, Value};
 use switchyard::view::{ControlView, EntryKind, EntryView, Failover, Health, ProbeFigures};
 
-// Rows of [`ROSETTA`].
-const PERIOD: usize = 0;
-const LEADS: usize = 1;
-const ASKS: usize = 4;
-const LEFT_OPEN: usize = 6;
-const REPLICATES: usize = 7;
-const COMMITTED: usize = 8;
-const MESSAGES: usize = 9;
-const ROUND_TRIPS: usize = 10;
-const DISK_WRITES: usize = 11;
-/// Those that follow the run.
-const LIVE: [usize; 6] = [PERIOD, LEADS, ASKS, LEFT_OPEN, REPLICATES, COMMITTED];
+// Row indexes of `ROSETTA`, the table of what each protocol calls the same concept.
+/*>>TERM_ROW*/ const PERIOD: usize = 0;
+/*>>LEADER_ROW*/ const LEADS: usize = 1;
+/*>>ELECTION_ROW*/ const ASKS: usize = 4;
+/*>>UNCOMMITTED_ENTRIES_ROW*/ const LEFT_OPEN: usize = 6;
+/*>>REPLICATION_ROW*/ const REPLICATES: usize = 7;
+/*>>COMMIT_ROW*/ const COMMITTED: usize = 8;
+/*>>MESSAGES_ROW*/ const MESSAGES: usize = 9;
+/*>>ROUND_TRIPS_ROW*/ const ROUND_TRIPS: usize = 10;
+/*>>DISK_WRITES_ROW*/ const DISK_WRITES: usize = 11;
+/// The rows that are updated as the run plays.
+/*>>LIVE_ROWS*/ const LIVE: [usize; 6] = [PERIOD, LEADS, ASKS, LEFT_OPEN, REPLICATES, COMMITTED];
 
-/// For how long a commit counts as just now.
+/// The time for which a commit is marked as having just happened.
 const RECENT: Duration = Duration::from_millis(20);
 
 pub struct Row {
     pub label: &'static str,
-    /// One for each lane.
+    /// One cell for each lane.
     pub cells: Vec<Cell>,
 }
 
@@ -37,88 +37,88 @@ pub struct Row {
 pub struct Cell {
     pub text: String,
     pub note: String,
-    /// True for what has just happened.
+    /// Whether the cell describes something that has just happened.
     pub is_current: bool,
     pub is_bad: bool,
 }
 
-/// A part of the way from a fault to the next answer.
+/// One phase of a failover, the time from a leader's fault to the next answer to a client.
 pub struct Interval {
     pub name: &'static str,
-    /// 0 for the silence, then the phases of [`Failover`].
+    /// The phase index: 0 until the protocol reacts to the fault, then the phases of [`Failover`].
     pub phase: usize,
     pub length: Duration,
 }
 
-/// A time in whole milliseconds, or in seconds, that stays on one line.
+/// Formats `value` (in seconds) as whole milliseconds or as seconds, with non-breaking spaces.
 pub fn format_short_time(value: f64) -> String {
-    let said =
+    let text =
         if value < 1.0 { format!("{} ms", format_decimal(value * 1_000.0, 0)) } else { numbers::format_seconds(value) };
-    said.replace(' ', "\u{a0}")
+    text.replace(' ', "\u{a0}")
 }
 
-fn plain(text: impl Into<String>) -> Cell {
+/*>>text_cell*/ fn plain(text: impl Into<String>) -> Cell {
     Cell { text: text.into(), ..Cell::default() }
 }
 
-fn probe(lane: &Frame) -> ProbeFigures {
+/*>>probe_metrics*/ fn probe(lane: &Frame) -> ProbeFigures {
     lane.view.metrics.probe.unwrap_or_default()
 }
 
-/// What the lanes are called. Lanes with the same protocol have a letter too.
+/// Returns the display name of each lane. Lanes with the same protocol also get a letter.
 pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
     let key = |lane: &Frame| lane.view.protocol.map_or("", |protocol| protocol.key);
-    let name = |(place, lane)| {
+    let name = |(index, lane)| {
         let entry = Consensus::TABLE.iter().find(|entry| entry.key == key(lane));
         let name = entry.map_or("", |entry| policy_name::<Consensus>(lang, entry));
         match lanes.iter().filter(|other| key(other) == key(lane)).count() {
             1 => name.to_owned(),
-            _ => format!("{name} {}", letter(place)),
+            _ => format!("{name} {}", letter(index)),
         }
     };
     lanes.iter().enumerate().map(name).collect()
 }
 
-/// How long a lane has not answered since its leader's fault; `None` once it does.
+/// Returns the time since the fault of the lane's leader, or `None` if there was none or the lane answers again.
 fn unavailable_for(lane: &Frame) -> Option<Duration> {
     probe(lane).failover.filter(|it| it.answered.is_none()).map(|it| lane.view.now.since(it.fault))
 }
 
-/// How the lanes compare, once something has happened to them.
+/// Returns a sentence that compares the lanes, or `None` before any failover or safety violation.
 pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let names = lane_names(lanes, lang);
-    if let Some((name, broken)) = names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?))) {
-        return Some(lang.fill(Text::LaneBroke, &[name, lang.translate(invariant_text(broken.invariant))]));
+    if let Some((name, violation)) = names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?))) {
+        return Some(lang.fill(Text::LaneBroke, &[name, lang.translate(invariant_text(violation.invariant))]));
     }
     lanes.iter().find_map(|lane| probe(lane).failover)?;
-    let those = |is: &dyn Fn(&Frame) -> bool| {
-        let chosen = names.iter().zip(lanes).filter(|(_, lane)| is(lane));
+    let names_where = |predicate: &dyn Fn(&Frame) -> bool| {
+        let chosen = names.iter().zip(lanes).filter(|(_, lane)| predicate(lane));
         lang.list(&chosen.map(|(name, _)| name.clone()).collect::<Vec<_>>())
     };
-    let is_out = |lane: &Frame| unavailable_for(lane).is_some() || probe(lane).unavailable;
-    let back = those(&|lane| !is_out(lane));
-    let out = those(&is_out);
+    let is_unavailable = |lane: &Frame| unavailable_for(lane).is_some() || probe(lane).unavailable;
+    let available = names_where(&|lane| !is_unavailable(lane));
+    let unavailable = names_where(&is_unavailable);
     let outages = || lanes.iter().map(|lane| probe(lane).last_outage);
-    let [least, most] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
-    let after = |time: &str| those(&|lane| format_short_time(probe(lane).last_outage) == time);
-    Some(if back.is_empty() {
+    let [shortest, longest] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
+    let names_with_outage = |time: &str| names_where(&|lane| format_short_time(probe(lane).last_outage) == time);
+    Some(if available.is_empty() {
         lang.translate(Text::LanesWho).to_owned()
-    } else if !out.is_empty() {
-        lang.fill(Text::LanesSome, &[&back, &out])
-    } else if least == most {
-        lang.fill(Text::LanesAlike, &[&least])
+    } else if !unavailable.is_empty() {
+        lang.fill(Text::LanesSome, &[&available, &unavailable])
+    } else if shortest == longest {
+        lang.fill(Text::LanesAlike, &[&shortest])
     } else {
-        lang.fill(Text::LanesAll, &[&after(&least), &least, &after(&most), &most])
+        lang.fill(Text::LanesAll, &[&names_with_outage(&shortest), &shortest, &names_with_outage(&longest), &longest])
     })
 }
 
-/// Whether a lane answers.
+/// Returns a cell that shows whether `lane` answers requests.
 pub fn status(lane: &Frame, lang: Lang) -> Cell {
     let probe = probe(lane);
     let bad = |text, value: &str| Cell { is_bad: true, ..plain(format!("× {}", lang.fill(text, &[value]))) };
     let outage = format_short_time(probe.last_outage);
     match (lane.view.broken, unavailable_for(lane)) {
-        (Some(broken), _) => bad(Text::LaneBroken, lang.translate(invariant_text(broken.invariant))),
+        (Some(violation), _) => bad(Text::LaneBroken, lang.translate(invariant_text(violation.invariant))),
         _ if probe.unavailable => bad(Text::LaneSilent, &outage),
         (_, Some(waited)) => bad(Text::LaneSilent, &format_short_time(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
@@ -132,7 +132,7 @@ fn has_probe(lane: &Frame) -> bool {
     lane.session().scenario().compare.as_ref().is_some_and(|compare| !compare.probe.is_zero())
 }
 
-/// What a lane has been busy with since its leader's last fault.
+/// Returns the phases of the failover since the last fault of the lane's leader.
 pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
     let Some((Failover { fault, phases, answered }, profile)) = probe(lane).failover.zip(profile(&lane.view)) else {
         return Vec::new();
@@ -144,16 +144,16 @@ pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
     begins.iter().zip(ends).map(|(&(phase, name, at), end)| Interval { name, phase, length: end.since(at) }).collect()
 }
 
-/// A length that holds the failover of every lane. It doubles, so that bars grow and do not shrink with every frame.
+/// Returns an axis length that fits every lane's failover. The length grows by doubling, so that the bars are not rescaled in every frame.
 pub fn failover_axis_length(lanes: &[Frame]) -> Duration {
     const SCALE_MIN_US: u64 = 400_000;
-    let taken = |lane: &Frame| probe(lane).failover.map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0);
+    let elapsed = |lane: &Frame| probe(lane).failover.map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0);
     Duration(
-        lanes.iter().filter_map(taken).max().unwrap_or(0).div_ceil(SCALE_MIN_US).next_power_of_two() * SCALE_MIN_US,
+        lanes.iter().filter_map(elapsed).max().unwrap_or(0).div_ceil(SCALE_MIN_US).next_power_of_two() * SCALE_MIN_US,
     )
 }
 
-/// The leader, or else the node that is furthest ahead.
+/// Returns the leader, or else the live node with the highest term and the longest log.
 pub fn most_advanced(lane: &Frame) -> Option<&ControlView> {
     let up = lane.view.control.iter().filter(|node| node.health != Health::Crashed);
     lane.leader().or(up.max_by_key(|node| (node.replica.current_term, node.replica.last_index)))
@@ -163,14 +163,14 @@ pub fn last_entries(node: &ControlView) -> &[EntryView] {
     &node.log[node.log.len().saturating_sub(6)..]
 }
 
-/// The letter that a script wrote, or a dash for a no-op.
+/// Returns the letter that the scenario's script wrote in `entry`, or a dash for a no-op.
 pub fn entry_letter(entry: &EntryView) -> Option<char> {
     entry.letter.or((entry.what == EntryKind::Noop).then_some('–'))
 }
 
-/// The row of what a lane has just done.
+/// Returns the index of the `ROSETTA` row that describes the lane's latest activity.
 fn current_row(lane: &Frame) -> Option<usize> {
-    let asks = |node: &ControlView| {
+    let is_candidate = |node: &ControlView| {
         node.health != Health::Crashed && matches!(node.replica.role, Role::PreCandidate | Role::Candidate)
     };
     let trace = lane.trace();
@@ -178,7 +178,7 @@ fn current_row(lane: &Frame) -> Option<usize> {
     match lane.leader() {
         _ if recent.any(|event| event.kind.milestone() == Some(Milestone::Committed)) => Some(COMMITTED),
         Some(leader) if !leader.serving => Some(LEFT_OPEN),
-        _ if lane.view.control.iter().any(asks) => Some(ASKS),
+        _ if lane.view.control.iter().any(is_candidate) => Some(ASKS),
         Some(leader) => (leader.replica.last_index > leader.replica.commit_index).then_some(REPLICATES),
         None => Some(LEADS),
     }
@@ -188,9 +188,9 @@ fn row_phrase(lane: &Frame, lang: Lang, row: usize) -> &'static str {
     profile(&lane.view).map_or("", |profile| phrase(lang, profile.rosetta[row]))
 }
 
-/// The rows of the Rosetta table that follow the run.
+/// Returns the rows of the terminology table that are updated as the run plays.
 pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
-    let currents: Vec<_> = lanes.iter().map(current_row).collect();
+    let current_rows: Vec<_> = lanes.iter().map(current_row).collect();
     let cell = |lane: &Frame, row, is_current| {
         let word = row_phrase(lane, lang, row);
         let nodes = lane.view.control.iter().map(|node| &node.replica);
@@ -205,24 +205,24 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
             COMMITTED => format!("{word} {}", nodes.map(|node| node.commit_index.0).max().unwrap_or(0)),
             _ => word.to_owned(),
         };
-        let aside = if is_current { lang.translate(Text::JustNow) } else { "" };
-        Cell { is_current, note: aside.to_owned(), ..plain(text) }
+        let note = if is_current { lang.translate(Text::JustNow) } else { "" };
+        Cell { is_current, note: note.to_owned(), ..plain(text) }
     };
     let cells =
-        |row| lanes.iter().zip(&currents).map(|(lane, current)| cell(lane, row, *current == Some(row))).collect();
+        |row| lanes.iter().zip(&current_rows).map(|(lane, current)| cell(lane, row, *current == Some(row))).collect();
     LIVE.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).into()
 }
 
-/// What the probe has measured, beside what the protocols' rules say; nothing without a probe.
+/// Returns the costs that the probe client measured, with the values that the protocols predict. Empty if there is no probe client.
 pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     if !lanes.iter().any(has_probe) {
         return Vec::new();
     }
-    let found = |label, cell: fn(ProbeFigures) -> Cell| Row {
+    let measured_row = |label, cell: fn(ProbeFigures) -> Cell| Row {
         label: lang.translate(label),
         cells: lanes.iter().map(probe).map(cell).collect(),
     };
-    let ruled = |row: usize, read: fn(&Frame) -> f64| {
+    let predicted_row = |row: usize, read: fn(&Frame) -> f64| {
         let cell = |lane| Cell {
             note: lang.fill(Text::ByRule, &[row_phrase(lane, lang, row)]),
             ..plain(format_decimal(read(lane), 1))
@@ -235,16 +235,16 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         Cell { note, ..plain(format_short_time(probe(lane).total_outage)) }
     };
     vec![
-        found(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(format_short_time(it.longest_outage)) }),
+        measured_row(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(format_short_time(it.longest_outage)) }),
         Row { label: lang.translate(Text::AllOutages), cells: lanes.iter().map(outage).collect() },
-        ruled(MESSAGES, |lane| probe(lane).messages),
-        ruled(ROUND_TRIPS, |lane| probe(lane).round_trips),
-        ruled(DISK_WRITES, |lane| probe(lane).disk_writes / lane.view.control.len() as f64),
-        found(Text::LostWrites, |it| Cell { is_bad: it.lost > 0, ..plain(it.lost.to_string()) }),
+        predicted_row(MESSAGES, |lane| probe(lane).messages),
+        predicted_row(ROUND_TRIPS, |lane| probe(lane).round_trips),
+        predicted_row(DISK_WRITES, |lane| probe(lane).disk_writes / lane.view.control.len() as f64),
+        measured_row(Text::LostWrites, |it| Cell { is_bad: it.lost > 0, ..plain(it.lost.to_string()) }),
     ]
 }
 
-/// The other rows of the Rosetta table.
+/// Returns the rows of the terminology table that are in neither [`live_rows`] nor [`cost_rows`].
 pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     let is_measured = |row| (MESSAGES..=DISK_WRITES).contains(&row) && lanes.iter().any(has_probe);
     let rows = (0..ROSETTA.len()).filter(|row| !LIVE.contains(row) && !is_measured(*row));
@@ -252,14 +252,14 @@ pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     rows.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).collect()
 }
 
-/// The network, the client, and the timers and disks of the lanes.
+/// Describes the conditions of the comparison: the network, the probe client, and the lanes' timers and disks.
 pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     let session = run.session();
     let scenario = session.scenario();
     let latency = scenario.network.latency.as_ref().map_or(Duration::from_millis(1), |latency| latency.mean());
-    let mut said = vec![lang.fill(Text::SameForAll, &[&format_duration(latency)])];
+    let mut sentences = vec![lang.fill(Text::SameForAll, &[&format_duration(latency)])];
     let probed = scenario.compare.iter().filter(|compare| !compare.probe.is_zero());
-    said.extend(probed.map(|compare| {
+    sentences.extend(probed.map(|compare| {
         lang.fill(Text::ProbeSaid, &[&format_duration(compare.probe), &format_duration(compare.timeout)])
     }));
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
@@ -267,22 +267,22 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
         for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };
             let time = format!("{} {}", param_name(lang, control.key(), param), format_duration(*time));
-            match times.iter_mut().find(|(known, _)| *known == time) {
+            match times.iter_mut().find(|(existing, _)| *existing == time) {
                 Some((_, lanes)) => lanes.push(name.clone()),
                 None => times.push((time, vec![name.clone()])),
             }
         }
     }
-    let told = |(time, lanes): (String, Vec<_>)| {
+    let format_timer = |(time, lanes): (String, Vec<_>)| {
         if lanes.len() == run.protocol_frames.len() { time } else { format!("{time} ({})", lang.list(&lanes)) }
     };
-    said.push(
+    sentences.push(
         lang.fill(
             Text::Timers,
-            &[&times.into_iter().map(told).collect::<Vec<_>>().join(lang.translate(Text::ListComma))],
+            &[&times.into_iter().map(format_timer).collect::<Vec<_>>().join(lang.translate(Text::ListComma))],
         ),
     );
-    said.join(if lang == Lang::Zh { "" } else { " " })
+    sentences.join(if lang == Lang::Zh { "" } else { " " })
 }
 
 #[cfg(test)]
@@ -300,22 +300,22 @@ mod tests {
 
     #[test]
     fn the_headline_and_the_marked_cells_follow_a_failover() {
-        let told = |millis| {
+        let state_at = |millis| {
             let lanes = lanes_at("protocols-crash", millis);
             (headline(&lanes, Lang::En).unwrap_or_default(), lanes.iter().filter_map(current_row).collect::<Vec<_>>())
         };
-        assert_eq!(told(500), (String::new(), vec![COMMITTED; 3]));
-        assert_eq!(told(700), ("The leader is gone. Which lane answers first?".to_owned(), vec![LEADS; 3]));
-        let some = "Answering again: Raft and Multi-Paxos. Not yet: Zab.";
-        assert_eq!(told(850), (some.to_owned(), vec![COMMITTED, COMMITTED, ASKS]));
-        assert!(told(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 209"));
+        assert_eq!(state_at(500), (String::new(), vec![COMMITTED; 3]));
+        assert_eq!(state_at(700), ("The leader is gone. Which lane answers first?".to_owned(), vec![LEADS; 3]));
+        let expected = "Answering again: Raft and Multi-Paxos. Not yet: Zab.";
+        assert_eq!(state_at(850), (expected.to_owned(), vec![COMMITTED, COMMITTED, ASKS]));
+        assert!(state_at(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 209"));
     }
 
     #[test]
-    fn a_broken_promise_is_told_of_the_lane_that_broke_it() {
+    fn violation_is_reported_for_the_lane_that_caused_it() {
         let lanes = lanes_at("protocols-slow-clock", 1_400);
-        let said = "Primary-backup B violated safety: one lease at a time.";
-        assert_eq!(headline(&lanes, Lang::En).as_deref(), Some(said));
+        let expected = "Primary-backup B violated safety: one lease at a time.";
+        assert_eq!(headline(&lanes, Lang::En).as_deref(), Some(expected));
         assert_eq!(lanes.iter().map(|lane| status(lane, Lang::En).is_bad).collect::<Vec<_>>(), [false, true]);
     }
 }

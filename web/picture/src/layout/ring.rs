@@ -1,4 +1,4 @@
-//! The control plane as a ring: the seats of its nodes, their ballots, and what stands in the middle.
+//! The layout of the control nodes as a ring: their positions ("seats"), the votes they have collected, and the label in the centre.
 
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
@@ -8,15 +8,15 @@ use switchyard::consensus::{ReplicaSet, Role};
 use switchyard::ids::ReplicaId;
 use switchyard::view::{ControlView, Health, View};
 
-/// How far the discs are from the middle, in percent of the ring's width.
+/// The distance of the nodes from the centre, in percent of the ring's width.
 const RADIUS: f64 = 36.0;
-/// The colours that terms go through.
+/// The number of colours through which terms cycle.
 const TERM_COLOURS: u64 = 6;
 
-/// A leader's crown, in the glyph's box of 80 by 80.
+/// The SVG path of the leader's crown, in the node icon's 80 by 80 box.
 pub const CROWN: &str = "M29 13l2.2 9h17.6l2.2-9-6 4.6L40 9.5l-5 8.1z";
 
-/// The class that gives a term its colour.
+/// Returns the CSS class that colours `term`.
 pub fn term_class(term: u64) -> String {
     match term {
         0 => "t-none".to_owned(),
@@ -24,14 +24,14 @@ pub fn term_class(term: u64) -> String {
     }
 }
 
-/// A vote of a campaign, and where its voter sits.
+/// A vote in an election, with the voter's index in the ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ballot {
     pub seat_index: usize,
     pub kind: &'static str,
 }
 
-/// What can be seen of a control node.
+/// The visible state of a control node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ControlNodeModel {
     pub id: ReplicaId,
@@ -39,10 +39,10 @@ pub struct ControlNodeModel {
     pub role: Role,
     pub learner: bool,
     pub is_non_member: bool,
-    /// Its period: as it gives a colour, and as it is written.
+    /// The ordinal of the node's term, which selects its colour. `term_label` is the displayed form.
     pub term: u64,
     pub term_label: String,
-    /// What its role is called.
+    /// The protocol's name for the node's role.
     pub role_label: &'static str,
     pub leased: bool,
     pub stale: bool,
@@ -52,12 +52,12 @@ pub struct ControlNodeModel {
 }
 
 impl ControlNodeModel {
-    pub fn of(node: &ControlView, all: &[ControlView], words: Vocabulary) -> Self {
+    /*>>new*/ pub fn of(node: &ControlView, nodes: &[ControlView], vocabulary: Vocabulary) -> Self {
         let replica = &node.replica;
-        let seat_index = |id: ReplicaId| all.iter().position(|other| other.id == id);
-        let campaign = matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
+        let seat_index = |id: ReplicaId| nodes.iter().position(|other| other.id == id);
+        let is_campaigning = matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
         let ballots = |set: ReplicaSet, kind| {
-            let peers = set.iter().filter(|id| *id != node.id && campaign).filter_map(seat_index).collect::<Vec<_>>();
+            let peers = set.iter().filter(|id| *id != node.id && is_campaigning).filter_map(seat_index).collect::<Vec<_>>();
             peers.into_iter().map(move |seat_index| Ballot { seat_index, kind })
         };
         let votes = &replica.votes;
@@ -67,9 +67,9 @@ impl ControlNodeModel {
             role: replica.role,
             learner: replica.membership.learners.contains(node.id),
             is_non_member: !replica.membership.everybody().contains(node.id),
-            term: words.ordinal(replica.current_term),
-            term_label: words.term_label(replica.current_term),
-            role_label: words.role_label(node),
+            term: vocabulary.ordinal(replica.current_term),
+            term_label: vocabulary.term_label(replica.current_term),
+            role_label: vocabulary.role_label(node),
             leased: node.lease.is_some(),
             stale: node.stale,
             has_timer: node.election.is_some() && replica.role != Role::Leader || node.lease.is_some(),
@@ -81,7 +81,7 @@ impl ControlNodeModel {
         }
     }
 
-    /// Its health as a class, and in words unless it is well.
+    /// Returns the CSS class for the node's health, and a label unless the node is healthy.
     pub fn health_label(&self) -> (&'static str, Option<Text>) {
         match self.health {
             Health::Crashed => ("crashed", Some(Text::Crashed)),
@@ -105,16 +105,16 @@ impl ControlNodeModel {
     }
 }
 
-/// Where a node sits, in percent of the ring's box; the first is on top, the others follow clockwise.
-pub fn seat_at(place: usize, count: usize) -> [f64; 2] {
+/// Returns the position of node `index` of `count`, in percent of the ring's box. The first node is at the top, and the others follow clockwise.
+pub fn seat_at(index: usize, count: usize) -> [f64; 2] {
     if count <= 1 {
         return [50.0, 50.0];
     }
-    let (sin, cos) = libm::sincos(TAU * place as f64 / count as f64);
+    let (sin, cos) = libm::sincos(TAU * index as f64 / count as f64);
     [50.0 + RADIUS * sin, 50.0 - RADIUS * cos]
 }
 
-/// On which side of its disc a node's name stands: outside the ring, so that no message runs over it.
+/// Returns the side of a node on which its name goes: outside the ring, so that no message covers it.
 pub fn side_of([x, y]: [f64; 2]) -> &'static str {
     match (x, y) {
         (x, _) if x < 49.0 => "west",
@@ -124,29 +124,29 @@ pub fn side_of([x, y]: [f64; 2]) -> &'static str {
     }
 }
 
-/// Where in a glyph's box a vote stands, at the angle at which its voter sits.
-pub fn ballot_at(ballot: &Ballot, place: usize, count: usize) -> [f64; 2] {
-    let [x0, y0] = seat_at(place, count);
+/// Returns the position of `ballot` within the icon of node `index`, in the direction of the voter.
+pub fn ballot_at(ballot: &Ballot, index: usize, count: usize) -> [f64; 2] {
+    let [x0, y0] = seat_at(index, count);
     let [x1, y1] = seat_at(ballot.seat_index, count);
     let (dx, dy) = (x1 - x0, y1 - y0);
-    let far = (dx * dx + dy * dy).sqrt().max(1e-9);
-    [40.0 + 21.0 * dx / far, 40.0 + 21.0 * dy / far]
+    let distance = (dx * dx + dy * dy).sqrt().max(1e-9);
+    [40.0 + 21.0 * dx / distance, 40.0 + 21.0 * dy / distance]
 }
 
-/// Who leads, in which term, with how many votes or entries; nothing where the ring has no room for it.
+/// Returns the lines for the ring's centre: the term, the leader or the candidate's votes, and the number of committed entries. Returns `None` for fewer than three nodes, which leave no space.
 pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
     let nodes = &frame.view.control;
     if nodes.len() < 3 {
         return None;
     }
     let alive = || nodes.iter().filter(|node| node.health != Health::Crashed);
-    let words = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::of(&frame.view, lang);
     let term = alive().map(|node| node.replica.current_term).max().unwrap_or_default();
     let leader = frame.leader().filter(|leader| !leader.stale);
     let candidate =
         alive().filter(|node| node.replica.role == Role::Candidate).max_by_key(|node| node.replica.current_term);
     let committed = nodes.iter().map(|node| node.replica.commit_index.0).max().unwrap_or(0);
-    let said = match (leader, candidate) {
+    let status = match (leader, candidate) {
         (Some(leader), _) => lang.fill(Text::RingLeads, &[&leader.name]),
         (None, Some(candidate)) if candidate.details.is_some() => lang.fill(Text::RingAsks, &[&candidate.name]),
         (None, Some(candidate)) => {
@@ -158,13 +158,13 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
         (None, None) => lang.translate(Text::RingNobody).to_owned(),
     };
     Some([
-        words.fill(Text::TermNumber, &[&words.term_label(term)]),
-        said,
+        vocabulary.fill(Text::TermNumber, &[&vocabulary.term_label(term)]),
+        status,
         lang.count(committed, Text::RingCommittedOne, Text::RingCommitted),
     ])
 }
 
-/// What stands in the ledger: a figure, and of what.
+/// Returns the count shown on the control plane (recorded tasks or ready containers), and its label.
 pub fn ledger_count(view: &View) -> (String, Text) {
     let tally = &view.container_tally;
     if view.classes.is_empty() && !view.services.is_empty() {
@@ -179,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seats_stand_on_a_circle_clockwise_from_the_top() {
+    fn seats_go_clockwise_from_the_top() {
         assert_eq!(seat_at(0, 5), [50.0, 50.0 - RADIUS]);
         let [x, y] = seat_at(1, 4);
         assert!((x - 50.0 - RADIUS).abs() < 1e-9);

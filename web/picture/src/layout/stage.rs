@@ -1,4 +1,4 @@
-//! The stage as a whole: how many cards it takes, in how many columns, and what the gateway says.
+//! The overall layout of the stage (the diagram of the cluster): the number of worker cards and columns, and the policy names on the gateway.
 
 use crate::text::{Lang, name_of_key};
 use switchyard::balance::Balance;
@@ -6,26 +6,27 @@ use switchyard::place::Place;
 use switchyard::queue::Queue;
 use switchyard::view::View;
 
-/// More workers than this are drawn as small cards, fewer than that as large ones.
+/// The number of workers above which cards are drawn small.
 pub const MANY_WORKERS: usize = 24;
+/// The number of workers below which cards are drawn large.
 pub const FEW_WORKERS: usize = 4;
-/// Waiting tasks drawn at the central queue.
+/// The maximum number of waiting tasks drawn in the central queue.
 pub const CENTRAL_TASKS_MAX: usize = 24;
 
-/// More workers than this are a map.
+/// The maximum number of workers drawn as cards. Larger clusters are drawn as a heat map.
 pub const CARDS_MAX: usize = 50;
 
-/// How many cards stand side by side, so that as few places as can be stay empty; and how many where four have no room.
+/// Returns the number of card columns that leaves the fewest empty cells, and the number to use if four columns do not fit.
 pub fn column_counts(workers: usize) -> (usize, usize) {
-    let holes = |columns: usize| workers.next_multiple_of(columns) - workers;
+    let empty_cells = |columns: usize| workers.next_multiple_of(columns) - workers;
     match workers {
         4 => (2, 2),
-        _ if holes(3) < holes(4) => (3, 3),
+        _ if empty_cells(3) < empty_cells(4) => (3, 3),
         _ => (4, 2),
     }
 }
 
-/// What chooses a node, and what orders a queue.
+/// Returns the names of the policy that chooses a node and of the queue policy.
 pub fn policies_label(view: &View, lang: Lang) -> [&'static str; 2] {
     let balancer = match view.place_policy.key {
         "balancer" => name_of_key::<Balance>(lang, view.balance_policy.key),

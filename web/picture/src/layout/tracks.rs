@@ -1,5 +1,4 @@
-//! The positions on the stage, and the message tracks between them. The page measures the places, a still figure reckons
-//! them; the tracks are the same.
+//! The positions on the stage (the diagram of the cluster), and the message tracks between them. The live page measures the positions and a static image computes them; both derive the same tracks.
 
 use super::geometry::{self, Rect, Track};
 use std::collections::BTreeMap;
@@ -8,27 +7,27 @@ use switchyard::trace::Site;
 /// The space between rows of cards, as in the style sheet.
 pub const GAP: f64 = 14.0;
 
-/// Where things stand.
+/// The positions of the elements on the stage.
 #[derive(Default)]
 pub struct StageLayout {
-    /// Clients, gateway, control nodes and workers.
+    /// The rectangles of the clients, gateway, control nodes and workers.
     pub rects: BTreeMap<Site, Rect>,
-    /// The control plane as a whole: the disc, or the ring.
+    /// The rectangle of the whole control plane, which is a single disc or a ring of nodes.
     pub hub: Rect,
-    /// The box of all workers.
+    /// The bounding box of all workers.
     pub grid: Rect,
-    /// True when the clients stand in one column.
+    /// Whether the clients are arranged in one column.
     pub clients_in_column: bool,
 }
 
 impl StageLayout {
-    /// The track of messages from one place to another; none where nothing stands.
+    /// Returns the track for messages between two sites, or `None` if either has no position.
     pub fn track(&self, from: Site, to: Site) -> Option<Track> {
-        let at = |site: Site| {
+        let rect_of = |site: Site| {
             self.rects.get(&site).copied().or_else(|| matches!(site, Site::Control(_)).then_some(self.hub))
         };
-        let start = at(from)?;
-        let end = at(to)?;
+        let start = rect_of(from)?;
+        let end = rect_of(to)?;
         let (track, forward) = match (from, to) {
             (Site::Client(_), _) => (geometry::client_track(start, end, self.clients_in_column), true),
             (_, Site::Client(_)) => (geometry::client_track(end, start, self.clients_in_column), false),
@@ -41,20 +40,20 @@ impl StageLayout {
         Some(if forward { track } else { track.reversed() })
     }
 
-    /// The rails that are always there: from the clients to the gateway, on to the control plane, and to each worker.
+    /// Returns SVG path data for the permanently drawn tracks: from the clients to the gateway, on to the control plane, and to each worker.
     pub fn rails(&self) -> String {
         let StageLayout { hub, grid, ref rects, .. } = *self;
         let gateway = rects.get(&Site::Gateway);
-        let mut rails = gateway.map_or_else(String::new, |gateway| geometry::straight(*gateway, hub).path());
-        for (site, place) in rects {
+        let mut path = gateway.map_or_else(String::new, |gateway| geometry::straight(*gateway, hub).path());
+        for (site, rect) in rects {
             match (site, gateway) {
                 (Site::Client(_), Some(gateway)) => {
-                    rails.push_str(&geometry::client_track(*place, *gateway, self.clients_in_column).path());
+                    path.push_str(&geometry::client_track(*rect, *gateway, self.clients_in_column).path());
                 }
-                (Site::Worker(_), _) => rails.push_str(&geometry::worker_track(hub, grid, *place, GAP).path()),
+                (Site::Worker(_), _) => path.push_str(&geometry::worker_track(hub, grid, *rect, GAP).path()),
                 _ => {}
             }
         }
-        rails
+        path
     }
 }

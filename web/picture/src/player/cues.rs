@@ -1,4 +1,4 @@
-//! Navigation between cues, for a presenter's remote.
+//! Navigation between cues (the points at which a presentation pauses), for a presenter's remote control.
 
 use super::{BATCH, Player};
 use crate::cue::playback_start;
@@ -8,41 +8,39 @@ use switchyard::ids::Seq;
 use switchyard::session::Advanced;
 
 impl Player {
-    /// Lets time pass to the next cue, or to the end of the run. A long way there is left out but for its end, and all of it
-    /// where motion is unwelcome, or when this is asked for again on the way. False when nothing is left to happen, or
-    /// nothing was found before `enough`.
-    pub fn play_to_cue(&mut self, still: bool, enough: impl FnMut() -> bool) -> bool {
-        if let Some(goal) = self.target_cue.take() {
-            self.pause_at(goal);
+    /// Plays to the next cue, or to the end of the run. Only the end of a long interval is played. Jumps directly to the cue if `reduced_motion` is set or playback is already heading for it. Returns false if the run is over, or if no cue was found before `is_out_of_time` returned true.
+    pub fn play_to_cue(&mut self, reduced_motion: bool, is_out_of_time: impl FnMut() -> bool) -> bool {
+        if let Some(target) = self.target_cue.take() {
+            self.pause_at(target);
             return true;
         }
         let now = self.session.borrow().now();
-        let Some(goal) = self.next_cue(now, enough) else { return false };
-        if still {
-            self.pause_at(goal);
+        let Some(target) = self.next_cue(now, is_out_of_time) else { return false };
+        if reduced_motion {
+            self.pause_at(target);
             return true;
         }
-        let from = playback_start(now, goal, Duration(self.speed.simulated_micros(1)));
+        let from = playback_start(now, target, Duration(self.speed.simulated_micros(1)));
         if from > now {
             self.seek(from);
         }
         self.set_playing(true);
-        self.target_cue = self.playing.then_some(goal);
+        self.target_cue = self.playing.then_some(target);
         true
     }
 
-    /// Goes back to the cue before, or to the start.
+    /// Goes back to the previous cue, or to the start.
     pub fn back_to_cue(&mut self) {
         let now = self.session.borrow().now();
         let before = self.cues.as_ref().and_then(|cues| cues.previous_time(now));
         self.pause_at(before.unwrap_or(Time::ZERO));
     }
 
-    /// A sentence just stopped the run, by this event.
-    pub fn note_stop(&mut self, sentence: &str, seq: Seq) {
+    /// Records that the stop `condition` has just paused the run at event `seq`.
+    pub fn note_stop(&mut self, condition: &str, seq: Seq) {
         let now = self.session.borrow().now();
         if let Some(cues) = &mut self.cues {
-            cues.add_stop(sentence, now, seq);
+            cues.add_stop(condition, now, seq);
         }
     }
 
@@ -51,25 +49,25 @@ impl Player {
         self.seek(at);
     }
 
-    /// Looks ahead for a cue, and for whatever stops the run; the present moment stays.
-    fn next_cue(&mut self, now: Time, mut enough: impl FnMut() -> bool) -> Option<Time> {
+    /// Simulates ahead to find the time of the next cue or stop condition, and then returns to `now`.
+    fn next_cue(&mut self, now: Time, mut is_out_of_time: impl FnMut() -> bool) -> Option<Time> {
         let cues = self.cues.as_mut()?;
         let mut session = self.session.borrow_mut();
         let mut watch = self.watch.clone();
         let found = loop {
             cues.update(session.edition(), session.trace());
-            let known = cues.next_time(now);
-            if known.is_some() && watch.is_empty() {
-                break known;
+            let next_time = cues.next_time(now);
+            if next_time.is_some() && watch.is_empty() {
+                break next_time;
             }
-            match session.advance_until(known.unwrap_or(Time::NEVER), BATCH, &mut watch) {
+            match session.advance_until(next_time.unwrap_or(Time::NEVER), BATCH, &mut watch) {
                 Advanced::Stopped(hit) => {
-                    let sentence = watch.predicates().nth(hit.sentence).map(|sentence| sentence.text().to_owned());
+                    let condition = watch.predicates().nth(hit.sentence).map(|condition| condition.text().to_owned());
                     cues.update(session.edition(), session.trace());
-                    cues.add_stop(&sentence.unwrap_or_default(), session.now(), hit.event);
+                    cues.add_stop(&condition.unwrap_or_default(), session.now(), hit.event);
                     break cues.next_time(now);
                 }
-                Advanced::Paused if !enough() => {}
+                Advanced::Paused if !is_out_of_time() => {}
                 Advanced::Paused => break None,
                 Advanced::Arrived => {
                     cues.update(session.edition(), session.trace());
@@ -90,16 +88,16 @@ mod tests {
     use crate::library;
     use switchyard::scenario::Input;
 
-    fn presented(key: &str) -> Player {
-        let place = library::builtins().position(|(known, _)| known == key).unwrap();
-        let mut player = Player::new(library::builtin(place).unwrap()).unwrap();
+    /*>>presenting_player*/ fn presented(key: &str) -> Player {
+        let index = library::builtins().position(|(candidate, _)| candidate == key).unwrap();
+        let mut player = Player::new(library::builtin(index).unwrap()).unwrap();
         player.set_easing(false, false, true);
         player.set_playing(false);
         player
     }
 
-    /// What stands at this moment: asked with a question mark, or decided.
-    fn stands(player: &mut Player) -> String {
+    /// Describes the current cue and the time in seconds. Questions have a question mark.
+    /*>>describe_cue*/ fn stands(player: &mut Player) -> String {
         let frame = player.frame();
         let word = match frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.topic) {
             None => "start",
@@ -115,34 +113,34 @@ mod tests {
         format!("{word} {}", frame.view.now.0 / 1_000_000)
     }
 
-    fn course(player: &mut Player) -> Vec<String> {
-        let mut course = vec![stands(player)];
+    /*>>visit_all_cues*/ fn course(player: &mut Player) -> Vec<String> {
+        let mut cues = vec![stands(player)];
         while player.play_to_cue(true, || false) {
-            course.push(stands(player));
+            cues.push(stands(player));
         }
-        course
+        cues
     }
 
     #[test]
-    fn questions_come_before_their_answers_and_the_way_back_is_the_same() {
+    fn questions_precede_answers_and_cues_are_the_same_backwards() {
         let mut player = presented("leader-crash");
-        let there = course(&mut player);
-        assert_eq!(there[..5], ["start 0", "event 0", "leader? 6", "event 6", "leader? 16"], "{there:?}");
-        let mut back = vec![stands(&mut player)];
+        let forward = course(&mut player);
+        assert_eq!(forward[..5], ["start 0", "event 0", "leader? 6", "event 6", "leader? 16"], "{forward:?}");
+        let mut backward = vec![stands(&mut player)];
         while player.frame().view.now > Time::ZERO {
             player.back_to_cue();
-            back.push(stands(&mut player));
+            backward.push(stands(&mut player));
         }
-        back.reverse();
-        assert_eq!(there, back);
+        backward.reverse();
+        assert_eq!(forward, backward);
     }
 
     #[test]
-    fn stops_are_asked_for_and_what_is_broken_by_hand_asks_the_same() {
+    fn stop_conditions_and_manual_crashes_raise_questions() {
         let mut player = presented("partition");
         player.stop_when("two leaders").unwrap();
-        let there = course(&mut player);
-        assert_eq!(there[1..5], ["event 0", "leader? 4", "stop? 4", "stop 4"], "{there:?}");
+        let forward = course(&mut player);
+        assert_eq!(forward[1..5], ["event 0", "leader? 4", "stop? 4", "stop 4"], "{forward:?}");
 
         let mut player = presented("first-election");
         player.seek(Time(1_000_000));
@@ -155,12 +153,12 @@ mod tests {
 
     #[test]
     fn each_choice_among_a_few_listed_tasks_is_a_question() {
-        let there = course(&mut presented("shortest-remaining-time"));
-        assert_eq!(there[..5], ["start 0", "next? 0", "event 1", "next? 4", "event 5"], "{there:?}");
+        let forward = course(&mut presented("shortest-remaining-time"));
+        assert_eq!(forward[..5], ["start 0", "next? 0", "event 1", "next? 4", "event 5"], "{forward:?}");
     }
 
     #[test]
-    fn the_way_to_a_cue_is_watched_and_a_second_wish_ends_it() {
+    fn play_to_cue_animates_and_a_second_call_jumps() {
         let mut player = presented("leader-crash");
         assert!(player.play_to_cue(false, || false));
         assert!(player.playing());
@@ -171,7 +169,7 @@ mod tests {
         }
         assert!(frames > 5, "{frames} frames");
         assert!(stands(&mut player) == "event 0", "{frames} frames");
-        // Six seconds are watched; of a longer way, the end.
+        // An interval of six seconds is played in full; of a long one, only the end would be.
         assert!(player.play_to_cue(false, || false));
         assert!(player.frame().view.now < Time(1_000_000));
         assert!(player.play_to_cue(false, || false));

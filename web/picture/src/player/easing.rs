@@ -1,6 +1,6 @@
 //! Slow motion during elections: an election of 180 ms is over before it can be seen.
 //!
-//! An election that does not end would hold the run for minutes, so slow motion ends after [`SLOW_MOTION_MAX`] of watching.
+//! An election that never ends would stall playback for minutes, so slow motion ends after [`SLOW_MOTION_MAX`] of real time.
 
 use crate::quorum::can_elect;
 use crate::race::LaneState;
@@ -11,35 +11,36 @@ use switchyard::consensus::Role;
 use switchyard::trace::Site;
 use switchyard::view::{Health, View};
 
-/// How long an election timeout takes to watch, at least: while control nodes wait for a leader, and while votes are on
-/// their way, which takes them a fraction of it.
+/// The real time over which one election timeout is played, at least, while the control nodes wait for a leader.
 const WAITING_US: u64 = 2_000_000;
+/// The real time over which one election timeout is played, at least, while votes are in flight. Voting takes only a fraction of a timeout.
 const VOTING_US: u64 = 12_000_000;
 
-/// For how long the campaigns of lanes are slowed down.
+/// The simulated time for which an election is slowed down when protocols are compared side by side.
 const CAMPAIGN: Duration = Duration::from_millis(240);
 
 /// The longest that slow motion lasts, in real time.
 const SLOW_MOTION_MAX: Duration = Duration::from_millis(8_000);
-/// After so much real time without an election, the next is a new one. Leaders that fall at once make one long election.
+/// The real time without an election after which the next one counts as new. Leaders that fail immediately thus count as one long election.
 const ELECTION_GAP: Duration = Duration::SECOND;
 
-/// What slows time down.
+/// The state of automatic slow motion.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Easing {
-    /// Whether it is wished for.
+    /// Whether slow motion is enabled.
     pub enabled: bool,
-    /// How slow it is now.
+    /// The slow-motion speed, or `None` outside an election.
     slow: Option<Speed>,
-    /// True when another speed was chosen during this election: that one counts.
+    /// Whether the user chose a speed during this election, which takes precedence.
     overridden: bool,
-    /// Real time that this election has been slowed down, and that has passed since there was one.
+    /// The real time for which this election has been slowed down.
     slowed_for: Duration,
+    /// The real time since the last election ended.
     since_election: Duration,
 }
 
 impl Easing {
-    /// The speed at which time runs when this one is chosen.
+    /// Returns the actual playback speed, given the user's `chosen` speed.
     pub fn effective_speed(&self, chosen: Speed) -> Speed {
         match self.slow {
             Some(slow) if self.enabled && !self.overridden && self.slowed_for < SLOW_MOTION_MAX => slow.min(chosen),
@@ -47,7 +48,7 @@ impl Easing {
         }
     }
 
-    /// Lets real time pass at a chosen speed.
+    /// Accounts for `elapsed` real time of playback at the `chosen` speed.
     pub fn advance(&mut self, elapsed: Duration, chosen: Speed) {
         let speed = self.effective_speed(chosen);
         self.since_election = if self.slow.is_some() { Duration::ZERO } else { self.since_election + elapsed };
@@ -58,49 +59,49 @@ impl Easing {
         }
     }
 
-    /// What comes is new to the reader, who did something or went to another moment.
+    /// Restores the full slow-motion allowance, for example after the user acts or seeks.
     pub fn reset(&mut self) {
         self.slowed_for = Duration::ZERO;
     }
 
-    /// A speed was chosen by hand.
+    /// Records that the user chose a speed, which disables slow motion for the current election.
     pub fn override_speed(&mut self) {
         self.overridden = self.slow.is_some();
     }
 
-    /// Looks at protocols side by side: slow from the first campaign after a fault until all answer, if that is soon.
+    /// Updates slow motion for a protocol comparison. It lasts from the first campaign after a fault until all protocols answer again, but at most `CAMPAIGN` for each.
     pub fn observe_lanes(&mut self, lanes: &[LaneState]) {
         let since_campaign = |lane: &LaneState| {
             let failover = lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;
             Some(lane.view.now.since(failover.phases.into_iter().flatten().next()?))
         };
-        let elects = lanes.iter().filter_map(since_campaign).any(|taken| taken < CAMPAIGN);
-        self.slow = elects.then(|| Speed::for_playback_time(CAMPAIGN, VOTING_US));
-        self.overridden &= elects;
+        let is_electing = lanes.iter().filter_map(since_campaign).any(|elapsed| elapsed < CAMPAIGN);
+        self.slow = is_electing.then(|| Speed::for_playback_time(CAMPAIGN, VOTING_US));
+        self.overridden &= is_electing;
     }
 
-    /// Looks at a moment.
+    /// Updates slow motion from the current state of the run.
     pub fn observe(&mut self, view: &View, timeline: &Timeline) {
         self.slow = slow_speed(view, timeline);
         self.overridden &= self.slow.is_some();
     }
 }
 
-/// The speed at which this moment can be followed; `None` when nothing is decided.
+/// Returns a speed at which the current election can be followed, or `None` if there is none to watch.
 fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
-    let up = || view.control.iter().filter(|node| node.health != Health::Crashed);
-    let led = up().any(|node| node.replica.role == Role::Leader && !node.stale);
-    // Where tasks wait for the first leader, it is the tasks that a reader waits for.
-    let first = !timeline.marks().iter().any(|notable| notable.kind == MarkKind::Elected && notable.seq < view.next);
-    if view.control.len() < 2 || led || (first && !view.classes.is_empty()) || !can_elect(view) {
+    let live_nodes = || view.control.iter().filter(|node| node.health != Health::Crashed);
+    let has_leader = live_nodes().any(|node| node.replica.role == Role::Leader && !node.stale);
+    // Do not slow down the first election of a run with tasks: the viewer is waiting for the tasks.
+    let is_first_election = !timeline.marks().iter().any(|notable| notable.kind == MarkKind::Elected && notable.seq < view.next);
+    if view.control.len() < 2 || has_leader || (is_first_election && !view.classes.is_empty()) || !can_elect(view) {
         return None;
     }
-    let timeout = up().filter_map(|node| node.election.map(|timer| timer.due.since(timer.set))).min()?;
+    let timeout = live_nodes().filter_map(|node| node.election.map(|timer| timer.due.since(timer.set))).min()?;
     // After a split vote the candidates only wait for their timers.
-    let is_moving = up().any(|node| node.unsynced > 0)
+    let has_activity = live_nodes().any(|node| node.unsynced > 0)
         || view.messages.iter().any(|it| matches!((it.from, it.to), (Site::Control(_), Site::Control(_))));
-    let votes = is_moving && up().any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
-    Some(Speed::for_playback_time(timeout, if votes { VOTING_US } else { WAITING_US }))
+    let is_voting = has_activity && live_nodes().any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
+    Some(Speed::for_playback_time(timeout, if is_voting { VOTING_US } else { WAITING_US }))
 }
 
 #[cfg(test)]
@@ -114,7 +115,7 @@ mod tests {
 
     const FRAME: Duration = Duration::from_millis(50);
 
-    /// Watches a run to its end: for how long it was slowed down in all, and how many leaders were elected meanwhile.
+    /// Plays a run to its end. Returns the total real time in slow motion, and the number of leaders elected during it.
     fn watch(scenario: Scenario) -> (Duration, usize) {
         let mut player = Player::new(scenario).unwrap();
         player.set_easing(true, true, false);
@@ -135,7 +136,7 @@ mod tests {
 
     #[test]
     fn elections_that_cannot_succeed_do_not_hold_the_run() {
-        // None can from 6 s to 8 s. Two do: when the network heals, and after the crash of the leader.
+        // No election can succeed from 6 s to 8 s. Two succeed: when the network heals, and after the leader crashes.
         let (slowed, elected) = watch(builtin::scenario("corrupt-disk").unwrap());
         assert!(slowed <= SLOW_MOTION_MAX + SLOW_MOTION_MAX, "{elected} in {slowed}");
         assert!(elected == 2, "{elected} in {slowed}");
@@ -153,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn an_election_takes_seconds_to_watch_and_a_choice_of_speed_counts() {
+    fn election_is_slowed_unless_the_user_chooses_a_speed() {
         let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
         player.set_easing(true, true, false);
         player.seek(Time(4_000_000));

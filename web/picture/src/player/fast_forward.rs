@@ -1,4 +1,4 @@
-//! Hurrying: time runs faster through a quiet stretch, and slows down again before what comes next.
+//! Automatic fast-forward: playback speeds up while little happens, and slows down again before the next highlight.
 
 use super::Player;
 use crate::cue::is_exercise;
@@ -9,39 +9,41 @@ use crate::timeline::{MarkKind, TimelineMark};
 use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 
-/// Seconds of watching after the start, after a highlight, and before the next.
+/// The real seconds of normal playback at the start of a run.
 const OPENING_S: u64 = 2;
+/// The real seconds of normal playback after a highlight.
 const AFTERMATH_S: u64 = 5;
+/// The real seconds of normal playback before a highlight.
 const RUN_UP_S: u64 = 1;
-/// A quiet stretch takes this long to watch, or up to 2.5 times as long, in microseconds.
+/// The target real time for playing an uneventful interval, in microseconds. It may take up to 2.5 times as long.
 const FAST_FORWARD_US: u64 = 1_000_000;
 
-/// The moments of a run that are worth watching.
+/// The times in a run that are worth watching.
 pub(super) struct Highlights {
-    /// When the first task arrives; the stage is empty until then.
+    /// The arrival time of the first task. There is nothing to see before it.
     opening: Time,
-    /// Ascending.
+    /// The times of the highlights, in ascending order.
     times: Vec<Time>,
 }
 
 impl Highlights {
-    /// Those of the run that has this end: its marks from the turning point on, and each decision among a few tasks.
-    pub fn of(ending: &Frame) -> Self {
-        let marks = ending.timeline.marks();
-        let session = ending.session();
-        let point = turning_point(marks).unwrap_or(Time::NEVER);
-        let mut times: Vec<_> = marks.iter().map(|mark| mark.at).filter(|at| *at >= point).collect();
+    /// Finds the highlights from a run's last frame: its timeline marks from the [`turning_point`] on, and every scheduling decision if there are only a few tasks.
+    /*>>from_final_frame*/ pub fn of(final_frame: &Frame) -> Self {
+        let marks = final_frame.timeline.marks();
+        let session = final_frame.session();
+        let turning_time = turning_point(marks).unwrap_or(Time::NEVER);
+        let mut times: Vec<_> = marks.iter().map(|mark| mark.at).filter(|at| *at >= turning_time).collect();
         if is_exercise(session.scenario()) {
             times.extend(session.spans().iter().flat_map(|span| [span.start, span.end.unwrap_or(span.start)]));
         }
-        let has_only_tasks = ending.view.control.is_empty() && ending.view.services.is_empty();
-        let arrival = ending.timeline.arrival(TaskId(0)).filter(|_| has_only_tasks);
-        let opening = arrival.map_or(Time::ZERO, |(_, at, _)| at).min(point);
+        let has_only_tasks = final_frame.view.control.is_empty() && final_frame.view.services.is_empty();
+        let arrival = final_frame.timeline.arrival(TaskId(0)).filter(|_| has_only_tasks);
+        let opening = arrival.map_or(Time::ZERO, |(_, at, _)| at).min(turning_time);
         switchyard::order::sort_by_key(&mut times, |at| (at.0, 0));
         Self { opening, times }
     }
 
-    /// The speed at `now` and the moment until which it holds, where that is faster than `chosen`.
+    /// Returns the fast-forward speed at `now` and the time until which it applies, if it is faster than `chosen`.
     fn speed(&self, now: Time, chosen: Speed) -> Option<(Speed, Time)> {
         let after = |at: Time, seconds| Time(at.0.saturating_add(chosen.simulated_micros(seconds)));
         let (past, coming) = self.times.split_at(self.times.partition_point(|at| *at <= now));
@@ -56,29 +58,28 @@ impl Highlights {
     }
 }
 
-/// When the first fault comes, or the first change that is more than the start or a job's next stage.
+/// Returns the time of the first fault, or of the first change other than the start of the run or a job's next stage.
 fn turning_point(marks: &[TimelineMark]) -> Option<Time> {
-    let turns = |it: &&TimelineMark| match it.kind {
+    let is_turning_point = |mark: &&TimelineMark| match mark.kind {
         MarkKind::Crash | MarkKind::Down => true,
-        MarkKind::Change => it.name != Text::MarkStage && it.at > Time::ZERO,
+        MarkKind::Change => mark.name != Text::MarkStage && mark.at > Time::ZERO,
         MarkKind::Recovered | MarkKind::Elected => false,
     };
-    marks.iter().find(turns).map(|mark| mark.at)
+    marks.iter().find(is_turning_point).map(|mark| mark.at)
 }
 
 impl Player {
-    /// The speed at this moment, and the moment until which it holds at most. A reader who has acted or chosen a speed sets
-    /// the pace.
+    /// Returns the current playback speed and the latest time until which it applies. Fast-forward is off once the user has applied an input or chosen a speed.
     pub(super) fn pace(&self) -> (Speed, Time) {
         let eased = self.easing.effective_speed(self.speed);
         let session = self.session.borrow();
-        let may_hurry = self.playing
+        let may_fast_forward = self.playing
             && self.easing.enabled
             && !self.is_speed_chosen
             && eased == self.speed
             && session.inputs().is_empty();
-        let ending = self.lookahead.as_ref().and_then(|ahead| ahead.final_frame.as_ref()).filter(|_| may_hurry);
-        ending.and_then(|(_, highlights)| highlights.speed(session.now(), eased)).unwrap_or((eased, Time::NEVER))
+        let final_frame = self.lookahead.as_ref().and_then(|ahead| ahead.final_frame.as_ref()).filter(|_| may_fast_forward);
+        final_frame.and_then(|(_, highlights)| highlights.speed(session.now(), eased)).unwrap_or((eased, Time::NEVER))
     }
 }
 
@@ -91,18 +92,18 @@ mod tests {
 
     const FRAME: Duration = Duration::from_millis(100);
 
-    fn watching(key: &str) -> (Player, Frame) {
+    /*>>player_and_final_frame*/ fn watching(key: &str) -> (Player, Frame) {
         let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
         player.set_easing(true, false, false);
-        let ending = player
+        let final_frame = player
             .frame_after_lookahead()
             .final_frame
             .clone()
             .unwrap_or_else(|| panic!("the end of {key} is not known"));
-        (player, ending)
+        (player, final_frame)
     }
 
-    /// How long it takes to watch the run until a moment.
+    /// Plays up to `until` and returns the real time that it took.
     fn watch(player: &mut Player, until: Time) -> Duration {
         let mut watched = Duration::ZERO;
         while player.playing() && player.frame().view.now < until {
@@ -115,9 +116,9 @@ mod tests {
     #[test]
     fn the_end_of_every_scenario_is_known_and_its_turning_point_comes_within_10_s() {
         let late = |(key, _): &(&str, &str)| {
-            let (mut player, ending) = watching(key);
-            let first = ending.timeline.arrival(TaskId(0)).map(|(_, at, _)| at);
-            let watched = watch(&mut player, turning_point(ending.timeline.marks()).or(first)?);
+            let (mut player, final_frame) = watching(key);
+            let first = final_frame.timeline.arrival(TaskId(0)).map(|(_, at, _)| at);
+            let watched = watch(&mut player, turning_point(final_frame.timeline.marks()).or(first)?);
             (watched > Duration::from_secs(10)).then(|| format!("{key}: {watched}"))
         };
         let late: Vec<_> = builtin::SCENARIOS.iter().step_by(cases(12, 1)).filter_map(late).collect();
@@ -125,12 +126,12 @@ mod tests {
     }
 
     #[test]
-    fn what_a_headline_promises_is_watched_at_the_chosen_speed() {
-        let promised =
+    fn key_events_play_at_the_chosen_speed() {
+        let key_events =
             [("sessions-ketama", Text::MarkLeaves), ("mapreduce", Text::MarkCopy), ("detect-swim", Text::MarkCrashes)];
-        for (key, name) in promised {
-            let (mut player, ending) = watching(key);
-            let at = ending.timeline.marks().iter().find(|mark| mark.name == name).expect(key).at;
+        for (key, name) in key_events {
+            let (mut player, final_frame) = watching(key);
+            let at = final_frame.timeline.marks().iter().find(|mark| mark.name == name).expect(key).at;
             assert!(watch(&mut player, at) <= Duration::from_secs(10), "{key}");
             assert_eq!(player.frame().speed, player.frame().chosen_speed, "{key}");
         }

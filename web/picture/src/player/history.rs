@@ -1,4 +1,4 @@
-//! The player's history: undo and redo, branches, stops and jumps.
+//! The player's history: undo and redo, branches, stop conditions, and jumps to events.
 
 use super::{BATCH, Player, STOPS_MAX, speed_for};
 use crate::speed::TimeRemainder;
@@ -8,7 +8,7 @@ use switchyard::predicate::{EventCategory, ParseError, Predicate};
 use switchyard::session::{Advanced, BranchId, Deed, Rejected, Watch};
 
 impl Player {
-    /// After another scenario has taken the place of the one that ran.
+    /// Resets the per-run state after another scenario has been loaded.
     pub(super) fn reset_after_load(&mut self) {
         self.run_id += 1;
         self.carry = TimeRemainder::default();
@@ -22,42 +22,42 @@ impl Player {
         self.stop_hit = None;
         self.seek_target = None;
         self.link_fingerprints = None;
-        // They are looked for anew.
+        // The presentation cues will be collected again for the new run.
         self.cues = None;
-        // What was waited for may name what is not there any more.
+        // Drop stop conditions that use names which the new scenario lacks.
         let session = self.session.borrow();
         self.picture_kind = switchyard::subject::PictureKind::of(session.scenario());
         let names = session.names();
-        let kept = self.watch.predicates().filter(|predicate| predicate.check(&names).is_ok()).cloned();
-        self.watch = Watch::new(kept.collect::<Vec<_>>());
+        let remaining = self.watch.predicates().filter(|predicate| predicate.check(&names).is_ok()).cloned();
+        self.watch = Watch::new(remaining.collect::<Vec<_>>());
     }
 
-    /// Undoes what was done last, or does it again; what that was. Time stops.
-    pub fn undo(&mut self, again: bool) -> Option<Deed> {
-        let before = self.session.borrow().run();
-        let deed = if again { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
-        if deed.is_some() {
+    /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses and returns it.
+    pub fn undo(&mut self, redo: bool) -> Option<Deed> {
+        let previous_run = self.session.borrow().run();
+        let action = if redo { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
+        if action.is_some() {
             self.playing = false;
             self.carry = TimeRemainder::default();
         }
-        if self.session.borrow().run() != before {
+        if self.session.borrow().run() != previous_run {
             self.speed = speed_for(self.session.borrow().scenario());
             self.reset_after_load();
         }
-        deed
+        action
     }
 
-    /// Which run this is: see [`FrameData::run_id`].
+    /// Returns the ID of the current run; see [`FrameData::run_id`].
     pub fn run_id(&self) -> u32 {
         self.run_id
     }
 
-    /// Stops the run when `sentence` becomes true.
+    /// Pauses the run when `condition` becomes true.
     ///
     /// # Errors
-    /// What is wrong with it, and where.
-    pub fn stop_when(&mut self, sentence: &str) -> Result<(), ParseError> {
-        let predicate = Predicate::parse(sentence)?;
+    /// Returns an error, with its position, if `condition` cannot be parsed or uses an unknown name.
+    pub fn stop_when(&mut self, condition: &str) -> Result<(), ParseError> {
+        let predicate = Predicate::parse(condition)?;
         let session = self.session.borrow();
         predicate.check(&session.names())?;
         let others = self.watch.predicates().filter(|other| other.text() != predicate.text()).cloned();
@@ -65,46 +65,45 @@ impl Player {
         Ok(())
     }
 
-    /// What stops the run, as it was written.
+    /// Returns the stop conditions as the user wrote them.
     pub fn stop_conditions(&self) -> impl Iterator<Item = &str> {
         self.watch.predicates().map(Predicate::text)
     }
 
-    /// Waits no longer for the sentence at `place`.
-    pub fn remove_stop(&mut self, place: usize) {
-        let kept = self.watch.predicates().enumerate().filter(|(other, _)| *other != place);
-        self.watch = Watch::new(kept.map(|(_, predicate)| predicate.clone()).collect::<Vec<_>>());
+    /// Removes the stop condition at `index`.
+    pub fn remove_stop(&mut self, index: usize) {
+        let remaining = self.watch.predicates().enumerate().filter(|(other, _)| *other != index);
+        self.watch = Watch::new(remaining.map(|(_, predicate)| predicate.clone()).collect::<Vec<_>>());
     }
 
-    /// What stopped the run just now, told once: the sentence, and the event by which it became true.
+    /// Takes the stop condition that has just paused the run, with the event that satisfied it.
     pub fn take_stop_hit(&mut self) -> Option<(String, Seq)> {
         self.stop_hit.take()
     }
 
-    /// Goes to the next event of a kind, or to the last before this moment, and stops. `None` when there is none, or none
-    /// was found before `enough`.
-    pub fn jump(&mut self, kind: EventCategory, forward: bool, mut enough: impl FnMut() -> bool) -> Option<Seq> {
+    /// Jumps to the next or previous event of `kind`, and pauses. Returns `None` if there is none, or if none was found before `is_out_of_time` returned true.
+    pub fn jump(&mut self, kind: EventCategory, forward: bool, mut is_out_of_time: impl FnMut() -> bool) -> Option<Seq> {
         self.playing = false;
         self.seek_target = None;
         self.carry = TimeRemainder::default();
         let mut session = self.session.borrow_mut();
-        let known = if forward { session.next_known(kind) } else { session.last_known(kind) };
-        if known.is_some() || !forward {
-            if let Some(seq) = known {
+        let recorded = if forward { session.next_known(kind) } else { session.last_known(kind) };
+        if recorded.is_some() || !forward {
+            if let Some(seq) = recorded {
                 session.visit(seq);
             }
-            return known;
+            return recorded;
         }
-        let here = session.now();
+        let start_time = session.now();
         let mut watch = Watch::new([Predicate::on(kind)]);
         loop {
             match session.advance_until(Time::NEVER, BATCH, &mut watch) {
                 Advanced::Stopped(hit) => return Some(hit.event),
-                Advanced::Paused if !enough() => {}
+                Advanced::Paused if !is_out_of_time() => {}
                 _ => break,
             }
         }
-        session.seek(here);
+        session.seek(start_time);
         None
     }
 
@@ -113,15 +112,15 @@ impl Player {
         self.session.borrow_mut().switch(branch);
     }
 
-    /// Opens a branch here.
+    /// Creates a branch at the current time.
     pub fn fork(&mut self) {
         self.session.borrow_mut().fork();
     }
 
-    /// Calls a branch something.
+    /// Renames a branch.
     ///
     /// # Errors
-    /// Why it cannot be called that.
+    /// Returns an error if the session rejects the name.
     pub fn rename_branch(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
         self.session.borrow_mut().rename(branch, name)
     }
@@ -129,12 +128,12 @@ impl Player {
     /// Deletes a branch.
     ///
     /// # Errors
-    /// Why it has to stay.
+    /// Returns an error if the branch cannot be deleted.
     pub fn delete_branch(&mut self, branch: BranchId) -> Result<(), Rejected> {
         self.session.borrow_mut().delete(branch)
     }
 
-    /// Compares the present branch with another one, or no longer.
+    /// Compares the current branch with `branch`, or ends the comparison if it is `None`.
     pub fn compare_branch(&mut self, branch: Option<BranchId>) {
         self.session.borrow_mut().compare(branch);
     }

@@ -1,6 +1,6 @@
-//! Computing ahead: a second player runs to the end, a part in each frame, so that length, marks and result are known early.
+//! Lookahead: a second player simulates the run to its end, a little in each animation frame, so that its length, timeline marks and result are known early.
 //!
-//! It shares the page's thread. The worker is a download of its own, which a first visit would have to wait for.
+//! The lookahead runs on the page's thread, because the web worker is a separate download that a first visit would have to wait for.
 
 use super::{BATCH, Player, fast_forward::Highlights};
 use crate::frame::Frame;
@@ -8,14 +8,14 @@ use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
 use switchyard::session::Deed;
 
-/// A longer run stays unknown until it is played.
+/// The number of steps after which the lookahead gives up. The end of a longer run stays unknown until it is played.
 const STEPS_MAX: u64 = 4_000_000;
-/// The most batches in one frame, whatever the clock says.
+/// The maximum number of batches per animation frame, regardless of the time budget.
 const BATCHES_MAX: usize = 25;
 
-/// A run on its way to its end.
+/// A copy of a run that is being simulated to its end.
 pub(super) struct Lookahead {
-    /// The run and the inputs that it was made from.
+    /// The ID of the copied run. Together with `inputs` it shows whether the copy is current.
     run_id: u32,
     inputs: Vec<Step>,
     player: Option<Box<Player>>,
@@ -34,13 +34,13 @@ impl Lookahead {
         }
     }
 
-    /// True when it is over, or given up.
-    fn work(&mut self, enough: &mut dyn FnMut() -> bool) -> bool {
+    /// Simulates some batches. Returns whether the lookahead has finished or given up.
+    fn work(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
         for _ in 0..BATCHES_MAX {
             let Some(player) = self.player.as_mut() else { break };
             let mut session = player.session.borrow_mut();
             let is_over = session.advance(Time::NEVER, BATCH) || session.is_over();
-            // The trace forgets, so its marks are read as they come.
+            // The trace discards old events, so collect the timeline marks after every batch.
             player.timeline.catch_up(session.edition(), session.trace());
             drop(session);
             self.steps += BATCH;
@@ -50,7 +50,7 @@ impl Lookahead {
             }
             if is_over || self.steps >= STEPS_MAX {
                 self.player = None;
-            } else if enough() {
+            } else if is_out_of_time() {
                 break;
             }
         }
@@ -63,22 +63,22 @@ impl Lookahead {
 }
 
 impl Player {
-    /// Computes the run ahead from now on, anew when its scenario or inputs are others; or forgets what was computed.
-    pub fn look_ahead(&mut self, is_wanted: bool) {
+    /// Enables the lookahead, restarting it if the scenario or inputs have changed. If `enabled` is false, discards it.
+    pub fn look_ahead(&mut self, enabled: bool) {
         let session = self.session.borrow();
         let is_current = |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();
-        let begun = || Lookahead::new(session.to_config(), self.run_id, session.inputs());
-        self.lookahead = is_wanted.then(|| self.lookahead.take().filter(is_current).unwrap_or_else(begun));
+        let start = || Lookahead::new(session.to_config(), self.run_id, session.inputs());
+        self.lookahead = enabled.then(|| self.lookahead.take().filter(is_current).unwrap_or_else(start));
     }
 
-    /// True while there is something to compute ahead.
+    /// Returns whether the lookahead has work left.
     pub fn is_looking_ahead(&self) -> bool {
         self.lookahead.is_some() && self.lookahead.iter().chain(&self.baseline).any(|run| run.player.is_some())
     }
 
-    /// Computes ahead as far as `enough` allows; true when that has just finished.
-    pub fn work_ahead(&mut self, mut enough: impl FnMut() -> bool) -> bool {
-        self.is_looking_ahead() && self.lookahead.iter_mut().chain(&mut self.baseline).all(|run| run.work(&mut enough))
+    /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the work.
+    pub fn work_ahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
+        self.is_looking_ahead() && self.lookahead.iter_mut().chain(&mut self.baseline).all(|run| run.work(&mut is_out_of_time))
     }
 
     /// Compares the run with `origin`, from which it differs in one setting.
@@ -86,12 +86,12 @@ impl Player {
         self.baseline = Some(Lookahead::new(origin, self.run_id, &[]));
     }
 
-    /// Begins `config`, which is `origin` with another setting, and compares the two. What is known of `origin` is kept.
+    /// Starts `config`, which is `origin` with one setting changed, and compares the two. A finished lookahead of `origin` is reused.
     ///
     /// # Errors
-    /// As for [`Player::load`].
+    /// Returns an error if `config` is invalid, like [`Player::load`].
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
-        let follows_turn =
+        let follows_variant =
             self.variant_run_id == Some(self.run_id) && self.session.borrow().undoable() == Some(&Deed::Edited);
         let computed = [self.baseline.take(), self.lookahead.take()];
         let is_varied = config != origin;
@@ -100,22 +100,22 @@ impl Player {
             return Err(problem);
         }
         self.variant_run_id = Some(self.run_id);
-        // All notches of a drag are one step to undo.
-        if follows_turn {
+        // Consecutive changes, as from dragging a slider, form a single undo step.
+        if follows_variant {
             self.session.borrow_mut().merge_last_action();
         }
         let is_origin = |frame: Frame| *frame.session().config() == origin;
-        let known = computed.into_iter().flatten().find(|run| run.frame().is_some_and(is_origin));
-        match (known, is_varied) {
-            (Some(known), true) => self.baseline = Some(known),
-            (Some(known), false) => self.lookahead = Some(Lookahead { run_id: self.run_id, ..known }),
+        let origin_run = computed.into_iter().flatten().find(|run| run.frame().is_some_and(is_origin));
+        match (origin_run, is_varied) {
+            (Some(origin_run), true) => self.baseline = Some(origin_run),
+            (Some(origin_run), false) => self.lookahead = Some(Lookahead { run_id: self.run_id, ..origin_run }),
             (None, true) => self.set_baseline(origin),
             (None, false) => {}
         }
         Ok(())
     }
 
-    /// The frame after everything was computed ahead, however long that takes.
+    /// Returns the frame after the lookahead has finished, however long that takes.
     #[cfg(test)]
     pub(crate) fn frame_after_lookahead(&mut self) -> Frame {
         self.look_ahead(true);
@@ -133,7 +133,7 @@ mod tests {
     use switchyard::scenario::Input;
 
     #[test]
-    fn the_end_is_known_at_the_start_and_follows_what_is_done_by_hand() {
+    fn lookahead_finds_the_end_and_restarts_after_user_input() {
         let mut player = Player::new(builtin::scenario("leader-crash").unwrap()).unwrap();
         player.look_ahead(true);
         assert!(!player.work_ahead(|| true));
@@ -143,9 +143,9 @@ mod tests {
         assert!(untouched.view.over);
         player.seek(Time(2_000_000));
         player.act(Input::Crash("w1".to_owned())).unwrap();
-        let ending = player.frame_after_lookahead().final_frame.clone().unwrap();
+        let final_frame = player.frame_after_lookahead().final_frame.clone().unwrap();
         player.seek(Time::NEVER);
-        let fingerprints = [&untouched, &ending, &player.frame()].map(|frame| frame.session().fingerprint());
+        let fingerprints = [&untouched, &final_frame, &player.frame()].map(|frame| frame.session().fingerprint());
         assert!(fingerprints[0] != fingerprints[1]);
         assert!(fingerprints[1] == fingerprints[2]);
         player.look_ahead(false);
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn one_undo_takes_back_all_turns_of_a_knob() {
+    fn one_undo_reverts_consecutive_variants() {
         let origin = builtin::scenario("convoy-fcfs").unwrap();
         let mut player = Player::new(origin.clone()).unwrap();
         for queue in ["sjf", "srtf", "lifo"] {
@@ -165,12 +165,12 @@ mod tests {
     }
 
     #[test]
-    fn the_first_turn_after_a_reload_can_be_undone() {
+    fn first_variant_after_a_reload_can_be_undone() {
         let origin = builtin::scenario("convoy-fcfs").unwrap();
-        let [reloaded, turned] = ["sjf", "lifo"].map(|queue| origin.with(&[("policies.queue", queue)]).unwrap());
+        let [reloaded, variant] = ["sjf", "lifo"].map(|queue| origin.with(&[("policies.queue", queue)]).unwrap());
         let mut player = Player::new(reloaded.clone()).unwrap();
         player.set_baseline(origin.clone().into());
-        player.load_variant(turned.into(), origin.into()).unwrap();
+        player.load_variant(variant.into(), origin.into()).unwrap();
         assert!(player.undo(false).is_some());
         assert!(*player.frame().session().scenario() == reloaded);
     }

@@ -1,4 +1,4 @@
-//! The notes of the moment that is shown. Their rules read every task, so they are kept until the policies may have changed.
+//! A cache for the notes about settings that currently have no effect. Computing them reads every task, so they are reused until the policies may have changed.
 
 use std::rc::Rc;
 use switchyard::scenario::Note;
@@ -6,13 +6,13 @@ use switchyard::session::Session;
 
 #[derive(Default)]
 pub(super) struct NotesCache {
-    /// The run, the edition of its branch, and the numbers of steps that were due and skipped.
+    /// The cache key: the run ID, the version of its branch, and the numbers of script steps that were due and skipped.
     key: Option<(u32, u64, usize, usize)>,
     notes: Rc<[Note]>,
 }
 
 impl NotesCache {
-    pub fn of(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
+    /*>>get*/ pub fn of(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
         let scenario = session.scenario();
         let inputs = session.inputs();
         let now = session.now();

@@ -1,4 +1,4 @@
-//! The lanes of a scenario that compares protocols. They follow from the scenario and the inputs, so no command opens them.
+//! The side-by-side runs ("lanes") of a scenario that compares protocols. They are derived from the scenario and the inputs, so no command opens them.
 
 use super::Player;
 use crate::frame::{Frame, FrameData, StageSide};
@@ -12,24 +12,24 @@ use switchyard::session::Rejected;
 
 pub(super) struct ProtocolLanes {
     pub lanes: Lanes,
-    /// The run and the inputs that the lanes were made from.
+    /// The ID of the run that the lanes were built from. Together with `inputs` it shows whether they are current.
     run_id: u32,
     inputs: Vec<Step>,
 }
 
 impl Player {
-    /// Makes the lanes anew when the scenario or the inputs are others.
+    /// Rebuilds the lanes if the scenario or the inputs have changed.
     pub(super) fn sync_protocols(&mut self) {
         let session = self.session.borrow();
-        let known = self.protocols.as_ref().filter(|known| known.run_id == self.run_id);
-        if known.is_some_and(|known| known.inputs == session.inputs()) {
+        let existing = self.protocols.as_ref().filter(|existing| existing.run_id == self.run_id);
+        if existing.is_some_and(|existing| existing.inputs == session.inputs()) {
             return;
         }
         let settings = of_protocols(session.scenario());
         let lanes = if settings.is_empty() { None } else { Lanes::of(&session.to_config(), &settings).ok() };
         self.protocols = lanes.map(|lanes| ProtocolLanes {
-            lanes: match known {
-                Some(known) => lanes.inherit_shown(&known.lanes),
+            lanes: match existing {
+                Some(existing) => lanes.inherit_shown(&existing.lanes),
                 None => lanes,
             },
             run_id: self.run_id,
@@ -37,21 +37,21 @@ impl Player {
         });
     }
 
-    /// An input goes to every lane or to none.
+    /// Checks that every compared protocol supports `input`, because an input goes to all lanes or to none.
     pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
         let compared = self.session.borrow().scenario().compared();
-        let mut all = compared.iter().filter_map(ControlPolicy::abilities);
-        all.try_for_each(|abilities| input.is_supported(abilities)).map_err(|why| Rejected(why.to_owned()))
+        let mut all_abilities = compared.iter().filter_map(ControlPolicy::abilities);
+        all_abilities.try_for_each(|abilities| input.is_supported(abilities)).map_err(|reason| Rejected(reason.to_owned()))
     }
 }
 
 impl ProtocolLanes {
-    /// Each lane as a frame of its own, so that what draws a run draws a lane.
+    /// Returns a frame for each lane, so that code which draws a run can also draw a lane.
     pub fn frames(&self, run: &FrameData) -> Vec<Frame> {
-        let frame = |(place, lane): (u8, &LaneState)| {
+        let frame = |(index, lane): (u8, &LaneState)| {
             let branch = lane.session().branch();
-            let moment = run.for_side(StageSide::Lane(place), lane.view.clone(), Timeline::new(0));
-            Frame(Rc::new(FrameData { branch, session: Rc::clone(&lane.session), ..moment }))
+            let data = run.for_side(StageSide::Lane(index), lane.view.clone(), Timeline::new(0));
+            Frame(Rc::new(FrameData { branch, session: Rc::clone(&lane.session), ..data }))
         };
         (0..).zip(self.lanes.shown().iter()).map(frame).collect()
     }

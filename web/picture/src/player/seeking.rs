@@ -1,4 +1,4 @@
-//! Seeking. A script may make every event slow, and one from a link is untrusted: its run gets to a far moment a part at a time.
+//! Seeking. A policy script can make every event slow, and a script from a link is untrusted, so a scripted run seeks incrementally.
 
 use super::{BATCH, Player};
 use crate::speed::TimeRemainder;
@@ -7,10 +7,10 @@ use switchyard::hint;
 use switchyard::link::RunLink;
 use switchyard::session::{Departure, Mark};
 
-/// The steps that a seek in parts takes at once.
+/// The number of steps that an incremental seek takes immediately.
 const SEEK_BATCH: u64 = 50_000;
 
-/// The fingerprints that a link has of its run, and the version that computed them.
+/// The fingerprints (hashes of the run) stored in a share link, and the engine version that computed them.
 pub(super) struct LinkFingerprints {
     at: Time,
     hash: u64,
@@ -19,31 +19,31 @@ pub(super) struct LinkFingerprints {
 }
 
 impl Player {
-    /// The run of a link, at its moment or on the way there.
-    pub(crate) fn open(mut shared: RunLink) -> Result<Self, String> {
-        let link = &mut shared.link;
+    /// Opens the run of a share link and seeks to the link's time. A scripted run may not have arrived on return.
+    pub(crate) fn open(mut run_link: RunLink) -> Result<Self, String> {
+        let link = &mut run_link.link;
         let at = link.at;
         let marks = std::mem::take(&mut link.marks);
         let engine = hint::short(&link.engine);
         let link_fingerprints = link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
-        let later = link.has_script().then(|| std::mem::take(&mut link.at));
-        let mut player = Self::from_session(shared.open().map_err(|problem| problem.to_string())?.0);
-        if let Some(at) = later {
+        let deferred_seek = link.has_script().then(|| std::mem::take(&mut link.at));
+        let mut player = Self::from_session(run_link.open().map_err(|problem| problem.to_string())?.0);
+        if let Some(at) = deferred_seek {
             player.seek(at);
         }
         Ok(Self { link_fingerprints, ..player })
     }
 
-    /// Once, on arriving at the moment of its link: where the run differs from the shared one, and the version that shared it.
+    /// Returns where the run differs from the shared one, and the engine version that shared it. The check is made only once, on reaching the link's time.
     pub fn take_divergence(&mut self) -> Option<(Departure, String)> {
         let LinkFingerprints { at, hash, marks, engine } =
             self.link_fingerprints.take_if(|_| self.seek_target.is_none())?;
         let session = self.session.borrow();
-        let is_there = session.now() == at || session.now() < at && session.is_over();
-        (is_there && hash != session.fingerprint().value()).then(|| (session.departure(&marks), engine))
+        let has_arrived = session.now() == at || session.now() < at && session.is_over();
+        (has_arrived && hash != session.fingerprint().value()).then(|| (session.departure(&marks), engine))
     }
 
-    /// Goes to a moment; never beyond where the run ends. A scripted run may [lag](Self::lags) behind it for a while.
+    /// Seeks to `to`, but not beyond the end of the run. A scripted run may [lag](Self::is_lagging) for a while.
     pub fn seek(&mut self, to: Time) {
         let has_script = {
             let session = self.session.borrow();
@@ -52,12 +52,12 @@ impl Player {
         self.seek_within(to, if has_script { SEEK_BATCH } else { u64::MAX });
     }
 
-    /// Goes to a moment that may be far, a part in each frame.
+    /// Seeks to `to` incrementally, over several animation frames if it is far away.
     pub fn seek_gradually(&mut self, to: Time) {
         self.seek_within(to, SEEK_BATCH);
     }
 
-    /// Goes to the end of the run likewise, and stops.
+    /// Seeks incrementally to the end of the run, and pauses.
     pub fn seek_end(&mut self) {
         self.seek_gradually(Time::NEVER);
         self.playing = false;
@@ -77,18 +77,18 @@ impl Player {
         self.seek_target = (!session.advance(to, steps) && !session.is_over()).then_some(to);
     }
 
-    /// The moment that is shown or sought; [`Time::NEVER`] at the regular end of the run.
+    /// Returns the target of the current seek, or else the current time. Returns [`Time::NEVER`] at the normal end of the run.
     pub fn destination(&self) -> Time {
         let session = self.session.borrow();
         let has_ended = session.is_over() && session.world().script_fault().is_none();
         self.seek_target.unwrap_or(if has_ended { Time::NEVER } else { session.now() })
     }
 
-    /// Goes on with a seek as far as `enough` allows; true when it has arrived.
-    pub(super) fn continue_seek(&mut self, to: Time, enough: &mut dyn FnMut() -> bool) -> bool {
+    /// Continues a seek until `is_out_of_time` returns true. Returns whether the seek has finished.
+    pub(super) fn continue_seek(&mut self, to: Time, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
         let mut session = self.session.borrow_mut();
         while !session.advance(to, BATCH) && !session.is_over() {
-            if enough() {
+            if is_out_of_time() {
                 return false;
             }
         }
@@ -105,7 +105,7 @@ mod tests {
     use switchyard::script::{Role, Script};
 
     #[test]
-    fn the_end_of_a_long_run_is_reached_in_parts() {
+    fn seek_end_of_a_long_run_is_incremental() {
         let mut player = Player::new(builtin::scenario("two-choices").unwrap()).unwrap();
         player.seek_end();
         assert!(player.is_lagging());
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_to_a_slow_script_opens_before_its_moment_and_gets_there_in_parts() {
+    fn link_with_a_slow_script_seeks_incrementally() {
         switchyard_script::install();
         let slow = Script::new("fn key(task, now) { for i in 0..10000 {} task.work }");
         let scenario = builtin::scenario("single-queue").unwrap().scripted(Role::Queue, slow);

@@ -1,4 +1,4 @@
-//! What a key or a fix changes in a source. Ranges count bytes; [`to_bytes`] and [`to_utf16`] convert those of a text field.
+//! The edits that key presses and suggested fixes make in the script editor. Ranges are byte offsets; [`to_bytes`] and [`to_utf16`] convert from and to the UTF-16 offsets of a browser's text field.
 
 use super::tokens::is_word;
 use std::ops::Range;
@@ -6,32 +6,32 @@ use switchyard::script::Fault;
 
 const INDENT: &str = "    ";
 
-/// A replacement, and the selection after it.
+/// A text replacement, and the selection that results from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
-    /// What is replaced.
+    /// The byte range to replace.
     pub range: Range<usize>,
-    /// What replaces it.
+    /// The replacement text.
     pub text: String,
     /// The selection, in the new source.
     pub selection: Range<usize>,
 }
 
 impl Edit {
-    /// A replacement with the caret after it.
+    /// Creates a replacement that leaves the caret after the new text.
     fn typed(range: Range<usize>, text: String) -> Self {
         let caret = range.start + text.len();
         Self { range, text, selection: caret..caret }
     }
 
-    /// The new source.
+    /// Returns `source` with the edit applied.
     pub fn apply(&self, source: &str) -> String {
         [&source[..self.range.start], &self.text, &source[self.range.end..]].concat()
     }
 }
 
-/// The edit of a key as [`crate::verbs`] spells it; `None` where the text field's own is right.
-pub fn of_key(key: &str, source: &str, selection: Range<usize>) -> Option<Edit> {
+/// Returns the edit for a key press, or `None` if the text field's default behaviour is right. `key` is spelled as in [`crate::actions`].
+/*>>edit_for_key*/ pub fn of_key(key: &str, source: &str, selection: Range<usize>) -> Option<Edit> {
     let start = source[..selection.start].rfind('\n').map_or(0, |end| end + 1);
     let before = &source[start..selection.start];
     let indent = &before[..before.len() - before.trim_start().len()];
@@ -56,7 +56,7 @@ fn new_line(indent: &str, before: &str, after: &str, selection: Range<usize>) ->
     edit
 }
 
-/// Changes each line that the selection touches; the first begins at `start`.
+/// Applies `shift` to each line that the selection touches. The first such line begins at `start`.
 fn shift_lines(source: &str, start: usize, selection: Range<usize>, shift: fn(&str) -> String) -> Edit {
     let last = selection.end - usize::from(source[selection.clone()].ends_with('\n'));
     let end = source[last..].find('\n').map_or(source.len(), |end| last + end);
@@ -71,18 +71,18 @@ fn outdent(line: &str) -> &str {
     line.strip_prefix('\t').unwrap_or(&line[spaces..])
 }
 
-/// What a fault points at: the word that it wants to fix, nearest to its column, or else the word or sign at its column.
+/// Returns the byte range that a script error refers to. If the error suggests a fix, that is the occurrence of the misspelled word nearest to its column; otherwise it is the word or symbol at its column.
 pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
-    let number = (fault.line as usize).checked_sub(1)?;
-    let start: usize = source.split('\n').take(number).map(|line| line.len() + 1).sum();
-    let line = source.split('\n').nth(number)?;
+    let line_index = (fault.line as usize).checked_sub(1)?;
+    let start: usize = source.split('\n').take(line_index).map(|line| line.len() + 1).sum();
+    let line = source.split('\n').nth(line_index)?;
     let column = line.char_indices().nth((fault.column as usize).saturating_sub(1)).map_or(line.len(), |it| it.0);
-    let (at, length) = match &fault.fix {
-        Some((wrong, _)) => {
+    let (offset, length) = match &fault.fix {
+        Some((misspelled, _)) => {
             let joins = |left: &str, right: &str| left.ends_with(is_word) && right.starts_with(is_word);
-            let is_whole = |at: &usize| !joins(&line[..*at], wrong) && !joins(wrong, &line[at + wrong.len()..]);
-            let places = line.match_indices(wrong.as_str()).map(|(at, _)| at).filter(is_whole);
-            (places.min_by_key(|at| at.abs_diff(column))?, wrong.len())
+            let is_whole_word = |offset: &usize| !joins(&line[..*offset], misspelled) && !joins(misspelled, &line[offset + misspelled.len()..]);
+            let offsets = line.match_indices(misspelled.as_str()).map(|(offset, _)| offset).filter(is_whole_word);
+            (offsets.min_by_key(|offset| offset.abs_diff(column))?, misspelled.len())
         }
         None if fault.column == 0 => return None,
         None => {
@@ -90,25 +90,25 @@ pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
             (column, rest.find(|it| !is_word(it)).unwrap_or(rest.len()).max(rest.chars().next()?.len_utf8()))
         }
     };
-    Some(start + at..start + at + length)
+    Some(start + offset..start + offset + length)
 }
 
-/// The edit that a fault proposes; `None` when it has none, or its word is no longer there.
+/// Returns the edit that a script error suggests, or `None` if there is no suggestion or the word is no longer there.
 pub fn fix(source: &str, fault: &Fault) -> Option<Edit> {
     Some(Edit::typed(fault_range(source, fault)?, fault.fix.as_ref()?.1.clone()))
 }
 
-/// The byte offset of an offset in UTF-16 code units.
+/// Converts an offset in UTF-16 code units to a byte offset.
 pub fn to_bytes(source: &str, units: u32) -> usize {
-    let mut passed = 0;
+    let mut units_seen = 0;
     let found = source.char_indices().find(|(_, character)| {
-        passed += character.len_utf16();
-        passed > units as usize
+        units_seen += character.len_utf16();
+        units_seen > units as usize
     });
-    found.map_or(source.len(), |(at, _)| at)
+    found.map_or(source.len(), |(offset, _)| offset)
 }
 
-/// The offset in UTF-16 code units of a byte offset.
+/// Converts a byte offset to an offset in UTF-16 code units.
 pub fn to_utf16(source: &str, bytes: usize) -> u32 {
     source[..bytes].encode_utf16().count() as u32
 }
@@ -117,7 +117,7 @@ pub fn to_utf16(source: &str, bytes: usize) -> u32 {
 mod tests {
     use super::*;
 
-    /// The source after a key. A caret is `|`, a selection lies between 2 of them.
+    /// Returns the source after pressing `key`. One `|` marks the caret, and two enclose a selection.
     fn pressed(key: &str, marked: &str) -> String {
         let source = marked.replace('|', "");
         let from = marked.find('|').unwrap();

@@ -1,4 +1,4 @@
-//! A script against built-in policies on the same tasks, each run to its end, and against the optimum where that is known.
+//! Compares a policy script with built-in policies (its "rivals") by running each to the end on the same tasks, and with the optimal schedule if that is known.
 
 use super::EVENTS_MAX;
 use crate::text::{Lang, Text, name_of_key};
@@ -17,72 +17,72 @@ use switchyard::script::{Fault, Role};
 use switchyard::session::Session;
 use switchyard::view::TaskPhase;
 
-/// Steps between 2 looks at the clock.
+/// The number of steps between two checks of the time budget.
 const BATCH: u64 = 1_000;
-/// The most steps of one run. A longer one has no result.
+/// The maximum number of steps per run. A longer run has no result.
 const STEPS_MAX: u64 = 3_000_000;
-/// The most bars of a strip. A run with more has none.
+/// The maximum number of bars in a row's Gantt chart. A run with more gets no chart.
 const BARS_MAX: usize = 240;
 
-/// Who made a schedule.
+/// The policy that produced a schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScheduleAuthor {
-    /// The reader's script.
-    Own,
+    /// The user's script.
+    /*>>UserScript*/ Own,
     /// The built-in policy with this key.
     Builtin(&'static str),
-    /// The least mean wait without preemption.
+    /// The non-preemptive schedule with the lowest mean wait.
     Optimum,
 }
 
-/// A stretch in which a task runs.
+/// An interval during which a task runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bar {
-    /// The task, which gives the colour.
+    /// The task, which determines the colour.
     pub task: TaskId,
-    /// Its name.
+    /// The task's name.
     pub name: String,
-    /// From when.
+    /// The start time.
     pub start: Time,
-    /// Until when.
+    /// The end time.
     pub end: Time,
 }
 
-/// What came of a run.
+/// The result of one run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
-    /// It ended.
+    /// The run finished.
     Done {
         /// A value for each of the role's [`measures`].
         values: Vec<Option<f64>>,
-        /// The schedule of a few tasks on 1 processor; empty otherwise.
+        /// The schedule, if the run has a few tasks on one processor; empty otherwise.
         bars: Vec<Bar>,
-        /// How much was left undone.
+        /// The amounts of work offered and left unfinished.
         work: Work,
     },
-    /// A script stopped it.
+    /// A script error stopped the run.
     Halted(Fault),
-    /// It takes more than [`STEPS_MAX`] steps.
+    /// The run needs more than [`STEPS_MAX`] steps.
     TooLong,
 }
 
-/// A line of the comparison.
+/// A row of the comparison table.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// Whose it is.
+    /// The policy that the row describes.
     pub author: ScheduleAuthor,
-    /// `None` until it is known.
+    /// The result, or `None` until it has been computed.
     pub outcome: Option<Outcome>,
     config: Rc<RunConfig>,
 }
 
-/// A figure of a whole run, of which less is better.
+/// A metric of a whole run, for which lower is better.
 pub struct Measure {
-    /// Its heading.
+    /// The column heading.
     pub label: Text,
-    /// True for seconds, false for a plain number.
+    /// Whether the value is in seconds rather than a plain number.
     pub is_time: bool,
-    /// Its name in a scenario's `expect`; `*` stands for the first service that is scaled.
+    /// The metric's key in a scenario's `expect`. A `*` is replaced by the first autoscaled service.
     metric: &'static str,
 }
 
@@ -109,14 +109,14 @@ const REPLICAS: &[Measure] = &[
 ];
 
 impl Measure {
-    /// Its name in `expect` for this scenario.
+    /// Returns the metric's `expect` key for `scenario`.
     pub fn metric_in(&self, scenario: &Scenario) -> String {
         let scaled = scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first());
         self.metric.replace('*', scaled.map_or("", |scaled| &scaled.service))
     }
 }
 
-/// The figures by which the policies of a role are compared.
+/// Returns the metrics by which policies of this `role` are compared.
 pub fn measures(role: Role) -> &'static [Measure] {
     match role {
         Role::Queue | Role::Place => WAITS,
@@ -126,8 +126,7 @@ pub fn measures(role: Role) -> &'static [Measure] {
     }
 }
 
-/// The keys of a role's rivals: the plainest first, then the one that the verdict compares with. Autoscalers have no table: the
-/// empty key stands for the rules in the scenario.
+/// Returns the keys of the built-in policies to compare with: first the simplest, then the one that the summary sentence uses. Autoscalers have no registry of keys, so the empty key means the rules in the scenario.
 pub fn rival_keys(role: Role) -> &'static [&'static str] {
     match role {
         Role::Queue => &["fcfs", "sjf", "srtf"],
@@ -138,17 +137,17 @@ pub fn rival_keys(role: Role) -> &'static [&'static str] {
     }
 }
 
-/// Policies with a built-in one in the place of a role's script.
+/// Returns `policies` with the script for `role` replaced by the built-in policy `key`.
 pub fn with_builtin(policies: &Policies, role: Role, key: &str) -> Option<Policies> {
-    let mut written = serde_json::to_value(policies).ok()?;
-    let fields = written.as_object_mut()?;
+    let mut json = serde_json::to_value(policies).ok()?;
+    let fields = json.as_object_mut()?;
     fields.remove(role.key());
     fields.extend((!key.is_empty()).then(|| (role.key().to_owned(), key.into())));
-    from_text(&written.to_string()).ok()
+    from_text(&json.to_string()).ok()
 }
 
 impl ScheduleAuthor {
-    /// Its name.
+    /// Returns the display name.
     pub fn name(self, role: Role, lang: Lang) -> &'static str {
         match (self, role) {
             (Self::Own, _) => lang.translate(Text::ScriptYours),
@@ -162,25 +161,25 @@ impl ScheduleAuthor {
     }
 }
 
-/// The comparison, on its way.
+/// A comparison that is computed incrementally.
 pub struct Rivals {
-    /// The role that is compared.
+    /// The kind of policy being compared.
     pub role: Role,
-    /// The script first.
+    /// The rows of the table, starting with the script's.
     pub rows: Vec<Row>,
-    /// The run of the first row without an outcome, and the steps that it has had.
+    /// The session of the first row without an outcome, and the number of steps that it has run.
     running: Option<(Session, u64)>,
 }
 
 impl Rivals {
-    /// Begins a comparison. Rows of an `earlier` one are kept where their scenario is the same, so an edit costs 1 run.
+    /// Starts a comparison. Rows of an `earlier` comparison are reused if their configuration is unchanged, so editing the script costs only one run.
     pub fn new(config: &RunConfig, role: Role, earlier: Option<&Self>) -> Self {
-        let known = |author: ScheduleAuthor, config: &RunConfig| {
+        let earlier_row = |author: ScheduleAuthor, config: &RunConfig| {
             let rows = &earlier.filter(|earlier| earlier.role == role)?.rows;
             rows.iter().find(|row| row.author == author && *row.config == *config).cloned()
         };
         let row = |author, config: RunConfig| {
-            known(author, &config).unwrap_or_else(|| Row { author, outcome: None, config: Rc::new(config) })
+            earlier_row(author, &config).unwrap_or_else(|| Row { author, outcome: None, config: Rc::new(config) })
         };
         let builtin = rival_keys(role).iter().filter_map(|key| {
             let mut config = config.clone();
@@ -188,32 +187,32 @@ impl Rivals {
             Some(row(ScheduleAuthor::Builtin(key), config))
         });
         let mut rows: Vec<_> = [row(ScheduleAuthor::Own, config.clone())].into_iter().chain(builtin).collect();
-        rows.extend(rows.get(1).and_then(|plainest| known(ScheduleAuthor::Optimum, &plainest.config)));
+        rows.extend(rows.get(1).and_then(|simplest| earlier_row(ScheduleAuthor::Optimum, &simplest.config)));
         Self { role, rows, running: None }
     }
 
-    /// Runs until `enough`; true when every row has its outcome.
-    pub fn work(&mut self, mut enough: impl FnMut() -> bool) -> bool {
-        while let Some(place) = self.rows.iter().position(|row| row.outcome.is_none()) {
-            let config = Rc::clone(&self.rows[place].config);
-            let begun = || Some((Session::from_config_keeping(RunConfig::clone(&config), EVENTS_MAX).ok()?, 0));
-            let Some((mut session, steps)) = self.running.take().or_else(begun) else {
+    /// Simulates until `is_out_of_time` returns true. Returns whether every row has an outcome.
+    pub fn work(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
+        while let Some(index) = self.rows.iter().position(|row| row.outcome.is_none()) {
+            let config = Rc::clone(&self.rows[index].config);
+            let start_run = || Some((Session::from_config_keeping(RunConfig::clone(&config), EVENTS_MAX).ok()?, 0));
+            let Some((mut session, steps)) = self.running.take().or_else(start_run) else {
                 // The scenario does not allow this policy.
-                self.rows.remove(place);
+                self.rows.remove(index);
                 continue;
             };
             if session.advance(Time::NEVER, BATCH) || session.is_over() {
                 let outcome = outcome(&session, self.role);
-                let is_plain = self.role == Role::Queue && self.rows[place].author == ScheduleAuthor::Builtin("fcfs");
-                let best = is_plain.then(|| optimum(&session, &outcome)).flatten();
+                let is_fcfs = self.role == Role::Queue && self.rows[index].author == ScheduleAuthor::Builtin("fcfs");
+                let best = is_fcfs.then(|| optimum(&session, &outcome)).flatten();
                 self.rows.extend(best.map(|best| Row { author: ScheduleAuthor::Optimum, outcome: Some(best), config }));
-                self.rows[place].outcome = Some(outcome);
+                self.rows[index].outcome = Some(outcome);
             } else if steps >= STEPS_MAX {
-                self.rows[place].outcome = Some(Outcome::TooLong);
+                self.rows[index].outcome = Some(Outcome::TooLong);
             } else {
                 self.running = Some((session, steps + BATCH));
             }
-            if enough() {
+            if is_out_of_time() {
                 break;
             }
         }
@@ -232,7 +231,7 @@ fn outcome(session: &Session, role: Role) -> Outcome {
     Outcome::Done { values, bars: is_small.then(|| bars(session)).flatten().unwrap_or_default(), work: Work::of(&view) }
 }
 
-/// `None` where tasks run side by side, or in too many slices.
+/// Returns the run's Gantt bars, or `None` if tasks overlap or there are too many bars.
 fn bars(session: &Session) -> Option<Vec<Bar>> {
     let mut bars: Vec<Bar> = Vec::new();
     for span in session.spans().iter().filter(|span| span.stretch == TaskPhase::Run && span.end != Some(span.start)) {
@@ -247,36 +246,35 @@ fn bars(session: &Session) -> Option<Vec<Bar>> {
     Some(bars)
 }
 
-/// The optimum of the tasks that first come, first served has run, if that run was the textbook's: each task in one piece, as
-/// soon as it and the processor were there. Delays, I/O, faults and dependencies are outside the model.
-fn optimum(session: &Session, served: &Outcome) -> Option<Outcome> {
-    let Outcome::Done { bars, work, .. } = served else { return None };
+/// Returns the optimal schedule for the tasks of a first-come-first-served run, if that run fits the textbook model: each task ran uninterrupted as soon as it had arrived and the processor was free. Delays, I/O, faults and dependencies are outside the model.
+fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
+    let Outcome::Done { bars, work, .. } = fcfs_outcome else { return None };
     let scenario = session.scenario();
     let view = session.view();
-    let is_free =
-        scenario.workload.iter().all(|it| it.clients.is_none() && it.tasks.iter().all(|it| it.after.is_empty()));
-    let is_alone = matches!(&view.workers[..], [only] if only.capacity[0] <= 1.0);
-    if !is_free || !is_alone || !scenario.script.is_empty() || bars.is_empty() {
+    let tasks_are_independent =
+        scenario.workload.iter().all(|source| source.clients.is_none() && source.tasks.iter().all(|task| task.after.is_empty()));
+    let has_one_processor = matches!(&view.workers[..], [only] if only.capacity[0] <= 1.0);
+    if !tasks_are_independent || !has_one_processor || !scenario.script.is_empty() || bars.is_empty() {
         return None;
     }
     let mut jobs = Vec::new();
-    let mut free = Time::ZERO;
+    let mut free_at = Time::ZERO;
     for bar in bars {
         let detail = session.task(bar.task)?;
-        if bar.start != free.max(detail.task.arrival) || detail.completed != Some(bar.end) {
+        if bar.start != free_at.max(detail.task.arrival) || detail.completed != Some(bar.end) {
             return None;
         }
         jobs.push(Job { release: detail.task.arrival, length: bar.end.since(bar.start) });
-        free = bar.end;
+        free_at = bar.end;
     }
     let starts = least_wait(&jobs).filter(|starts| starts.len() as u64 == view.tally.arrived)?;
     let waits = || starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release));
     let mean = waits().sum::<Duration>().as_secs_f64() / jobs.len() as f64;
-    let moved =
+    let reschedule =
         |((bar, start), job): ((&Bar, &Time), &Job)| Bar { start: *start, end: *start + job.length, ..bar.clone() };
     Some(Outcome::Done {
         values: vec![Some(mean), waits().max().map(Duration::as_secs_f64)],
-        bars: bars.iter().zip(&starts).zip(&jobs).map(moved).collect(),
+        bars: bars.iter().zip(&starts).zip(&jobs).map(reschedule).collect(),
         work: *work,
     })
 }

@@ -1,15 +1,15 @@
-//! The tokens of a Rhai source, for its colours.
+//! A tokeniser for the syntax highlighting of Rhai source code.
 //!
-//! This is no parser: it takes any text, also a wrong one, and the tokens of a line always add up to that line.
+//! The tokeniser is not a parser: it accepts any text, even invalid code, and the tokens of a line always concatenate to that line.
 
-/// What a token is coloured as.
+/// The highlighting category of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Names, operators and space.
     Plain,
-    /// A word of the language.
+    /// A Rhai keyword.
     Keyword,
-    /// A number, a string or a truth value.
+    /// A number, a string or a boolean.
     Literal,
     /// A name after a dot.
     Field,
@@ -17,27 +17,27 @@ pub enum Kind {
     Comment,
 }
 
-/// A piece of a line.
+/// A highlighted fragment of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Token<'a> {
-    /// Its colour.
+    /// The highlighting category.
     pub kind: Kind,
-    /// Its text.
+    /// The source text.
     pub text: &'a str,
 }
 
 const KEYWORDS: &str =
     "fn let const if else switch for in while loop do until break continue return throw try catch this";
 
-/// The tokens of each line.
+/// Returns the tokens of each line of `source`.
 pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
     let mut lines = Vec::new();
     let mut line = Vec::new();
     let mut rest = source;
     while let Some(first) = rest.chars().next() {
         let (kind, length) = token(first, rest, &source[..source.len() - rest.len()]);
-        for (place, text) in rest[..length].split('\n').enumerate() {
-            if place > 0 {
+        for (index, text) in rest[..length].split('\n').enumerate() {
+            if index > 0 {
                 lines.push(std::mem::take(&mut line));
             }
             line.extend((!text.is_empty()).then_some(Token { kind, text }));
@@ -48,21 +48,21 @@ pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
     lines
 }
 
-/// Whether a character can be part of a name.
+/// Returns whether `character` can be part of an identifier.
 pub fn is_word(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }
 
-/// The kind and the length in bytes of the token that `rest` begins with.
+/// Returns the kind and the length in bytes of the token at the start of `rest`.
 fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
-    let run = |is: fn(char) -> bool| rest.find(|character| !is(character)).unwrap_or(rest.len());
+    let length_while = |predicate: fn(char) -> bool| rest.find(|character| !predicate(character)).unwrap_or(rest.len());
     match first {
-        '/' if rest.starts_with("//") => (Kind::Comment, run(|character| character != '\n')),
+        '/' if rest.starts_with("//") => (Kind::Comment, length_while(|character| character != '\n')),
         '/' if rest.starts_with("/*") => (Kind::Comment, rest[2..].find("*/").map_or(rest.len(), |end| end + 4)),
         '"' | '\'' | '`' => (Kind::Literal, string_length(first, rest)),
-        _ if first.is_whitespace() => (Kind::Plain, run(char::is_whitespace)),
+        _ if first.is_whitespace() => (Kind::Plain, length_while(char::is_whitespace)),
         _ if is_word(first) => {
-            let word = &rest[..run(is_word)];
+            let word = &rest[..length_while(is_word)];
             let kind = if first.is_ascii_digit() || word == "true" || word == "false" {
                 Kind::Literal
             } else if before.ends_with('.') && !before.ends_with("..") {
@@ -74,8 +74,8 @@ fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
             };
             (kind, word.len())
         }
-        '.' if before.ends_with(|it: char| it.is_ascii_digit())
-            && rest[1..].starts_with(|it: char| it.is_ascii_digit()) =>
+        '.' if before.ends_with(|ch: char| ch.is_ascii_digit())
+            && rest[1..].starts_with(|ch: char| ch.is_ascii_digit()) =>
         {
             (Kind::Literal, 1)
         }
@@ -83,13 +83,13 @@ fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
     }
 }
 
-/// The length of a string. Only one in backticks goes on after its line.
+/// Returns the length of the string literal at the start of `rest`. Only a backtick string can span lines.
 fn string_length(quote: char, rest: &str) -> usize {
     let mut is_escaped = false;
-    for (place, character) in rest.char_indices().skip(1) {
+    for (index, character) in rest.char_indices().skip(1) {
         match character {
-            '\n' if quote != '`' => return place,
-            _ if character == quote && !is_escaped => return place + 1,
+            '\n' if quote != '`' => return index,
+            _ if character == quote && !is_escaped => return index + 1,
             _ => is_escaped = character == '\\' && !is_escaped,
         }
     }
@@ -100,7 +100,7 @@ fn string_length(quote: char, rest: &str) -> usize {
 mod tests {
     use super::*;
 
-    /// The source with each token that has a colour in brackets, after the first letter of its kind.
+    /// Returns `source` with each highlighted token in brackets, prefixed by the initial of its kind.
     fn marked(source: &str) -> String {
         let token = |token: &Token| match token.kind {
             Kind::Plain => token.text.to_owned(),
@@ -118,9 +118,9 @@ mod tests {
     }
 
     #[test]
-    fn the_tokens_of_any_text_add_up_to_it() {
+    fn tokens_concatenate_to_the_source() {
         for source in ["", "\n\n", "/*/", "'", "`a\n\n", "等待 “x” 😀.é\t1.", "\"\\"] {
-            let texts = lines(source).into_iter().map(|line| line.iter().map(|it| it.text).collect::<String>());
+            let texts = lines(source).into_iter().map(|line| line.iter().map(|token| token.text).collect::<String>());
             assert_eq!(texts.collect::<Vec<_>>().join("\n"), source);
         }
     }

@@ -1,4 +1,4 @@
-//! A comparison in words: each value, which are best, and the sentence about the script.
+//! The text for the comparison of a policy script with built-in policies: formatted values, the best values, and a summary sentence.
 
 use super::fault_sentence;
 use super::rivals::{Measure, Outcome, Rivals, Row, ScheduleAuthor, measures};
@@ -7,7 +7,7 @@ use crate::text::{Lang, Text};
 use switchyard::exercise::Judged;
 use switchyard::race::{Work, shortfalls};
 
-/// A value as it is shown. Values that look the same count as equal.
+/// Formats a metric's value. The comparison treats values with the same text as equal.
 pub fn format_value(measure: &Measure, value: f64) -> String {
     match value {
         _ if !measure.is_time => format_trimmed(value, 2),
@@ -16,17 +16,17 @@ pub fn format_value(measure: &Measure, value: f64) -> String {
     }
 }
 
-/// What a test of an exercise found, and what it requires.
+/// Describes the value that an exercise's test measured and the bound that it requires.
 pub fn judgement(lang: Lang, judged: &Judged) -> String {
     if let Some(fault) = &judged.fault {
         return fault_sentence(lang, fault);
     }
     // A value that misses its bound must not look equal to it.
-    let is_apart = |digits: &u32| {
-        let looks = |value: Option<f64>| value.map(|value| format_trimmed(value, *digits));
-        judged.passed || [judged.min, judged.max].into_iter().all(|bound| looks(bound) != looks(judged.value))
+    let is_distinguishable = |digits: &u32| {
+        let formatted = |value: Option<f64>| value.map(|value| format_trimmed(value, *digits));
+        judged.passed || [judged.min, judged.max].into_iter().all(|bound| formatted(bound) != formatted(judged.value))
     };
-    let digits = (3..9).find(is_apart).unwrap_or(3);
+    let digits = (3..9).find(is_distinguishable).unwrap_or(3);
     let [value, min, max] = [judged.value, judged.min, judged.max].map(|it| it.map(|it| format_trimmed(it, digits)));
     let bound = match (min, max) {
         (Some(min), Some(max)) if min == max => min,
@@ -38,10 +38,10 @@ pub fn judgement(lang: Lang, judged: &Judged) -> String {
 }
 
 impl Row {
-    /// Its value of the measure at a place.
-    pub fn value(&self, place: usize) -> Option<f64> {
+    /// Returns the row's value for the measure at `index`.
+    pub fn value(&self, index: usize) -> Option<f64> {
         let Some(Outcome::Done { values, .. }) = &self.outcome else { return None };
-        *values.get(place)?
+        *values.get(index)?
     }
 
     fn work(&self) -> Option<Work> {
@@ -51,30 +51,30 @@ impl Row {
 }
 
 impl Rivals {
-    /// The work of a row that leaves far more undone than another. Its times are of the rest only, so it cannot win.
+    /// Returns the work totals of `row` if it leaves far more unfinished than another row. Its times then cover only the finished tasks, so it cannot win.
     pub fn shortfall(&self, row: &Row) -> Option<Work> {
-        let all: Vec<_> = [row.work()?].into_iter().chain(self.rows.iter().filter_map(Row::work)).collect();
-        shortfalls(&all)[0]
+        let totals: Vec<_> = [row.work()?].into_iter().chain(self.rows.iter().filter_map(Row::work)).collect();
+        shortfalls(&totals)[0]
     }
 
-    /// Whether a row has the best value of a measure, and some row a worse one.
-    pub fn is_best(&self, row: &Row, place: usize) -> bool {
-        let text = |value| format_value(&measures(self.role)[place], value);
-        let sound = |row: &Row| row.value(place).filter(|_| self.shortfall(row).is_none());
-        let best = self.rows.iter().filter_map(sound).reduce(f64::min).map(text);
-        sound(row).is_some_and(|own| Some(text(own)) == best)
-            && self.rows.iter().any(|other| sound(other).map(text) != best)
+    /// Returns whether `row` has the best value of the measure at `index`, and some other row does not.
+    pub fn is_best(&self, row: &Row, index: usize) -> bool {
+        let text = |value| format_value(&measures(self.role)[index], value);
+        let eligible_value = |row: &Row| row.value(index).filter(|_| self.shortfall(row).is_none());
+        let best = self.rows.iter().filter_map(eligible_value).reduce(f64::min).map(text);
+        eligible_value(row).is_some_and(|value| Some(text(value)) == best)
+            && self.rows.iter().any(|other| eligible_value(other).map(text) != best)
     }
 
-    /// How the script does, in a sentence; `None` until that is known.
+    /// Returns a sentence on how the script performed, or `None` until all runs have finished.
     pub fn verdict(&self, lang: Lang) -> Option<String> {
-        let own = self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
-        match &own.outcome {
+        let script_row = self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
+        match &script_row.outcome {
             Some(Outcome::Halted(fault)) => return Some(lang.fill(Text::RivalHalts, &[&fault_sentence(lang, fault)])),
             Some(Outcome::TooLong) => return Some(lang.translate(Text::RivalTooLong).to_owned()),
             _ => {}
         }
-        if let Some(work) = self.shortfall(own) {
+        if let Some(work) = self.shortfall(script_row) {
             return Some(
                 lang.fill(Text::RivalUndone, &[&format_trimmed(work.undone, 0), &format_trimmed(work.offered, 0)]),
             );
@@ -82,18 +82,18 @@ impl Rivals {
         let name = |row: &Row| row.author.name(self.role, lang);
         let builtin =
             || self.rows.iter().filter(|row| matches!(row.author, ScheduleAuthor::Builtin(_)) && row.work().is_some());
-        if let Some(twin) = builtin().find(|row| self.changes(lang, row, own).is_empty()) {
-            return Some(lang.fill(Text::RivalSame, &[name(twin)]));
+        if let Some(equal_row) = builtin().find(|row| self.changes(lang, row, script_row).is_empty()) {
+            return Some(lang.fill(Text::RivalSame, &[name(equal_row)]));
         }
         let rival = builtin().take(2).last()?;
-        let changes = self.changes(lang, rival, own).join(lang.translate(Text::RivalAnd));
+        let changes = self.changes(lang, rival, script_row).join(lang.translate(Text::RivalAnd));
         Some(lang.fill(Text::RivalAgainst, &[name(rival), &changes]))
     }
 
-    /// A clause for each measure in which 2 rows differ.
+    /// Returns a clause for each measure in which two rows differ.
     fn changes(&self, lang: Lang, from: &Row, to: &Row) -> Vec<String> {
-        let change = |(place, measure): (usize, &Measure)| {
-            let values = [from.value(place), to.value(place)];
+        let change = |(index, measure): (usize, &Measure)| {
+            let values = [from.value(index), to.value(index)];
             let [old, new] =
                 values.map(|value| value.map_or_else(|| "–".to_owned(), |value| format_value(measure, value)));
             let text = if values[1] < values[0] { Text::RivalFalls } else { Text::RivalRises };
@@ -125,9 +125,9 @@ mod tests {
     fn the_table_has_the_textbook_values_and_marks_the_best() {
         switchyard_script::install();
         let rivals = queue("task.work");
-        let cell = |row: &Row, place| {
-            let mark = if rivals.is_best(row, place) { "*" } else { "" };
-            format!("{mark}{}", format_value(&measures(Role::Queue)[place], row.value(place).unwrap()))
+        let cell = |row: &Row, index| {
+            let mark = if rivals.is_best(row, index) { "*" } else { "" };
+            format!("{mark}{}", format_value(&measures(Role::Queue)[index], row.value(index).unwrap()))
         };
         let rows: Vec<_> = rivals.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
         assert_eq!(rows, ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.5 s, 20 s", "5.1 s, 21 s"]);
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn the_verdict_names_a_twin_a_difference_or_a_fault() {
+    fn verdict_names_an_equal_policy_a_difference_or_an_error() {
         switchyard_script::install();
         let verdict = |key| queue(key).verdict(Lang::En).unwrap();
         assert_eq!(verdict("task.work"), "Your policy has the same figures as “Shortest job first”.");
@@ -152,15 +152,15 @@ mod tests {
         let assignment = switchyard::exercise::Assignment::parse("write-shortest").unwrap();
         let coding = assignment.coding().unwrap();
         let failed = coding.judge(&coding.start(), &[1]).remove(0);
-        let told = |value, min, max| {
+        let describe = |value, min, max| {
             let mut judged = failed.clone();
             judged.value = Some(value);
             judged.min = min;
             judged.max = max;
             judgement(Lang::En, &judged)
         };
-        assert_eq!(told(10.25, None, Some(5.625)), "Measured 10.25, required at most 5.625.");
-        assert_eq!(told(0.99996, Some(1.0), Some(2.0)), "Measured 0.99996, required from 1 to 2.");
+        assert_eq!(describe(10.25, None, Some(5.625)), "Measured 10.25, required at most 5.625.");
+        assert_eq!(describe(0.99996, Some(1.0), Some(2.0)), "Measured 0.99996, required from 1 to 2.");
     }
 
     #[test]
@@ -171,7 +171,7 @@ mod tests {
             assert!(rivals.rows.len() > crate::script::rivals::rival_keys(role).len(), "{role:?}");
             for row in &rivals.rows {
                 assert!(!row.author.name(role, Lang::Zh).is_ascii(), "{:?}", row.author);
-                assert!((0..measures(role).len()).all(|place| row.value(place).is_some()), "{:?}", row.author);
+                assert!((0..measures(role).len()).all(|index| row.value(index).is_some()), "{:?}", row.author);
             }
         }
     }
@@ -180,9 +180,9 @@ mod tests {
     fn an_edit_runs_only_the_script_again() {
         switchyard_script::install();
         let scenario = sample_scenario(Role::Queue).0.scripted(Role::Queue, Script::new("fn key(task, now) { 1 }"));
-        let again = Rivals::new(&scenario.into(), Role::Queue, Some(&queue("task.work")));
-        let known: Vec<_> = again.rows.iter().map(|row| row.outcome.is_some()).collect();
-        assert_eq!(known, [false, true, true, true, true]);
+        let rerun = Rivals::new(&scenario.into(), Role::Queue, Some(&queue("task.work")));
+        let has_outcome: Vec<_> = rerun.rows.iter().map(|row| row.outcome.is_some()).collect();
+        assert_eq!(has_outcome, [false, true, true, true, true]);
     }
 
     #[test]

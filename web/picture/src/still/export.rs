@@ -1,4 +1,4 @@
-//! Export requests to the background worker: a figure, or data, of a run in a link.
+//! Export requests to the background worker, which renders a figure or a data file for a run encoded as a share link.
 
 use super::{Kind, Request, draw};
 use crate::player::Player;
@@ -22,28 +22,28 @@ use switchyard::world::World;
 use switchyard_database::{SaveFailure, save};
 use switchyard_diagram::svg::ColourScheme;
 
-/// A table or a log of a run.
+/// A format in which the data of a run can be exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DataExport {
     /// Every event, a line of JSON each.
     Events,
     /// A row for each task.
     Tasks,
-    /// A row for each stretch of running.
+    /// A row for each interval in which a task ran.
     Bars,
-    /// Figures over time.
+    /// Metrics over time.
     Metrics,
     /// The events with vector clocks, for ShiViz.
     Shiviz,
-    /// What `switchyard run --store` keeps. As the text of an order it is in Base64.
+    /// The database that `switchyard run --store` writes. [`ExportRequest::render`] returns it in Base64.
     Database,
 }
 
 impl DataExport {
-    /// All of them.
+    /// All formats.
     pub const ALL: [Self; 6] = [Self::Events, Self::Tasks, Self::Bars, Self::Metrics, Self::Shiviz, Self::Database];
 
-    /// The end of its file's name.
+    /// Returns the file name extension.
     pub fn extension(self) -> &'static str {
         match self {
             Self::Events => "ndjson",
@@ -55,7 +55,7 @@ impl DataExport {
         }
     }
 
-    /// What it is called.
+    /// Returns the display name.
     pub fn label(self) -> Text {
         match self {
             Self::Events => Text::DataEvents,
@@ -68,12 +68,12 @@ impl DataExport {
     }
 }
 
-/// What is asked for. Kinds are told by their names, so that little code has to read and write them.
+/// A request to export a figure or data. Enums are passed as strings, which keeps the serialisation code small.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExportRequest {
-    /// The run and its moment, as a link's fragment.
+    /// The run and the time to export, encoded as the fragment of a share link.
     pub run: String,
-    /// The key of a [`Kind`], or the ending of [`DataExport`].
+    /// The export format: the key of a [`Kind`], or the extension of a [`DataExport`].
     pub what: String,
     /// The tag of a language.
     pub lang: String,
@@ -81,17 +81,17 @@ pub struct ExportRequest {
     pub colour_scheme: String,
     /// The figure's width.
     pub width: u32,
-    /// Whether a caption stands below it.
+    /// Whether to show a caption below the figure.
     pub caption: bool,
-    /// The address for its link.
+    /// The URL that the figure links to.
     pub link: Option<String>,
 }
 
 impl ExportRequest {
-    /// What was asked for, as text.
+    /// Renders the requested figure or data as text.
     ///
     /// # Errors
-    /// Why there is no such run, or nothing of that name.
+    /// Returns an error if the run cannot be opened or exported, or the format is unknown.
     pub fn render(self) -> Result<String, String> {
         let (session, at) = self.session()?;
         if let Some(data) = DataExport::ALL.into_iter().find(|data| data.extension() == self.what) {
@@ -100,23 +100,23 @@ impl ExportRequest {
         Ok(draw(&mut Player::from_session(session), at, &self.request()?))
     }
 
-    /// The figure at each of these moments, as the frames of a clip. The run is simulated once for all.
+    /// Renders the figure at each of `times`, as the frames of a video clip. The run is simulated only once.
     ///
     /// # Errors
-    /// Why there is no such run, or no figure of that name.
-    pub fn frames(self, moments: impl Iterator<Item = Time>) -> Result<impl Iterator<Item = String>, String> {
+    /// Returns an error if the run cannot be opened or the kind of figure is unknown.
+    pub fn frames(self, times: impl Iterator<Item = Time>) -> Result<impl Iterator<Item = String>, String> {
         let mut player = Player::from_session(self.session()?.0);
         let request = self.request()?;
-        Ok(moments.map(move |at| draw(&mut player, at, &request)))
+        Ok(times.map(move |at| draw(&mut player, at, &request)))
     }
 
     fn session(&self) -> Result<(Session, Time), String> {
-        let mut shared = RunLink::decode(&self.run).map_err(|error| error.to_string())?;
-        let link = &mut shared.link;
+        let mut run_link = RunLink::decode(&self.run).map_err(|error| error.to_string())?;
+        let link = &mut run_link.link;
         link.tree = Tree::lone(link.inputs().to_vec());
         link.fingerprint = None;
         let at = std::mem::take(&mut link.at);
-        Ok((shared.open().map_err(|problem| problem.to_string())?.0, at))
+        Ok((run_link.open().map_err(|problem| problem.to_string())?.0, at))
     }
 
     fn request(self) -> Result<Request, String> {
@@ -136,10 +136,10 @@ impl ExportRequest {
     }
 }
 
-/// Events between two looks at names: fewer than the world keeps them for.
+/// The number of steps per batch. Names are collected after each batch, before the world discards them.
 const STEPS: u64 = 1_000;
 
-/// The data of a run until `at`.
+/// Simulates the run up to `at` and returns its data in the format `data`.
 fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io::Result<String> {
     let config = session.to_config();
     let mut world = World::from_config(&config).map_err(|problem| io::Error::other(problem.to_string()))?;
@@ -181,23 +181,23 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
     String::from_utf8(out).map_err(io::Error::other)
 }
 
-fn run_in_batches<S: Sink>(world: &mut World, to: Time, sink: &mut S, mut pause: impl FnMut(&World, &mut S)) {
+fn run_in_batches<S: Sink>(world: &mut World, to: Time, sink: &mut S, mut after_batch: impl FnMut(&World, &mut S)) {
     while !world.run_some(to, STEPS, sink) {
-        pause(world, sink);
+        after_batch(world, sink);
     }
-    pause(world, sink);
+    after_batch(world, sink);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn order(what: &str) -> ExportRequest {
+    /*>>export_request*/ fn order(format: &str) -> ExportRequest {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(4_000_000));
         ExportRequest {
             run: RunLink::of_branch(&session, session.now(), None).encode(),
-            what: what.to_owned(),
+            what: format.to_owned(),
             lang: "en".to_owned(),
             colour_scheme: "light".to_owned(),
             width: 960,
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn an_order_is_the_figure_that_is_drawn_without_it() {
+    fn exported_figure_equals_the_directly_drawn_one() {
         let mut player = Player::new(builtin::scenario("playground").unwrap()).unwrap();
         for kind in Kind::ALL {
             let drawn = draw(&mut player, Time(4_000_000), &Request { kind, ..Request::default() });
@@ -216,26 +216,26 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_is_the_figure_of_its_moment() {
+    fn clip_frame_equals_the_figure_at_its_time() {
         let frames: Vec<_> = order("stage").frames([Time(3_000_000), Time(4_000_000)].into_iter()).unwrap().collect();
         assert_eq!(frames[1], order("stage").render().unwrap());
         assert_ne!(frames[0], frames[1]);
     }
 
     #[test]
-    fn data_ends_at_the_moment() {
-        let first = |data: DataExport| order(data.extension()).render().unwrap();
-        let events = first(DataExport::Events);
+    fn data_exports_have_their_formats() {
+        let export = |data: DataExport| order(data.extension()).render().unwrap();
+        let events = export(DataExport::Events);
         assert!(events.lines().count() > 500);
         assert!(events.lines().all(|line| line.starts_with('{')));
-        assert!(first(DataExport::Tasks).starts_with("task,class,"));
-        assert!(first(DataExport::Bars).starts_with("node,task,class,"));
-        assert!(first(DataExport::Metrics).lines().any(|line| line.contains(",waiting,")));
-        assert_eq!(first(DataExport::Shiviz).lines().count(), 2 + 2 * events.lines().count());
+        assert!(export(DataExport::Tasks).starts_with("task,class,"));
+        assert!(export(DataExport::Bars).starts_with("node,task,class,"));
+        assert!(export(DataExport::Metrics).lines().any(|line| line.contains(",waiting,")));
+        assert_eq!(export(DataExport::Shiviz).lines().count(), 2 + 2 * events.lines().count());
     }
 
     #[test]
-    fn what_does_not_exist_is_refused() {
+    fn unknown_format_and_invalid_link_are_rejected() {
         assert!(order("hologram").render().unwrap_err().contains("hologram"));
         assert!(ExportRequest { run: "nonsense".to_owned(), ..order("stage") }.render().is_err());
     }

@@ -1,4 +1,4 @@
-//! The still of the Gantt chart, up to the moment of the figure, with the nodes' names and a legend.
+//! A static Gantt chart up to the figure's time, with node names and a legend.
 
 use super::legend::{self, Legend, Symbol, add_to_legend};
 use super::text_fit::{truncate, width_of};
@@ -14,41 +14,41 @@ const MARGIN: f64 = 20.0;
 const TOP: f64 = 16.0;
 
 /// Draws the chart; returns its height.
-pub fn gantt(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+pub fn gantt(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let session = frame.session();
     let now = frame.view.now;
     if session.spans().is_empty() {
-        pen.text(MARGIN, TOP + 20.0, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoSpans));
+        svg.text(MARGIN, TOP + 20.0, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoSpans));
         return TOP + 40.0;
     }
-    let (window, mut shown) = visible_spans(frame, session.spans());
-    let rows = rows(&frame.view.workers, &shown);
-    shown.retain(|span| span.start < now);
+    let (window, mut spans) = visible_spans(frame, session.spans());
+    let rows = rows(&frame.view.workers, &spans);
+    spans.retain(|span| span.start < now);
     let lanes = f64::from(lane_count(&rows));
-    let names = rows.iter().map(|row| width_of(&row.name, 12.0)).fold(24.0, f64::max).min(120.0) + 14.0;
+    let names_width = rows.iter().map(|row| width_of(&row.name, 12.0)).fold(24.0, f64::max).min(120.0) + 14.0;
     let height = lanes * (360.0 / lanes).clamp(9.0, 26.0).floor();
-    let area = Area::new(MARGIN + names, TOP, width - 2.0 * MARGIN - names, height);
+    let area = Area::new(MARGIN + names_width, TOP, width - 2.0 * MARGIN - names_width, height);
     let scale = Scale::new(area, (window.from, window.to.min(now).max(window.from + Duration(1))));
     let caption = &|span: &Span| frame.task_name(span.task);
     let chart = Gantt { scale, rows: &rows, now, known_until: now, caption, group: None };
     let mut legend = Legend::new();
-    if chart.draw(pen, frame, &shown) {
+    if chart.draw(svg, frame, &spans) {
         add_to_legend(&mut legend, lang, Symbol::Down, Text::Crashed);
     }
     for row in &rows {
-        let name = truncate(&row.name, 12.0, names - 8.0);
+        let name = truncate(&row.name, 12.0, names_width - 8.0);
         let y = chart.row_area(row).middle().1 + 4.2;
-        pen.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).end(), &name);
+        svg.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).end(), &name);
     }
-    for span in shown {
+    for span in spans {
         if span.outcome == Outcome::Lost {
             add_to_legend(&mut legend, lang, Symbol::Stroke(Colour::Bad, "3 2"), Text::FigureLostRun);
         } else if span.stretch == TaskPhase::Io {
             add_to_legend(&mut legend, lang, Symbol::Hollow(span.class.0), Text::DoingIo);
         }
     }
-    let mut all = legend::class_legend(frame, lang);
+    let mut full_legend = legend::class_legend(frame, lang);
     let y = area.bottom() + 30.0;
-    all.extend(legend);
-    y + legend::legend(pen, &all, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
+    full_legend.extend(legend);
+    y + legend::legend(svg, &full_legend, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
 }

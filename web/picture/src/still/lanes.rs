@@ -1,5 +1,4 @@
-//! The still space-time diagram: a lane for each participant, and a slanted line for each message. The rows, the messages and
-//! what lies behind them are those of the page's panel; the picture ends at the moment it is of.
+//! The static space-time diagram: a lane for each participant, and a slanted line for each message. It uses the same rows, messages and background as the page's panel, and ends at the figure's time.
 
 use super::legend::{self, Legend, Symbol, add_to_legend, add_words};
 use super::text_fit::truncate;
@@ -19,11 +18,12 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle, number};
 const MARGIN: f64 = 20.0;
 const NAMES_WIDTH: f64 = 84.0;
 const TOP: f64 = 36.0;
-/// The most messages of a picture.
+/// The maximum number of messages in a readable diagram.
 const LINES_MAX: usize = 260;
 
-/// How the lines of one look are told apart: colour, quarters of a pixel, percent, dashed.
-type Stroke = (Colour, u8, u8, bool);
+/// The style by which message lines are grouped into paths.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Stroke { colour: Colour, width_quarter_pixels: u8, opacity_percent: u8, is_dashed: bool }
 
 struct Picture<'a> {
     frame: &'a Frame,
@@ -36,20 +36,20 @@ struct Picture<'a> {
     right: f64,
 }
 
-/// Draws the diagram; tells how high it is.
-pub fn lanes(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+/// Draws the diagram and returns its height.
+pub fn lanes(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let rows = Rows::of(frame, None);
     let now = frame.view.now;
     let session = frame.session();
-    let ending = |place: usize| {
-        let span = SPANS[place].min(now.0.max(1));
+    let read_window = |span_index: usize| {
+        let span = SPANS[span_index].min(now.0.max(1));
         let window = Window { from: Time(now.0.saturating_sub(span)), span: Duration(span) };
         (window, Marks::read(session.trace(), &window, &rows))
     };
-    // A still picture has no tooltips: it has to be read as it is.
-    let places = (0..=best_span_index(session.trace())).rev();
-    let readable = places.map(ending).find(|(_, marks)| marks.lines.len() <= LINES_MAX);
-    let (window, marks) = readable.unwrap_or_else(|| ending(0));
+    // A static picture has no tooltips, so zoom in until the messages can be distinguished.
+    let span_indexes = (0..=best_span_index(session.trace())).rev();
+    let readable = span_indexes.map(read_window).find(|(_, marks)| marks.lines.len() <= LINES_MAX);
+    let (window, marks) = readable.unwrap_or_else(|| read_window(0));
     let mut classes = TaskClasses::default();
     classes.update(frame);
     let lane_height = (420.0 / rows.owners.len().max(1) as f64).clamp(14.0, 34.0);
@@ -64,19 +64,19 @@ pub fn lanes(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
         left: MARGIN + NAMES_WIDTH,
         right: width - MARGIN,
     };
-    picture.background(pen, lang);
+    picture.background(svg, lang);
     let mut legend = Legend::new();
-    for stretch in &picture.intervals {
-        picture.interval(pen, lang, stretch, &mut legend);
+    for interval in &picture.intervals {
+        picture.interval(svg, lang, interval, &mut legend);
     }
-    picture.lines(pen, lang, &marks.lines, &mut legend);
+    picture.lines(svg, lang, &marks.lines, &mut legend);
     for dot in marks.dots.iter().filter(|dot| dot.at >= window.from && dot.at <= now) {
-        picture.dot(pen, dot);
+        picture.dot(svg, dot);
     }
     let bottom = TOP + lane_height * picture.rows.owners.len() as f64;
-    pen.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
+    svg.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
     legend.extend(legend::class_legend(frame, lang));
-    bottom + 12.0 + legend::legend(pen, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Colour::Panel)
+    bottom + 12.0 + legend::legend(svg, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
 impl Picture<'_> {
@@ -88,28 +88,28 @@ impl Picture<'_> {
         TOP + self.lane_height * (row as f64 + 0.5)
     }
 
-    /// The time axis, the lanes and their names.
-    fn background(&self, pen: &mut SvgBuilder, lang: Lang) {
+    /// Draws the time axis, the lanes and their names.
+    fn background(&self, svg: &mut SvgBuilder, lang: Lang) {
         let bottom = TOP + self.lane_height * self.rows.owners.len() as f64;
-        let most = ((self.right - self.left) / 110.0).max(2.0) as u64;
-        for (at, label) in ticks::time_ticks(self.window.from, self.window.to(), most) {
+        let max_ticks = ((self.right - self.left) / 110.0).max(2.0) as u64;
+        for (at, label) in ticks::time_ticks(self.window.from, self.window.to(), max_ticks) {
             let x = self.x(at);
-            pen.line([x, TOP, x, bottom], Style::line(Colour::Line, 1.0));
+            svg.line([x, TOP, x, bottom], Style::line(Colour::Line, 1.0));
             let x = x.clamp(self.left + 14.0, self.right - 14.0);
-            pen.text(x, TOP - 10.0, TextStyle::new(11.0, Colour::Soft).middle(), &label);
+            svg.text(x, TOP - 10.0, TextStyle::new(11.0, Colour::Soft).middle(), &label);
         }
-        let alone = self.frame.view.control.is_empty();
+        let is_unreplicated = self.frame.view.control.is_empty();
         for (row, owner) in self.rows.owners.iter().enumerate() {
             let name = match *owner {
                 Owner::Clients => lang.translate(Text::LaneClients).to_owned(),
                 Owner::Gateway => lang.translate(Text::Gateway).to_owned(),
-                Owner::Control(_) if alone => lang.translate(Text::LaneControl).to_owned(),
+                Owner::Control(_) if is_unreplicated => lang.translate(Text::LaneControl).to_owned(),
                 Owner::Control(id) => self.frame.replica_name(id),
                 Owner::Worker(id) => self.frame.node_name(id),
             };
             let y = self.y(row);
-            pen.line([self.left, y, self.right, y], Style::line(Colour::Line, 1.0));
-            pen.text(
+            svg.line([self.left, y, self.right, y], Style::line(Colour::Line, 1.0));
+            svg.text(
                 self.left - 10.0,
                 y + 4.2,
                 TextStyle::new(12.0, Colour::Text).end(),
@@ -118,43 +118,43 @@ impl Picture<'_> {
         }
     }
 
-    fn interval(&self, pen: &mut SvgBuilder, lang: Lang, stretch: &Interval, legend: &mut Legend) {
-        let left = self.x(stretch.from).max(self.left);
-        let right = self.x(stretch.to.min(self.window.to())).min(self.right);
+    fn interval(&self, svg: &mut SvgBuilder, lang: Lang, interval: &Interval, legend: &mut Legend) {
+        let left = self.x(interval.from).max(self.left);
+        let right = self.x(interval.to.min(self.window.to())).min(self.right);
         if right <= left {
             return;
         }
-        let y = self.y(stretch.row);
-        let words = Vocabulary::of(&self.frame.view, lang);
+        let y = self.y(interval.row);
+        let vocabulary = Vocabulary::of(&self.frame.view, lang);
         let bar =
-            |part: f64| [left, y - self.lane_height * part / 2.0, (right - left).max(1.0), self.lane_height * part];
-        match stretch.state {
+            |fraction: f64| [left, y - self.lane_height * fraction / 2.0, (right - left).max(1.0), self.lane_height * fraction];
+        match interval.state {
             LaneState::Role(term, Role::Leader) => {
-                pen.rect(bar(0.78), 3.0, Style::fill(Colour::term(term)).fill_opacity(0.3));
-                add_words(legend, Symbol::Crown(term), words.role_name(Role::Leader));
+                svg.rect(bar(0.78), 3.0, Style::fill(Colour::term(term)).fill_opacity(0.3));
+                add_words(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader));
             }
             LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
-                pen.hatch(bar(0.78), 6.0, Style::line(Colour::term(term), 2.5));
-                add_words(legend, Symbol::Candidate(term), words.role_name(Role::Candidate));
+                svg.hatch(bar(0.78), 6.0, Style::line(Colour::term(term), 2.5));
+                add_words(legend, Symbol::Candidate(term), vocabulary.role_name(Role::Candidate));
             }
             LaneState::Role(_, Role::Follower) => {}
             LaneState::Down => {
-                pen.rect([left, y - 1.5, right - left, 3.0], 0.0, Style::fill(Colour::Panel));
-                pen.line([left, y, right, y], Style::line(Colour::Bad, 1.4).dash("4 3"));
+                svg.rect([left, y - 1.5, right - left, 3.0], 0.0, Style::fill(Colour::Panel));
+                svg.line([left, y, right, y], Style::line(Colour::Bad, 1.4).dash("4 3"));
                 add_to_legend(legend, lang, Symbol::Stroke(Colour::Bad, "4 3"), Text::Crashed);
             }
             LaneState::Run(class, _) => {
-                pen.rect(bar(0.46), 2.0, Style::fill(Colour::class(class.0)).fill_opacity(0.32))
+                svg.rect(bar(0.46), 2.0, Style::fill(Colour::class(class.0)).fill_opacity(0.32))
             }
         }
     }
 
-    fn lines(&self, pen: &mut SvgBuilder, lang: Lang, lines: &[Line], legend: &mut Legend) {
+    fn lines(&self, svg: &mut SvgBuilder, lang: Lang, lines: &[Line], legend: &mut Legend) {
         let mut strokes: BTreeMap<Stroke, String> = BTreeMap::new();
         let mut heads: BTreeMap<Colour, String> = BTreeMap::new();
         let mut lost = Vec::new();
         for line in lines {
-            let Some(([x1, y1, x2, y2], ends_here)) = self.clip_line(line) else { continue };
+            let Some(([x1, y1, x2, y2], is_end_visible)) = self.clip_line(line) else { continue };
             let stroke = self.stroke(line);
             strokes.entry(stroke).or_default().push_str(&format!(
                 "M{} {}L{} {}",
@@ -163,48 +163,48 @@ impl Picture<'_> {
                 number(x2),
                 number(y2)
             ));
-            let far = ((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1)).sqrt();
-            if line.lost && ends_here {
+            let length = ((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1)).sqrt();
+            if line.lost && is_end_visible {
                 lost.push([x2, y2]);
-            } else if ends_here && stroke.1 > 3 && far > 8.0 {
-                let (ux, uy) = ((x2 - x1) / far, (y2 - y1) / far);
+            } else if is_end_visible && stroke.width_quarter_pixels > 3 && length > 8.0 {
+                let (ux, uy) = ((x2 - x1) / length, (y2 - y1) / length);
                 let side = |across: f64| {
                     format!("{} {}", number(x2 - 6.0 * ux - across * uy), number(y2 - 6.0 * uy + across * ux))
                 };
                 let head = format!("M{} {}L{}L{}Z", number(x2), number(y2), side(2.4), side(-2.4));
-                heads.entry(stroke.0).or_default().push_str(&head);
+                heads.entry(stroke.colour).or_default().push_str(&head);
             }
         }
-        for ((colour, width, opacity, dashed), data) in &strokes {
-            let look = Style::line(*colour, f64::from(*width) / 4.0).opacity(f64::from(*opacity) / 100.0);
-            pen.path(data, if *dashed { look.dash("4 3") } else { look });
+        for (Stroke { colour, width_quarter_pixels: width, opacity_percent: opacity, is_dashed: dashed }, data) in &strokes {
+            let style = Style::line(*colour, f64::from(*width) / 4.0).opacity(f64::from(*opacity) / 100.0);
+            svg.path(data, if *dashed { style.dash("4 3") } else { style });
         }
         for (colour, data) in &heads {
-            pen.path(data, Style::fill(*colour));
+            svg.path(data, Style::fill(*colour));
         }
         for at in &lost {
-            legend::cross(pen, *at, 3.6, 2.0);
+            legend::cross(svg, *at, 3.6, 2.0);
         }
         if !lost.is_empty() {
             add_to_legend(legend, lang, Symbol::Lost, Text::FigureLost);
         }
     }
 
-    /// A line as far as it lies in the picture, and whether it ends there. A run may end while a message is in flight.
+    /// Clips `line` to the diagram, and also returns whether the message ends within it. A run may end while a message is in flight.
     fn clip_line(&self, line: &Line) -> Option<([f64; 4], bool)> {
         let (x1, y1) = (self.x(line.times.0), self.y(line.rows.0));
         let (x2, y2) = (self.x(line.times.1), self.y(line.rows.1));
-        let part = if line.lost { 0.75 } else { 1.0 };
-        let x2 = x1 + (x2 - x1) * part;
-        let y2 = y1 + (y2 - y1) * part;
+        let fraction = if line.lost { 0.75 } else { 1.0 };
+        let x2 = x1 + (x2 - x1) * fraction;
+        let y2 = y1 + (y2 - y1) * fraction;
         if x2 < self.left || x1 > self.right {
             return None;
         }
-        let at = |x: f64| y1 + (y2 - y1) * (x - x1) / (x2 - x1).max(1e-9);
+        let y_at = |x: f64| y1 + (y2 - y1) * (x - x1) / (x2 - x1).max(1e-9);
         let left = x1.max(self.left);
         let right = x2.min(self.right);
-        let start = if x1 < self.left { [left, at(left)] } else { [x1, y1] };
-        let end = if x2 > self.right { [right, at(right)] } else { [x2, y2] };
+        let start = if x1 < self.left { [left, y_at(left)] } else { [x1, y1] };
+        let end = if x2 > self.right { [right, y_at(right)] } else { [x2, y2] };
         Some(([start[0], start[1], end[0], end[1]], x2 <= self.right && line.end.is_some()))
     }
 
@@ -212,29 +212,30 @@ impl Picture<'_> {
         let class = line.task.and_then(|task| self.classes.by_task.get(task.index()));
         match (line.kind, class) {
             (MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply, _) => {
-                (Colour::Soft, 3, 40, line.lost)
+                Stroke { colour: Colour::Soft, width_quarter_pixels: 3, opacity_percent: 40, is_dashed: line.lost }
             }
-            (_, Some(class)) => (Colour::class(class.0), 5, 90, line.lost),
+            (_, Some(class)) => Stroke { colour: Colour::class(class.0), width_quarter_pixels: 5, opacity_percent: 90, is_dashed: line.lost },
             (_, None) => {
-                (backdrop::term_of(&self.intervals, line).map_or(Colour::Soft, Colour::term), 5, 80, line.lost)
+                let colour = backdrop::term_of(&self.intervals, line).map_or(Colour::Soft, Colour::term);
+Stroke { colour, width_quarter_pixels: 5, opacity_percent: 80, is_dashed: line.lost }
             }
         }
     }
 
-    fn dot(&self, pen: &mut SvgBuilder, dot: &Dot) {
+    fn dot(&self, svg: &mut SvgBuilder, dot: &Dot) {
         let (x, y) = (self.x(dot.at), self.y(dot.row));
         let class = dot.task.and_then(|task| self.classes.by_task.get(task.index()));
         match dot.weight {
-            Weight::Light => pen.circle(x, y, 1.3, Style::fill(Colour::Soft).fill_opacity(0.5)),
+            Weight::Light => svg.circle(x, y, 1.3, Style::fill(Colour::Soft).fill_opacity(0.5)),
             Weight::Plain => {
-                pen.circle(x, y, 2.5, Style::fill(class.map_or(Colour::Text, |class| Colour::class(class.0))))
+                svg.circle(x, y, 2.5, Style::fill(class.map_or(Colour::Text, |class| Colour::class(class.0))))
             }
             Weight::Elected => {
                 let data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
-                pen.moved(x, y, 1.0, |pen| pen.path(data, Style::fill(Colour::Text)));
+                svg.moved(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::Text)));
             }
-            Weight::Fault => legend::cross(pen, [x, y], 4.5, 2.75),
-            Weight::Recovery => pen.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75)),
+            Weight::Fault => legend::cross(svg, [x, y], 4.5, 2.75),
+            Weight::Recovery => svg.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75)),
         }
     }
 }

@@ -1,7 +1,6 @@
-//! A storyboard: the stage at the moments that tell a run, each with its time and a sentence.
+//! A storyboard: the cluster diagram at the key events of a run, each with its time and a caption.
 //!
-//! Which moments those are is read off the trace: of each kind of turning point the first, then the second, and so on, as
-//! many as there is room for, in the order of time. The same trace gives the same storyboard.
+//! The events are chosen from the trace in rounds: the first of each kind of turning point, then the second, and so on until the storyboard is full. They are shown in chronological order. The choice is deterministic.
 
 use super::stage::stage;
 use super::text_fit::wrap;
@@ -19,15 +18,15 @@ use switchyard_diagram::svg::{Colour, ColourScheme, Style, SvgBuilder, TextStyle
 
 const MARGIN: f64 = 20.0;
 const GAP: f64 = 18.0;
-/// The width at which each stage is laid out, before it is made smaller.
+/// The width at which each diagram is laid out before it is scaled down.
 const STAGE_WIDTH: f64 = 780.0;
-/// The height of a panel's words.
+/// The height of a panel's caption.
 const CAPTION_HEIGHT: f64 = 56.0;
-/// The most of one kind that are looked at.
+/// The maximum number of events of one kind that are considered.
 const PER_KIND_MAX: usize = 32;
 
-/// The kinds of turning points, the most telling first.
-fn kind(event: &EventKind) -> Option<usize> {
+/// Returns the rank of the kind of `event`, where 0 is the most informative, or `None` if it is not a turning point.
+/*>>event_rank*/ fn kind(event: &EventKind) -> Option<usize> {
     Some(match event {
         EventKind::Broken { .. } => 0,
         EventKind::ReplicaCrashed { .. } => 1,
@@ -50,29 +49,29 @@ fn kind(event: &EventKind) -> Option<usize> {
     })
 }
 
-const KINDS: usize = 15;
-/// The first leader, and right behind it every other: a change of leaders.
+/*>>RANK_COUNT*/ const KINDS: usize = 15;
+/// The rank of the first leader election. Later elections, which change the leader, have the next rank.
 const LEADER: usize = 2;
 const COMPLETION: usize = 6;
-/// From here on there are too many of a kind for a second one to tell more.
-const PLAIN: usize = 13;
+/// The first rank whose events are so common that a second one adds nothing.
+/*>>FIRST_ROUTINE_RANK*/ const PLAIN: usize = 13;
 
-/// The events that tell this trace before `end`, at most so many, in order. No two of one moment.
-pub fn key_events(trace: &Trace, end: Seq, most: usize) -> Vec<Seq> {
-    let mut found: [Vec<(Time, Seq)>; KINDS] = Default::default();
-    for Event { seq, at, kind: what, .. } in trace.until(end) {
-        let place = |kind: usize| if kind == LEADER && !found[LEADER].is_empty() { LEADER + 1 } else { kind };
-        if let Some(kind) = kind(what).map(place).filter(|kind| found[*kind].len() < PER_KIND_MAX) {
-            found[kind].push((*at, *seq));
+/// Returns up to `max_count` key events of `trace` before `end`, in order. No two have the same time.
+pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
+    let mut by_rank: [Vec<(Time, Seq)>; KINDS] = Default::default();
+    for Event { seq, at, kind: event_kind, .. } in trace.until(end) {
+        let adjust_rank = |rank: usize| if rank == LEADER && !by_rank[LEADER].is_empty() { LEADER + 1 } else { rank };
+        if let Some(rank) = kind(event_kind).map(adjust_rank).filter(|rank| by_rank[*rank].len() < PER_KIND_MAX) {
+            by_rank[rank].push((*at, *seq));
         }
     }
     let mut times = BTreeSet::new();
     let mut chosen = BTreeSet::new();
     for round in 0..PER_KIND_MAX {
-        // One completion tells how all go; what is rare is worth more than that.
-        let kinds = found.iter().enumerate().filter(|(kind, _)| round == 0 || (*kind != COMPLETION && *kind < PLAIN));
-        for (at, seq) in kinds.filter_map(|(_, events)| events.get(round)) {
-            if chosen.len() < most && times.insert(*at) {
+        // One completion is representative of all, so later rounds prefer rarer events.
+        let ranks = by_rank.iter().enumerate().filter(|(rank, _)| round == 0 || (*rank != COMPLETION && *rank < PLAIN));
+        for (at, seq) in ranks.filter_map(|(_, events)| events.get(round)) {
+            if chosen.len() < max_count && times.insert(*at) {
                 chosen.insert(*seq);
             }
         }
@@ -80,14 +79,14 @@ pub fn key_events(trace: &Trace, end: Seq, most: usize) -> Vec<Seq> {
     chosen.into_iter().collect()
 }
 
-/// What a panel says.
+/// Returns the caption of the panel for `event`.
 pub fn panel_caption(frame: &Frame, lang: Lang, event: Seq) -> String {
     let session = frame.session();
     session.trace().get(event).map_or_else(String::new, |event| wording::sentence(frame, lang, event))
 }
 
-/// Draws the panels; tells how high all are. The player stands at its last panel afterwards.
-pub fn storyboard(pen: &mut SvgBuilder, player: &mut Player, lang: Lang, width: f64, events: &[Seq]) -> f64 {
+/// Draws the panels and returns their total height. Leaves `player` at the last panel's event.
+pub fn storyboard(svg: &mut SvgBuilder, player: &mut Player, lang: Lang, width: f64, events: &[Seq]) -> f64 {
     let columns = if width < 700.0 {
         1
     } else if width < 1_400.0 {
@@ -95,36 +94,36 @@ pub fn storyboard(pen: &mut SvgBuilder, player: &mut Player, lang: Lang, width: 
     } else {
         3
     };
-    let each = (width - 2.0 * MARGIN - (columns - 1) as f64 * GAP) / columns as f64;
-    let scale = each / STAGE_WIDTH;
+    let panel_width = (width - 2.0 * MARGIN - (columns - 1) as f64 * GAP) / columns as f64;
+    let scale = panel_width / STAGE_WIDTH;
     let mut panels = Vec::new();
     for event in events {
         player.session().borrow_mut().visit(*event);
         let frame = player.frame();
-        let said = wrap(&panel_caption(&frame, lang, *event), 12.0, each - 100.0, 2);
-        let high = stage(&mut SvgBuilder::new(ColourScheme::Light), &frame, lang, STAGE_WIDTH, false) * scale;
-        panels.push((frame, said, high));
+        let caption_lines = wrap(&panel_caption(&frame, lang, *event), 12.0, panel_width - 100.0, 2);
+        let height = stage(&mut SvgBuilder::new(ColourScheme::Light), &frame, lang, STAGE_WIDTH, false) * scale;
+        panels.push((frame, caption_lines, height));
     }
     let mut top = MARGIN;
     for (row, panels) in panels.chunks(columns).enumerate() {
-        // Those beside each other are as high as the highest.
-        let high = panels.iter().map(|panel| panel.2).fold(0.0, f64::max);
-        for (column, (frame, said, _)) in panels.iter().enumerate() {
-            let x = MARGIN + column as f64 * (each + GAP);
-            pen.rect([x, top, each, high], 10.0, Style::fill(Colour::Stage).edge(Colour::Line, 1.0));
-            pen.moved(x, top, scale, |pen| {
-                stage(pen, frame, lang, STAGE_WIDTH, false);
+        // All panels of a row are as tall as the tallest.
+        let height = panels.iter().map(|panel| panel.2).fold(0.0, f64::max);
+        for (column, (frame, caption_lines, _)) in panels.iter().enumerate() {
+            let x = MARGIN + column as f64 * (panel_width + GAP);
+            svg.rect([x, top, panel_width, height], 10.0, Style::fill(Colour::Stage).edge(Colour::Line, 1.0));
+            svg.moved(x, top, scale, |svg| {
+                stage(svg, frame, lang, STAGE_WIDTH, false);
             });
             let number = (row * columns + column + 1).to_string();
-            let y = top + high + 20.0;
-            pen.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
-            pen.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().middle(), &number);
-            pen.text(x + 26.0, y, TextStyle::new(12.0, Colour::Text).bold(), &format_time(frame.view.now));
-            for (line, said) in said.iter().enumerate() {
-                pen.text(x + 96.0, y + line as f64 * 16.0, TextStyle::new(12.0, Colour::Soft), said);
+            let y = top + height + 20.0;
+            svg.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
+            svg.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().middle(), &number);
+            svg.text(x + 26.0, y, TextStyle::new(12.0, Colour::Text).bold(), &format_time(frame.view.now));
+            for (line, text) in caption_lines.iter().enumerate() {
+                svg.text(x + 96.0, y + line as f64 * 16.0, TextStyle::new(12.0, Colour::Soft), text);
             }
         }
-        top += high + CAPTION_HEIGHT;
+        top += height + CAPTION_HEIGHT;
     }
     top
 }
@@ -140,13 +139,13 @@ mod tests {
         player.seek(Time(30_000_000));
         let session = player.session().borrow();
         let events = key_events(session.trace(), session.view().next, 6);
-        let kinds: Vec<_> = events.iter().map(|seq| kind(&session.trace().get(*seq).unwrap().kind)).collect();
+        let ranks: Vec<_> = events.iter().map(|seq| kind(&session.trace().get(*seq).unwrap().kind)).collect();
         assert_eq!(events.len(), 6);
         assert!(events.is_sorted(), "{events:?}");
-        let leaders = kinds.iter().filter(|kind| **kind == Some(LEADER)).count();
-        assert!(leaders == 2, "{kinds:?}");
-        assert!(kinds.contains(&Some(1)), "{kinds:?}");
-        assert!(kinds.contains(&Some(COMPLETION)), "{kinds:?}");
+        let leaders = ranks.iter().filter(|rank| **rank == Some(LEADER)).count();
+        assert!(leaders == 2, "{ranks:?}");
+        assert!(ranks.contains(&Some(1)), "{ranks:?}");
+        assert!(ranks.contains(&Some(COMPLETION)), "{ranks:?}");
         assert_eq!(key_events(session.trace(), session.view().next, 6), events);
     }
 

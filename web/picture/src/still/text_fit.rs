@@ -2,19 +2,19 @@
 
 use switchyard_diagram::svg::Font;
 
-/// The width of a text in a broad face.
+/// Returns the width of `text` at font `size`, assuming a wide typeface.
 pub fn width_of(text: &str, size: f64) -> f64 {
     Font::plain(size).width(text)
 }
 
-/// As much of a text as fits.
+/// Truncates `text` to fit in `width`.
 pub fn truncate(text: &str, size: f64, width: f64) -> String {
     Font::plain(size).cut(text, width)
 }
 
-/// A text in lines that fit, at most so many; the rest is cut off with an ellipsis.
-pub fn wrap(text: &str, size: f64, width: f64, most: usize) -> Vec<String> {
-    Font::plain(size).wrap(text, width, most)
+/// Wraps `text` into at most `max_lines` lines of `width`. Any remainder is replaced by an ellipsis.
+pub fn wrap(text: &str, size: f64, width: f64, max_lines: usize) -> Vec<String> {
+    Font::plain(size).wrap(text, width, max_lines)
 }
 
 #[cfg(test)]

@@ -7,39 +7,39 @@ use switchyard::clock::Time;
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, TaskId};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, number};
 
-/// The moment, the language and the room of a picture.
+/// The inputs for drawing a picture.
 pub struct Canvas<'a> {
-    /// The moment.
+    /// The snapshot of the run to draw.
     pub frame: &'a Frame,
     /// The language.
     pub lang: Lang,
-    /// The room, from the origin, in CSS pixels.
+    /// The available area, starting at the origin, in CSS pixels.
     pub area: Area,
 }
 
 impl<'a> Canvas<'a> {
-    /// A canvas of this width and height, each at least what the smallest layout needs.
+    /// Creates a canvas of this width and height, enlarged if necessary to fit the smallest layout.
     pub fn new(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
         Self { frame, lang, area: Area::new(0.0, 0.0, width.max(288.0), height.max(220.0)) }
     }
 
-    /// True on a phone, where parts stand below each other.
+    /// Returns whether the canvas is as narrow as a phone, so that parts are stacked vertically.
     pub(super) fn is_narrow(&self) -> bool {
         self.area.width < 600.0
     }
 
-    /// True in an embed, where only the main part and its number fit.
-    pub(super) fn is_low(&self) -> bool {
+    /// Returns whether the canvas is as short as an embed, so that only the main part and its key metric fit.
+    /*>>is_short*/ pub(super) fn is_low(&self) -> bool {
         self.area.height < 340.0
     }
 
-    /// Where a time axis ends.
+    /// Returns the end of the time axis.
     pub(super) fn axis_end(&self) -> Time {
         let view = &self.frame.view;
         if view.until == Time::NEVER { crate::ticks::timeline_end(view.now) } else { view.until }
     }
 
-    /// A line of the run before the knob was turned, as far as a chart reaches. It goes first among a chart's series.
+    /// Returns a series up to `end` from the baseline run (the run before the user changed a setting), if there is one. It belongs first among a chart's series.
     pub(super) fn baseline_series(
         &self,
         end: Time,
@@ -59,30 +59,30 @@ impl<'a> Canvas<'a> {
     }
 }
 
-/// The line of an earlier run: wide and pale, so that it also shows under a line with the same values.
+/// Returns the line style for the baseline run: wide and pale, so that it shows even under a line with the same values.
 pub(super) fn baseline_style() -> Style {
     Style::line(Colour::Soft, 4.0).opacity(0.45)
 }
 
-/// What a click on a part of a picture asks for.
+/// The effect of clicking a part of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClickAction {
-    /// The inspector of a worker, where it can be crashed or slowed.
+    /// Opens the inspector of a worker, where it can be crashed or slowed.
     Worker(NodeId),
-    /// That of a control node.
+    /// Opens the inspector of a control node.
     Replica(ReplicaId),
-    /// That of a task.
+    /// Opens the inspector of a task.
     Task(TaskId),
-    /// That of a container.
+    /// Opens the inspector of a container.
     Container(ContainerId),
-    /// Another moment.
+    /// Seeks to a time.
     Seek(Time),
 }
 
 impl ClickAction {
-    /// Reads the attribute `data-touch`.
-    pub fn parse(word: &str) -> Option<Self> {
-        let (kind, number) = word.split_once('-')?;
+    /// Parses the value of a `data-touch` attribute.
+    pub fn parse(value: &str) -> Option<Self> {
+        let (kind, number) = value.split_once('-')?;
         Some(match kind {
             "worker" => Self::Worker(NodeId(number.parse().ok()?)),
             "replica" => Self::Replica(ReplicaId(number.parse().ok()?)),
@@ -93,21 +93,20 @@ impl ClickAction {
     }
 }
 
-/// What `draw` draws, as a button with this label.
-pub(super) fn button(pen: &mut SvgBuilder, touch: ClickAction, label: &str, draw: impl FnOnce(&mut SvgBuilder)) {
-    let word = match touch {
+/// Wraps the output of `draw` in a clickable group with an accessible `label`.
+pub(super) fn button(svg: &mut SvgBuilder, action: ClickAction, label: &str, draw: impl FnOnce(&mut SvgBuilder)) {
+    let value = match action {
         ClickAction::Worker(id) => format!("worker-{}", id.0),
         ClickAction::Replica(id) => format!("replica-{}", id.0),
         ClickAction::Task(id) => format!("task-{}", id.0),
         ClickAction::Container(id) => format!("container-{}", id.0),
         ClickAction::Seek(at) => format!("seek-{}", at.0),
     };
-    pen.within(Element::new("g").with("data-touch", word).with("aria-label", label), draw);
+    svg.within(Element::new("g").with("data-touch", value).with("aria-label", label), draw);
 }
 
-/// What `draw` draws relative to a point, under a key that is unique in the picture. Tests find it by the key. The page lets it
-/// glide when the point changes, as long as it stays in the same group: so a part that moves with time is drawn without a key.
-pub(super) fn keyed_group(pen: &mut SvgBuilder, key: &str, (x, y): (f64, f64), draw: impl FnOnce(&mut SvgBuilder)) {
-    let place = format!("translate({} {})", number(x), number(y));
-    pen.within(Element::new("g").with("data-key", key).with("transform", place), draw);
+/// Wraps the output of `draw` in a group translated to a point, with a `key` that must be unique in the picture. Tests find the group by its key. The page animates changes of the point while the group keeps its parent, so parts that move continuously with time should be drawn without a key.
+pub(super) fn keyed_group(svg: &mut SvgBuilder, key: &str, (x, y): (f64, f64), draw: impl FnOnce(&mut SvgBuilder)) {
+    let transform = format!("translate({} {})", number(x), number(y));
+    svg.within(Element::new("g").with("data-key", key).with("transform", transform), draw);
 }

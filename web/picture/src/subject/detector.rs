@@ -1,5 +1,4 @@
-//! Failure detection: who watches whom, what each believes of a worker in question, and how soon and how rightly it is declared
-//! dead. A redundant service, whose spares act on such news, has its units and its availability instead.
+//! The failure detection picture: which nodes monitor which, what each believes about one focused worker, and how quickly and how accurately it is declared dead. For a redundant service, whose spares react to such verdicts, the picture shows the units and the availability instead.
 
 mod model;
 mod lanes;
@@ -26,7 +25,7 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 pub const PICTURE: Picture =
     Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
 
-/// The telling parameter of each detector, with its usual values; lengths of time are seconds.
+/// Each detector's key, its most important parameter, and preset values for that parameter. Durations are in seconds.
 const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [
     ("fixed_timeout", "timeout", &[1.1, 1.3, 1.6, 2.0, 3.0, 5.0]),
     ("phi_accrual", "threshold", &[1.0, 2.0, 4.0, 8.0, 16.0]),
@@ -38,67 +37,67 @@ const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [
 /// A name, a value and its colour.
 type Metric = (Text, String, Colour);
 
-fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    if let Some(figures) = canvas.frame.view.metrics.availability() {
-        redundancy(pen, canvas, figures);
-    } else if let Some(watch) = DetectorModel::of(canvas.frame) {
-        detection(pen, canvas, &watch);
+fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+    if let Some(metrics) = canvas.frame.view.metrics.availability() {
+        redundancy(svg, canvas, metrics);
+    } else if let Some(model) = DetectorModel::of(canvas.frame) {
+        detection(svg, canvas, &model);
     }
     canvas.area.height
 }
 
-/// The nodes, without figures and charts.
-fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+/// Draws only the nodes, without metrics or charts.
+fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if canvas.frame.view.metrics.availability().is_some() {
-        units::draw(pen, canvas, canvas.area);
-    } else if let Some(watch) = DetectorModel::of(canvas.frame) {
-        circle::draw(pen, canvas, &watch, canvas.area);
+        units::draw(svg, canvas, canvas.area);
+    } else if let Some(model) = DetectorModel::of(canvas.frame) {
+        circle::draw(svg, canvas, &model, canvas.area);
     }
     canvas.area.height
 }
 
-fn detection(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel) {
+fn detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
     let time = if counts.detected > 0 { format_seconds(counts.time_to_detect) } else { "–".to_owned() };
     let colour = if counts.false_alarms > 0 { Colour::Bad } else { Colour::Text };
-    let figures = [
+    let metrics = [
         (Text::TimeToDetect, time, Colour::Text),
         (Text::FalseAlarms, counts.false_alarms.to_string(), colour),
         (Text::DetectorMessages, format_trimmed(counts.messages, 1), Colour::Text),
     ];
-    let has_heartbeats = watch.method == Method::Heartbeats;
+    let has_heartbeats = model.method == Method::Heartbeats;
     let chart = if has_heartbeats { curve::draw } else { lanes::opinions };
     let area = canvas.area;
     let is_tall = canvas.area.height >= 480.0;
     if area.width >= 1_000.0 && is_tall {
         let (left, right) = area.split_left(area.width * 0.46, GAP);
-        let right = head(pen, canvas, &figures, right);
+        let right = head(svg, canvas, &metrics, right);
         let (upper, lower) = right.split_top(right.height * 0.53, GAP);
-        circle::draw(pen, canvas, watch, left);
-        let [upper, lower] = [upper, lower].map(|area| card(pen, area));
-        chart(pen, canvas, watch, upper);
-        return lanes::verdicts(pen, canvas, watch, lower);
+        circle::draw(svg, canvas, model, left);
+        let [upper, lower] = [upper, lower].map(|area| card(svg, area));
+        chart(svg, canvas, model, upper);
+        return lanes::verdicts(svg, canvas, model, lower);
     }
-    let area = head(pen, canvas, &figures, area);
+    let area = head(svg, canvas, &metrics, area);
     match (canvas.is_narrow() || is_tall, canvas.is_low()) {
-        (true, true) if has_heartbeats => chart(pen, canvas, watch, area),
-        (true, true) => circle::draw(pen, canvas, watch, area),
+        (true, true) if has_heartbeats => chart(svg, canvas, model, area),
+        (true, true) => circle::draw(svg, canvas, model, area),
         (is_stacked, _) => {
             let (first, second) = if is_stacked {
                 area.split_top(area.height * 0.55, 6.0)
             } else {
                 area.split_left(area.width * 0.46, GAP)
             };
-            circle::draw(pen, canvas, watch, first);
-            let room = card(pen, second);
-            chart(pen, canvas, watch, room);
+            circle::draw(svg, canvas, model, first);
+            let inner = card(svg, second);
+            chart(svg, canvas, model, inner);
         }
     }
 }
 
-fn redundancy(pen: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigures) {
+fn redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigures) {
     let share = |share: f64| format!("{} %", format_decimal(share * 100.0, 3));
-    let figures = [
+    let metrics = [
         (Text::DetectorAvailable, share(counts.measured), Colour::Text),
         (
             Text::DetectorOutages,
@@ -111,58 +110,58 @@ fn redundancy(pen: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigure
     if area.width >= 1_000.0 && area.height >= 480.0 {
         let (upper, lower) = area.split_top(area.height * 0.53, GAP);
         let (left, right) = upper.split_left(area.width * 0.56, 2.0 * GAP);
-        let right = head(pen, canvas, &figures, right);
-        let [right, lower] = [right, lower].map(|area| card(pen, area));
-        units::draw(pen, canvas, left);
-        units::draw_spare_options(pen, canvas, counts, right);
-        return units::history(pen, canvas, lower);
+        let right = head(svg, canvas, &metrics, right);
+        let [right, lower] = [right, lower].map(|area| card(svg, area));
+        units::draw(svg, canvas, left);
+        units::draw_spare_options(svg, canvas, counts, right);
+        return units::history(svg, canvas, lower);
     }
-    let area = head(pen, canvas, &figures, area);
+    let area = head(svg, canvas, &metrics, area);
     let (first, second) = match (canvas.is_narrow() || area.height >= 400.0, canvas.is_low()) {
-        (true, true) => return units::draw(pen, canvas, area),
+        (true, true) => return units::draw(svg, canvas, area),
         (true, false) => area.split_top(area.height * 0.5, GAP),
         (false, _) => area.split_left(area.width * 0.48, GAP),
     };
-    units::draw(pen, canvas, first);
-    let room = card(pen, second);
-    units::history(pen, canvas, room);
+    units::draw(svg, canvas, first);
+    let inner = card(svg, second);
+    units::history(svg, canvas, inner);
 }
 
-/// The figures at the top of an area, as cards or in a line; returns the room below them.
-fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Metric; 3], area: Area) -> Area {
+/// Draws `metrics` at the top of `area`, as cards or in one line. Returns the area below them.
+/*>>draw_metrics*/ fn head(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &[Metric; 3], area: Area) -> Area {
     let has_cards = canvas.area.height >= 480.0 && !canvas.is_narrow();
     let (row, rest) = area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
     let mut x = row.x;
-    for (place, (name, value, colour)) in figures.iter().enumerate() {
+    for (index, (name, value, colour)) in metrics.iter().enumerate() {
         let name = canvas.translate(*name);
-        let big = TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold();
-        keyed_group(pen, &format!("figure-{place}"), (0.0, 0.0), |pen| {
+        let value_style = TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold();
+        keyed_group(svg, &format!("figure-{index}"), (0.0, 0.0), |svg| {
             if has_cards {
-                let room = card(pen, row.cell(place, [3, 1], GAP));
-                return headline_metric(pen, Area { y: room.y - 2.0, ..room }, *colour, [name, value, ""]);
+                let inner = card(svg, row.cell(index, [3, 1], GAP));
+                return headline_metric(svg, Area { y: inner.y - 2.0, ..inner }, *colour, [name, value, ""]);
             }
-            let middle = x + text_width(small_style(), name) + 5.0;
-            if middle + text_width(big, value) <= row.right() {
-                pen.text(x, row.y + 16.0, small_style(), name);
-                pen.text(middle, row.y + 16.0, big, value);
+            let value_x = x + text_width(small_style(), name) + 5.0;
+            if value_x + text_width(value_style, value) <= row.right() {
+                svg.text(x, row.y + 16.0, small_style(), name);
+                svg.text(value_x, row.y + 16.0, value_style, value);
             }
-            x = middle + text_width(big, value) + 14.0;
+            x = value_x + text_width(value_style, value) + 14.0;
         });
     }
     rest
 }
 
-/// The name of a part; returns the room below it.
-fn draw_title(pen: &mut SvgBuilder, area: Area, title: &str) -> Area {
-    label(pen, (area.x, area.y + 12.0), heading_style(), area.width, title);
+/// Draws a section title and returns the area below it.
+fn draw_title(svg: &mut SvgBuilder, area: Area, title: &str) -> Area {
+    label(svg, (area.x, area.y + 12.0), heading_style(), area.width, title);
     area.split_top(20.0, 0.0).1
 }
 
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(redundancy) = scenario.redundancy else {
         let policy = scenario.policies.detector.as_ref()?;
-        let (_, key, usual) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
-        return parameter_knob(lang, "detect", policy, key, usual);
+        let (_, key, presets) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
+        return parameter_knob(lang, "detect", policy, key, presets);
     };
     let needed = f64::from(redundancy.needed);
     let count = scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>();
@@ -177,14 +176,14 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         ));
     }
     if redundancy.zone_mttf.or(redundancy.region_mttf).is_some() && count > 1.0 {
-        let usual: Vec<_> = (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
+        let presets: Vec<_> = (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
         let choice = |needed| Choice::new(format_trimmed(needed, 0), "redundancy.needed", format_trimmed(needed, 0));
-        return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &usual, choice));
+        return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &presets, choice));
     }
-    let own = scenario.policies.standby.as_ref().map_or("", StandbyPolicy::key);
+    let current = scenario.policies.standby.as_ref().map_or("", StandbyPolicy::key);
     Some(Knob::categorical(
         lang.translate(Text::StandbyFamily),
-        own,
+        current,
         &["cold", "warm", "hot", "active_active"],
         |key| {
             let name = StandbyPolicy::new(key).map(|policy| policy_name::<Standby>(lang, policy.entry()));

@@ -1,4 +1,4 @@
-//! A job of many tasks on several nodes: what it consists of (a graph, stages or a bag), and the lanes of the nodes.
+//! The picture of a job with many tasks on several nodes: its structure (a dependency graph, stages, or a bag of independent tasks) and a Gantt chart of the nodes.
 
 mod model;
 mod tile;
@@ -26,7 +26,7 @@ pub const PICTURE: Picture = Picture {
     knob: knob::knob,
 };
 
-fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::of(canvas.frame, canvas.lang);
     let area = canvas.area;
     let share = match model.shape {
@@ -38,21 +38,21 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         (true, false) => area.split_left(area.width * if share > 0.5 { 0.46 } else { 0.34 }, GAP),
         (_, narrow) => area.split_top(share * area.height, if narrow { 6.0 } else { GAP }),
     };
-    draw_parts(pen, &model, parts);
-    chart::draw(pen, canvas, &model, lanes);
+    draw_parts(svg, &model, parts);
+    chart::draw(svg, canvas, &model, lanes);
     area.height
 }
 
-/// The parts of the job.
-fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    draw_parts(pen, &Model::of(canvas.frame, canvas.lang), canvas.area);
+/// Draws only the structure of the job.
+fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+    draw_parts(svg, &Model::of(canvas.frame, canvas.lang), canvas.area);
     canvas.area.height
 }
 
-fn draw_parts(pen: &mut SvgBuilder, model: &Model, area: Area) {
+fn draw_parts(svg: &mut SvgBuilder, model: &Model, area: Area) {
     match &model.shape {
-        Shape::Graph(vertices) => graph::draw(pen, model, vertices, area),
-        Shape::Stages(batch) => stages::draw(pen, model, batch, area),
-        Shape::Bag => bag::draw(pen, model, area),
+        Shape::Graph(vertices) => graph::draw(svg, model, vertices, area),
+        Shape::Stages(batch) => stages::draw(svg, model, batch, area),
+        Shape::Bag => bag::draw(svg, model, area),
     }
 }

@@ -1,25 +1,25 @@
-//! The knob of a picture: one setting with its values, each of which runs the same seed again.
+//! The knob of a picture: one setting that the user can adjust. Each value reruns the scenario with the same seed.
 
 use crate::parts::strip_parenthetical;
 use crate::ticks;
 use switchyard::scenario::{Scenario, ScenarioError};
 
-/// What fits a segment in 2 lines: so many letters, or a third as many Chinese characters.
+/// The label length that fits in two lines of a segmented button, in bytes. A Chinese character takes three.
 const SEGMENT_BYTES: usize = 26;
 
-/// The steps of a quantity from one usual value to the next.
+/// The maximum number of steps between two preset values of a numeric knob.
 const STEPS: u32 = 8;
 
-/// A setting, and its values in their order.
+/// An adjustable setting and its possible values, in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Knob {
     /// The name of the setting.
     pub label: String,
-    /// From 2 to 9 alternatives, or the steps of a quantity.
+    /// The values: 2 to 9 alternatives, or the steps of a numeric setting.
     pub choices: Vec<Choice>,
-    /// The place of the scenario's own value.
+    /// The index of the scenario's current value in `choices`.
     pub chosen: usize,
-    /// True for a quantity, and false for named alternatives.
+    /// Whether the setting is a number rather than a set of named alternatives.
     pub is_numeric: bool,
 }
 
@@ -28,7 +28,7 @@ pub struct Knob {
 pub struct Choice {
     /// The value as it is shown, with its unit.
     pub label: String,
-    /// Paths and values, as `--set` takes them; none for the scenario's own value.
+    /// The paths and values to set, as for `--set`. Empty for the scenario's current value.
     pub overrides: Vec<(String, String)>,
 }
 
@@ -37,60 +37,60 @@ impl Choice {
         Self { label: label.into(), overrides: vec![(path.to_owned(), value.into())] }
     }
 
-    /// The label of a segment: a long one loses its explanation in parentheses.
+    /// Returns the label for a segmented button. A long label loses its trailing parenthetical.
     pub fn short_label(&self) -> &str {
         if self.label.len() > SEGMENT_BYTES { strip_parenthetical(&self.label) } else { &self.label }
     }
 
-    /// The scenario with this value. Its expectations and lanes were about the other value, and are left out.
+    /// Returns `scenario` with this value applied. Its `expect` and `lanes` sections referred to the old value, so they are removed.
     ///
     /// # Errors
-    /// When the scenario cannot have the value.
+    /// Returns an error if the value is invalid for `scenario`.
     pub fn apply_to(&self, scenario: &Scenario) -> Result<Scenario, ScenarioError> {
         if self.overrides.is_empty() {
             return Ok(scenario.clone());
         }
-        let sets: Vec<_> = self.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let overrides: Vec<_> = self.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let mut scenario = scenario.clone();
         scenario.expect.clear();
         scenario.lanes.clear();
-        scenario.changed(&sets)
+        scenario.changed(&overrides)
     }
 }
 
 impl Knob {
-    /// A value as a sentence names it: a number with what it measures.
+    /// Returns the choice at `index` as it appears in a sentence. A number is prefixed with the setting's name.
     pub fn setting_label(&self, index: usize) -> String {
         let choice = &self.choices[index];
         if self.is_numeric { format!("{} = {}", self.label, choice.label) } else { choice.short_label().to_owned() }
     }
 
-    /// A knob for a quantity: the `usual` values, ascending, with the scenario's `own` and fine steps among them.
-    pub(super) fn numeric(label: &str, own: f64, usual: &[f64], choice: impl Fn(f64) -> Choice) -> Self {
-        let (below, above) = usual.split_at(usual.partition_point(|value| *value < own));
-        let anchors = [below, &[own], above].concat();
-        let is_whole = anchors.iter().all(|value| value.fract() == 0.0);
-        let steps = anchors.windows(2).flat_map(|pair| between(pair[0], pair[1], is_whole).chain([pair[1]]));
-        let own_choice = Choice { overrides: Vec::new(), ..choice(own) };
-        let step = |value| Some(choice(value)).filter(|it| it.label != own_choice.label).unwrap_or(own_choice.clone());
+    /// Creates a numeric knob from the ascending `presets`, the scenario's `current` value, and finer steps between them.
+    pub(super) fn numeric(label: &str, current: f64, presets: &[f64], choice: impl Fn(f64) -> Choice) -> Self {
+        let (below, above) = presets.split_at(presets.partition_point(|value| *value < current));
+        let anchors = [below, &[current], above].concat();
+        let integers_only = anchors.iter().all(|value| value.fract() == 0.0);
+        let steps = anchors.windows(2).flat_map(|pair| between(pair[0], pair[1], integers_only).chain([pair[1]]));
+        let current_choice = Choice { overrides: Vec::new(), ..choice(current) };
+        let step = |value| Some(choice(value)).filter(|it| it.label != current_choice.label).unwrap_or(current_choice.clone());
         let mut choices: Vec<_> = [anchors[0]].into_iter().chain(steps).map(step).collect();
-        choices.dedup_by(|one, other| one.label == other.label);
+        choices.dedup_by(|a, b| a.label == b.label);
         let chosen = choices.iter().position(|it| it.overrides.is_empty()).unwrap_or_default();
         Self { label: label.to_owned(), choices, chosen, is_numeric: true }
     }
 
-    /// A knob for alternatives, such as policies: the `usual` ones, and the scenario's `own` first if it is none of them.
-    pub(super) fn categorical(label: &str, own: &str, usual: &[&str], choice: impl Fn(&str) -> Choice) -> Self {
-        let mut choices: Vec<_> = usual.iter().filter(|key| **key != own).map(|key| choice(key)).collect();
-        let chosen = usual.iter().position(|key| *key == own).unwrap_or(0);
-        choices.insert(chosen, Choice { overrides: Vec::new(), ..choice(own) });
+    /// Creates a knob for named alternatives, such as policies. If `current` is not among the `presets`, it comes first.
+    pub(super) fn categorical(label: &str, current: &str, presets: &[&str], choice: impl Fn(&str) -> Choice) -> Self {
+        let mut choices: Vec<_> = presets.iter().filter(|key| **key != current).map(|key| choice(key)).collect();
+        let chosen = presets.iter().position(|key| *key == current).unwrap_or(0);
+        choices.insert(chosen, Choice { overrides: Vec::new(), ..choice(current) });
         Self { label: label.to_owned(), choices, chosen, is_numeric: false }
     }
 }
 
-/// Round values that lie strictly between two.
-fn between(low: f64, high: f64, is_whole: bool) -> impl Iterator<Item = f64> {
-    let step = ticks::axis_max((high - low).max(1e-9) / f64::from(STEPS)).max(if is_whole { 1.0 } else { 0.0 });
+/// Returns round values strictly between `low` and `high`.
+fn between(low: f64, high: f64, integers_only: bool) -> impl Iterator<Item = f64> {
+    let step = ticks::axis_max((high - low).max(1e-9) / f64::from(STEPS)).max(if integers_only { 1.0 } else { 0.0 });
     let first = (low / step + 1e-6).floor();
     let multiples = (1..=STEPS).map(move |count| ((first + f64::from(count)) * step * 1e9).round() / 1e9);
     multiples.filter(move |value| *value < high - 1e-6 * step)
@@ -101,10 +101,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_quantity_has_round_steps_between_its_usual_values() {
-        let labels = |own, usual: &[f64]| {
-            let knob = Knob::numeric("", own, usual, |value| Choice::new(value.to_string(), "path", "value"));
-            assert_eq!(knob.choices[knob.chosen].label, own.to_string());
+    fn numeric_knob_has_round_steps_between_its_presets() {
+        let labels = |current, presets: &[f64]| {
+            let knob = Knob::numeric("", current, presets, |value| Choice::new(value.to_string(), "path", "value"));
+            assert_eq!(knob.choices[knob.chosen].label, current.to_string());
             knob.choices.iter().map(|choice| choice.label.as_str()).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(labels(2.0, &[1.0, 2.0, 4.0, 30.0]), "1 2 3 4 5 10 15 20 25 30");

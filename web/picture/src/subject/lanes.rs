@@ -1,6 +1,6 @@
-//! Gantt charts that grow with the run: the bars so far, their times, and the last thing that happened to a task.
+//! Helpers for Gantt charts that grow with the run: the bars so far, their time labels, and the latest notable event.
 //!
-//! Unlike [`crate::chart::gantt`], nothing here shows the known future.
+//! Unlike [`crate::chart::gantt`], these charts show nothing after the playhead.
 
 use super::knob::{Choice, Knob};
 use crate::chart::Scale;
@@ -18,37 +18,38 @@ use switchyard::trace::{Event, EventKind};
 use switchyard::view::{Outcome, Span};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// How many bars and how many events are looked back over.
+/// The maximum number of recent spans that are read.
 const SPANS_LOOK_BACK: usize = 5_000;
+/// The maximum number of recent events that are read.
 const EVENTS_LOOK_BACK: usize = 400;
-/// Up to here times are told in seconds, as textbooks do.
+/// The limit below which times are shown in seconds, as in textbooks.
 const SECONDS_MAX: u64 = 1_000 * SECOND;
 
-/// The latest bars of a run, as they are now.
+/// The latest Gantt bars of a run, as of the playhead.
 pub struct RecentBars {
-    /// In the order of their start. One that goes on has no end.
+    /// The bars in order of their start. A bar that is still running has no end.
     pub bars: Vec<Span>,
-    /// From when on they are complete.
+    /// The time from which `bars` is complete.
     pub from: Time,
-    /// Now, or the end of the last bar when all work is over.
+    /// The current time, or the end of the last bar if all work is finished.
     pub now: Time,
 }
 
 impl RecentBars {
-    /// About `most` bars of the first so many nodes.
-    pub fn of(frame: &Frame, nodes: usize, most: usize) -> Self {
+    /// Collects about `max_count` recent bars of the first `nodes` nodes.
+    /*>>collect*/ pub fn of(frame: &Frame, nodes: usize, max_count: usize) -> Self {
         let session = frame.session();
         let view = &frame.view;
-        let begun = &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
-        let (older, recent) = begun.split_at(begun.len().saturating_sub(SPANS_LOOK_BACK));
+        let started = &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
+        let (older, recent) = started.split_at(started.len().saturating_sub(SPANS_LOOK_BACK));
         let mut bars = Vec::new();
         let mut from = None;
         for span in recent.iter().rev().filter(|span| span.node.index() < nodes) {
-            let is_open = span.end.is_none_or(|end| end > view.now);
-            if from.is_none() || (is_open || span.end > from) && bars.len() < most + most / 4 {
-                bars.push(if is_open { Span { end: None, outcome: Outcome::Running, ..*span } } else { *span });
+            let is_running = span.end.is_none_or(|end| end > view.now);
+            if from.is_none() || (is_running || span.end > from) && bars.len() < max_count + max_count / 4 {
+                bars.push(if is_running { Span { end: None, outcome: Outcome::Running, ..*span } } else { *span });
             }
-            from = from.or((bars.len() == most).then_some(span.start));
+            from = from.or((bars.len() == max_count).then_some(span.start));
         }
         bars.reverse();
         let is_done = view.over && view.tally.running + view.tally.waiting == 0;
@@ -57,44 +58,44 @@ impl RecentBars {
         Self { bars, from, now: last.unwrap_or(view.now).min(view.now) }
     }
 
-    /// The ends of the time axis, for a run that is expected to last until `least`. It grows in round steps.
-    pub fn window(&self, frame: &Frame, least: Time) -> (Time, Time) {
+    /// Returns the ends of the time axis for a run that is expected to last until `expected_end`. The axis grows in round steps.
+    pub fn window(&self, frame: &Frame, expected_end: Time) -> (Time, Time) {
         let step = ticks::time_step(self.now.since(self.from), 4).0;
         let to = if frame.view.over {
             self.now
-        } else if self.from == Time::ZERO && self.now <= least {
-            least
+        } else if self.from == Time::ZERO && self.now <= expected_end {
+            expected_end
         } else {
             Time(self.now.0.div_ceil(step) * step)
         };
         (self.from, to.min(frame.view.until).max(Time(self.from.0 + 1)))
     }
 
-    /// Where a bar lies in a lane; `None` when it is before the axis.
+    /// Returns the rectangle of `bar` within `lane`, or `None` if it ends before the axis begins.
     pub fn area(&self, scale: Scale, bar: &Span, lane: Area) -> Option<Area> {
         let end = bar.end.unwrap_or(self.now);
         (end > scale.span.0).then(|| bar_area(scale, lane, (bar.start, end)))
     }
 }
 
-/// Times in the 20 pixels below `y`: now first, then those of `times` that have room.
-pub fn time_labels(pen: &mut SvgBuilder, scale: Scale, y: f64, now: Time, times: &[(Time, String)]) {
-    let mut taken: Vec<(f64, f64)> = Vec::new();
+/// Draws time labels in the 20 pixels below `y`: first `now`, then those of `times` that fit.
+pub fn time_labels(svg: &mut SvgBuilder, scale: Scale, y: f64, now: Time, times: &[(Time, String)]) {
+    let mut placed: Vec<(f64, f64)> = Vec::new();
     let present = (now, duration_label(now.since(Time::ZERO)));
-    for (place, (at, text)) in [&present].into_iter().chain(times).enumerate() {
-        let kind = if place == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small_style() };
+    for (index, (at, text)) in [&present].into_iter().chain(times).enumerate() {
+        let style = if index == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small_style() };
         let x = scale.x(*at);
-        let half = text_width(kind, text) / 2.0;
+        let half = text_width(style, text) / 2.0;
         let middle = x.min(scale.area.right() + 8.0 - half).max(scale.area.x - 8.0 + half);
-        if taken.iter().all(|(other, reach)| (middle - other).abs() >= half + reach + 3.0) {
-            pen.line([x, y, x, y + 4.0], Style::line(Colour::Strong, 1.0));
-            pen.text(middle, y + 16.0, kind.middle(), text);
-            taken.push((middle, half));
+        if placed.iter().all(|(other, other_half)| (middle - other).abs() >= half + other_half + 3.0) {
+            svg.line([x, y, x, y + 4.0], Style::line(Colour::Strong, 1.0));
+            svg.text(middle, y + 16.0, style.middle(), text);
+            placed.push((middle, half));
         }
     }
 }
 
-/// Round times of an axis.
+/// Returns round tick times for an axis, with their labels.
 pub fn round_times(scale: Scale) -> Vec<(Time, String)> {
     let (from, to) = scale.span;
     let mut times = ticks::time_ticks(from, to, (scale.area.width / 70.0).max(2.0) as u64);
@@ -104,7 +105,7 @@ pub fn round_times(scale: Scale) -> Vec<(Time, String)> {
     times
 }
 
-/// A length of time.
+/// Formats a duration, in seconds if it is between 0.1 s and `SECONDS_MAX`.
 pub fn duration_label(span: Duration) -> String {
     match span.0 {
         100_000..10_000_000 => format!("{} s", format_trimmed(span.as_secs_f64(), 2)),
@@ -114,27 +115,26 @@ pub fn duration_label(span: Duration) -> String {
     }
 }
 
-/// The same of seconds, as the core's figures give them.
+/// Formats a number of seconds like [`duration_label`].
 pub fn seconds_label(value: f64) -> String {
     duration_label(Duration::from_secs_f64(value).unwrap_or_default())
 }
 
-/// A figure in one line of 18 pixels, where there is no room for [`crate::parts::figure`].
-pub fn metric_line(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
-    let kind = TextStyle::new(17.0, colour).bold();
-    label(pen, (area.x, area.y + 14.0), heading_style(), area.width - text_width(kind, value) - 8.0, name);
-    pen.text(area.right(), area.y + 15.0, kind.end(), value);
+/// Draws a metric in one line of 18 pixels, for areas too small for [`crate::parts::headline_metric`].
+pub fn metric_line(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
+    let style = TextStyle::new(17.0, colour).bold();
+    label(svg, (area.x, area.y + 14.0), heading_style(), area.width - text_width(style, value) - 8.0, name);
+    svg.text(area.right(), area.y + 15.0, style.end(), value);
 }
 
-/// All tasks of a scenario that lists them, if they are at most so many.
-pub fn listed_tasks(scenario: &Scenario, most: usize) -> Option<Vec<&TaskSpec>> {
+/// Returns all tasks of `scenario` if they are all listed explicitly and there are at most `max_count`.
+pub fn listed_tasks(scenario: &Scenario, max_count: usize) -> Option<Vec<&TaskSpec>> {
     let is_listed = scenario.workload.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
-    let tasks: Vec<_> = scenario.workload.iter().flat_map(|source| &source.tasks).take(most + 1).collect();
-    (is_listed && tasks.len() <= most).then_some(tasks)
+    let tasks: Vec<_> = scenario.workload.iter().flat_map(|source| &source.tasks).take(max_count + 1).collect();
+    (is_listed && tasks.len() <= max_count).then_some(tasks)
 }
 
-/// Of the last moment at which something of a rank above 0 happened, the latest event of the highest rank. What befalls a
-/// node outranks everything.
+/// Finds the last time at which an event with a `rank` above 0 happened, and returns the latest of the highest-ranked events at that time. Node faults, recoveries and policy changes outrank everything else.
 pub fn latest_ranked_event(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<Event> {
     let rank = |event: &Event| match event.kind {
         EventKind::NodeCrashed { .. }
@@ -146,26 +146,26 @@ pub fn latest_ranked_event(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<
         _ => rank(&event.kind),
     };
     let trace = frame.trace();
-    let mut told = trace.until(frame.view.next).rev().take(EVENTS_LOOK_BACK).filter(|event| rank(event) > 0).peekable();
-    let at = told.peek()?.at;
-    told.take_while(|event| event.at == at).min_by_key(|event| u8::MAX - rank(event)).cloned()
+    let mut ranked = trace.until(frame.view.next).rev().take(EVENTS_LOOK_BACK).filter(|event| rank(event) > 0).peekable();
+    let at = ranked.peek()?.at;
+    ranked.take_while(|event| event.at == at).min_by_key(|event| u8::MAX - rank(event)).cloned()
 }
 
-/// The result of a run. Work that is stuck takes the place of `more`.
-pub fn result_caption(frame: &Frame, lang: Lang, said: String, more: String) -> StageCaption {
+/// Builds the caption for the end of a run. If work is stuck, a sentence about that replaces `detail`.
+pub fn result_caption(frame: &Frame, lang: Lang, summary: String, detail: String) -> StageCaption {
     let stuck = frame.session().world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
-    StageCaption { text: said, detail: stuck.map_or(more, |stuck| unfinished_sentence(lang, &stuck)) }
+    StageCaption { text: summary, detail: stuck.map_or(detail, |stuck| unfinished_sentence(lang, &stuck)) }
 }
 
-/// A name, short enough for a sentence.
+/// Truncates `name` for use in a sentence.
 pub fn truncate_name(name: &str) -> String {
     crate::layout::layers::truncate(name, 24)
 }
 
-/// A knob for the policies of a family.
-pub fn policy_knob<F: Family>(lang: Lang, label: Text, own: &str, usual: &[&str]) -> Knob {
+/// Returns a knob (an adjustable setting) that chooses among policies of the family `F`.
+pub fn policy_knob<F: Family>(lang: Lang, label: Text, current: &str, presets: &[&str]) -> Knob {
     let name = |key: &str| name_of_key::<F>(lang, key);
-    Knob::categorical(lang.translate(label), own, usual, |key| {
+    Knob::categorical(lang.translate(label), current, presets, |key| {
         Choice::new(name(key), &format!("policies.{}", F::NAME), key)
     })
 }

@@ -9,10 +9,10 @@ use switchyard::ids::{ClassId, Seq, TaskId};
 use switchyard::session::BranchId;
 use switchyard::trace::{EventKind, Site};
 
-/// The most bars of running tasks.
+/// The maximum number of bars for running tasks.
 const BARS_MAX: usize = 600;
 
-/// Classes by task, as far as the trace was read.
+/// The class of each task in the part of the trace that has been read.
 #[derive(Default)]
 pub struct TaskClasses {
     cache_key: Option<(u32, BranchId)>,
@@ -21,7 +21,7 @@ pub struct TaskClasses {
 }
 
 impl TaskClasses {
-    /// Reads on.
+    /// Reads the new events of the trace. Starts over if the run or branch has changed.
     pub fn update(&mut self, frame: &Frame) {
         let cache_key = Some((frame.run_id, frame.branch));
         if self.cache_key != cache_key {
@@ -39,25 +39,24 @@ impl TaskClasses {
     }
 }
 
-/// The stretches of all lanes, a window's length before and after what is shown, too: time goes on before they are read
-/// again.
+/// Returns the intervals of all lanes. They cover one extra window length on each side of `window`, because time advances before they are recomputed.
 pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     let session = frame.session();
     let from = Time(window.from.0.saturating_sub(window.span.0));
     let to = window.to() + window.span;
-    let mut stretches = Vec::new();
+    let mut intervals = Vec::new();
     for (row, owner) in rows.owners.iter().enumerate() {
         match *owner {
             Owner::Control(id) => {
-                let own = frame.timeline.term_history().of(id).map(|(span, end)| {
+                let role_intervals = frame.timeline.term_history().of(id).map(|(span, end)| {
                     let state = span.role.map_or(LaneState::Down, |role| LaneState::Role(span.term, role));
                     Interval { row, from: span.from, to: end.unwrap_or(Time::NEVER), state }
                 });
-                stretches.extend(own.filter(|own| own.from <= to && own.to >= from));
+                intervals.extend(role_intervals.filter(|interval| interval.from <= to && interval.to >= from));
             }
             Owner::Worker(id) => {
-                let downs = frame.timeline.down_intervals(id).into_iter();
-                stretches.extend(downs.map(|(from, to)| Interval {
+                let outages = frame.timeline.down_intervals(id).into_iter();
+                intervals.extend(outages.map(|(from, to)| Interval {
                     row,
                     from,
                     to: to.unwrap_or(Time::NEVER),
@@ -68,17 +67,17 @@ pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
         }
     }
     let spans = session.spans();
-    let begun = spans.partition_point(|span| span.start <= to);
-    for span in spans[..begun].iter().rev().filter(|span| span.end.is_none_or(|end| end >= from)).take(BARS_MAX) {
+    let started_count = spans.partition_point(|span| span.start <= to);
+    for span in spans[..started_count].iter().rev().filter(|span| span.end.is_none_or(|end| end >= from)).take(BARS_MAX) {
         if let Some(row) = rows.of_site(Site::Worker(span.node)) {
             let state = LaneState::Run(span.class, span.task);
-            stretches.push(Interval { row, from: span.start, to: span.end.unwrap_or(Time::NEVER), state });
+            intervals.push(Interval { row, from: span.start, to: span.end.unwrap_or(Time::NEVER), state });
         }
     }
-    stretches
+    intervals
 }
 
-/// A stretch of a lane.
+/// A time interval in one lane of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Interval {
     pub row: usize,
@@ -87,23 +86,23 @@ pub struct Interval {
     pub state: LaneState,
 }
 
-/// What a lane's owner was during a stretch.
+/// The state of a lane's node during an [`Interval`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum LaneState {
-    /// A control node in a term.
+    /// A control node's term and role.
     Role(u64, Role),
-    /// Down.
+    /// The node was down.
     Down,
     /// A worker ran a task.
     Run(ClassId, TaskId),
 }
 
-/// The term of a message's sender. What control nodes say to each other has its colour.
-pub fn term_of(stretches: &[Interval], line: &Line) -> Option<u64> {
+/// Returns the sender's term at the time that the message `line` was sent. Messages between control nodes are coloured by this term.
+pub fn term_of(intervals: &[Interval], line: &Line) -> Option<u64> {
     let row = line.rows.0;
     let sent = line.times.0;
-    stretches.iter().find_map(|stretch| match stretch.state {
-        LaneState::Role(term, _) if stretch.row == row && stretch.from <= sent && sent <= stretch.to => Some(term),
+    intervals.iter().find_map(|interval| match interval.state {
+        LaneState::Role(term, _) if interval.row == row && interval.from <= sent && sent <= interval.to => Some(term),
         _ => None,
     })
 }

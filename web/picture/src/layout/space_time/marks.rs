@@ -1,4 +1,4 @@
-//! The marks of the space-time diagram in a time range: messages from lane to lane, and what happened on each.
+//! The contents of the space-time diagram in a time range: messages between lanes, and events on each lane.
 
 use super::plan::{Rows, Window};
 use switchyard::clock::Time;
@@ -6,89 +6,88 @@ use switchyard::consensus::{Milestone, Role};
 use switchyard::ids::{Seq, TaskId};
 use switchyard::trace::{Event, EventKind, MessageKind, Trace};
 
-/// The most events that are looked at for one picture: the latest of the window.
+/// The maximum number of events read for one diagram. The latest events of the window are used.
 const EVENTS_MAX: u64 = 6_000;
-/// Messages that were sent so many events before the window are still drawn as they come in.
+/// The number of events before the window that are searched for messages still in flight.
 const LOOK_BACK: u64 = 600;
 
-/// A message: a slanted line.
+/// A message, drawn as a slanted line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Line {
-    /// The event that sent it.
+    /// The event that sent the message.
     pub sent: Seq,
-    /// The event at its end, once it is known.
+    /// The event that delivered or dropped the message, if known.
     pub end: Option<Seq>,
-    /// From when, until when.
+    /// The times of sending and of arrival.
     pub times: (Time, Time),
-    /// From which lane, to which.
+    /// The lanes of the sender and of the receiver.
     pub rows: (usize, usize),
-    /// What it is.
+    /// The kind of message.
     pub kind: MessageKind,
-    /// The task that it is about.
+    /// The task that the message concerns.
     pub task: Option<TaskId>,
-    /// True when it did not arrive.
+    /// Whether the message was dropped.
     pub lost: bool,
 }
 
-/// How much an event on a lane matters.
+/// The visual emphasis of an event on a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Weight {
-    /// The ends of messages, and small steps.
+    /// A message endpoint or a minor step.
     Light,
-    /// Something was decided or done.
+    /// An ordinary decision or action.
     Plain,
-    /// A node is the leader from here on.
+    /// A node became the leader.
     Elected,
-    /// Something broke.
+    /// A fault or a safety violation.
     Fault,
-    /// It came back.
+    /// A recovery from a fault.
     Recovery,
 }
 
 /// An event on a lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// Which.
+    /// The event's sequence number.
     pub seq: Seq,
-    /// When.
+    /// The event's time.
     pub at: Time,
-    /// On which lane.
+    /// The index of the event's lane.
     pub row: usize,
-    /// How much it matters.
+    /// The event's visual emphasis.
     pub weight: Weight,
-    /// The task that it is about.
+    /// The task that the event concerns.
     pub task: Option<TaskId>,
 }
 
-/// All of a picture.
+/// All messages and events of one diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Marks {
     /// The messages.
     pub lines: Vec<Line>,
     /// The events.
     pub dots: Vec<Dot>,
-    /// The numbers of the first event that is shown, and of the one after the last.
+    /// The half-open range of the sequence numbers of the events shown.
     pub range: (Seq, Seq),
-    /// True when there is more in the window than is shown.
+    /// Whether the window contains more events than are shown.
     pub is_truncated: bool,
 }
 
 impl Marks {
-    /// What `trace` knows of this window.
+    /// Collects the messages and events of `trace` that fall in `window`.
     pub fn read(trace: &Trace, window: &Window, rows: &Rows) -> Self {
         let end = trace.first_at(window.to() + switchyard::clock::Duration(1));
         let begin = trace.first_at(window.from);
         let first = Seq(begin.0.max(end.0.saturating_sub(EVENTS_MAX)));
         let mut marks = Self { range: (first, end), is_truncated: first > begin, ..Self::default() };
-        // Every message stands once: at its end where that is known, else from where it was sent.
+        // Add each message once: at its delivery or drop if that is in the window, and otherwise at its send event.
         let base = first.0.saturating_sub(LOOK_BACK);
         let mut ended = vec![false; (end.0 - base) as usize];
         for event in trace.since(first).take((end.0 - first.0) as usize) {
             let Some(row) = rows.of_site(event.site) else { continue };
             if let EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } = event.kind
             {
-                if let Some(place) = message.0.checked_sub(base).and_then(|place| ended.get_mut(place as usize)) {
-                    *place = true;
+                if let Some(has_ended) = message.0.checked_sub(base).and_then(|offset| ended.get_mut(offset as usize)) { *has_ended = true;
                 }
                 marks.lines.extend(trace.get(message).and_then(|sent| line(sent, Some(event), rows)));
             } else if let Some(weight) = weight(&event.kind) {
@@ -97,11 +96,11 @@ impl Marks {
         }
         let from = Seq(base.max(trace.first().0));
         for sent in trace.since(from).take(end.0.saturating_sub(from.0) as usize) {
-            let open = !ended[(sent.seq.0 - base) as usize];
-            if let Some(line) = line(sent, None, rows).filter(|line| open && line.times.1 >= window.from) {
-                // Sent before the window and arrived before it, too.
-                let known = trace.get(Seq(end.0)).is_some_and(|next| next.at > line.times.1);
-                if sent.seq >= first || !known {
+            let is_in_flight = !ended[(sent.seq.0 - base) as usize];
+            if let Some(line) = line(sent, None, rows).filter(|line| is_in_flight && line.times.1 >= window.from) {
+                // Skip messages that were both sent and received before the events shown.
+                let has_arrived = trace.get(Seq(end.0)).is_some_and(|next| next.at > line.times.1);
+                if sent.seq >= first || !has_arrived {
                     marks.lines.push(line);
                 }
             }
@@ -124,7 +123,7 @@ fn line(sent: &Event, end: Option<&Event>, rows: &Rows) -> Option<Line> {
     })
 }
 
-/// How much an event matters on its lane; nothing for the ends of messages, which their lines show.
+/// Returns the emphasis of an event, or `None` for message events, which are drawn as lines.
 fn weight(kind: &EventKind) -> Option<Weight> {
     Some(match kind {
         EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } | EventKind::MessageDropped { .. } => {
@@ -161,9 +160,9 @@ mod tests {
     use switchyard::builtin;
     use switchyard::clock::Duration;
 
-    fn picture(key: &str, from: u64, span: u64, seen: u64) -> (Marks, Player) {
+    /*>>read_marks*/ fn picture(key: &str, from: u64, span: u64, simulated_until: u64) -> (Marks, Player) {
         let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
-        player.seek(Time(seen));
+        player.seek(Time(simulated_until));
         let frame = player.frame();
         let window = Window { from: Time(from), span: Duration(span) };
         let marks = Marks::read(frame.session().trace(), &window, &Rows::of(&frame, None));
@@ -196,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_on_its_way_is_drawn_until_it_is_due_and_lost_ones_are_marked() {
+    fn in_flight_messages_end_when_due_and_lost_ones_are_marked() {
         let (marks, _) = picture("playground", 5_000_000, 1_000_000, 5_500_000);
         assert!(marks.lines.iter().any(|line| line.end.is_none() && line.times.1 > Time(5_500_000)));
         assert!(marks.lines.iter().all(|line| line.end.is_some() || line.times.1 > Time(5_500_000)));
@@ -205,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_window_with_too_much_in_it_shows_the_latest() {
+    fn overfull_window_shows_the_latest_events() {
         let (marks, _) = picture("playground", 0, 60_000_000, 40_000_000);
         assert!(marks.is_truncated);
         assert!(marks.dots.len() as u64 <= EVENTS_MAX);

@@ -7,7 +7,7 @@ use switchyard::ids::{NodeId, ReplicaId};
 use switchyard::trace::{Site, Trace};
 use switchyard::view::Health;
 
-/// Stretches of time that fill the width, in microseconds.
+/// The available window lengths (zoom levels), in microseconds.
 pub const SPANS: [u64; 16] = [
     20_000,
     50_000,
@@ -26,58 +26,64 @@ pub const SPANS: [u64; 16] = [
     1_800 * SECOND,
     3_600 * SECOND,
 ];
-/// About so many events are shown at first.
+/// The approximate number of events shown at the initial zoom level.
 const EVENTS_TARGET: u64 = 420;
-/// The most workers that have lanes.
+/// The maximum number of workers that get a lane.
 pub const WORKERS_MAX: usize = 40;
-/// Where the present stands in the width.
+/// The position of the current time, as a fraction of the width.
 const NOW_FRACTION: f64 = 0.72;
+/// The number of events up to which a trace is too short to estimate its event rate.
+const SHORT_TRACE_EVENTS: usize = 40;
+/// The index in [`SPANS`] that is used for a short trace.
+const DEFAULT_SPAN_INDEX: usize = 6;
+/// The lowest index in [`SPANS`] that is chosen automatically.
+const MIN_SPAN_INDEX: usize = 2;
 
-/// The stretch of time that is shown.
+/// The visible time range.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
-    /// Its left end.
+    /// The time at the left edge.
     pub from: Time,
-    /// How long it is.
+    /// The length of the range.
     pub span: Duration,
 }
 
 impl Window {
-    /// A window around `now`. Where motion is unwelcome it moves on in quarters of its length.
-    pub fn around(now: Time, span: Duration, steps: bool) -> Self {
+    /// Returns a window around `now`. If `in_steps` is set (for reduced motion), the window advances by quarters of its length.
+    pub fn around(now: Time, span: Duration, in_steps: bool) -> Self {
         let left = now.0.saturating_sub((span.0 as f64 * NOW_FRACTION) as u64);
         let quarter = (span.0 / 4).max(1);
-        let from = if steps { left.next_multiple_of(quarter) } else { left };
+        let from = if in_steps { left.next_multiple_of(quarter) } else { left };
         Self { from: Time(from), span }
     }
 
-    /// Its right end.
+    /// Returns the time at the right edge.
     pub fn to(&self) -> Time {
         self.from + self.span
     }
 
-    /// A moment's place as a share of the width; outside of 0 to 1 for moments that are not shown.
+    /// Returns the position of `at` as a fraction of the width. The result is outside 0 to 1 for times outside the window.
     pub fn fraction(&self, at: Time) -> f64 {
         (at.0 as f64 - self.from.0 as f64) / self.span.0.max(1) as f64
     }
 }
 
-/// The place in [`SPANS`] of a stretch that shows a readable number of this trace's events.
+/// Returns the index in [`SPANS`] of a window length that shows a readable number of the events in `trace`.
 pub fn best_span_index(trace: &Trace) -> usize {
     let times = trace.iter().next().zip(trace.iter().next_back());
-    let (Some((first, last)), true) = (times, trace.len() > 40) else { return 6 };
-    let wanted = u128::from(last.at.since(first.at).0) * u128::from(EVENTS_TARGET) / trace.len() as u128;
-    SPANS.iter().rposition(|span| u128::from(*span) <= wanted).unwrap_or(0).max(2)
+    let Some((first, last)) = times.filter(|_| trace.len() > SHORT_TRACE_EVENTS) else { return DEFAULT_SPAN_INDEX };
+    let target_length = u128::from(last.at.since(first.at).0) * u128::from(EVENTS_TARGET) / trace.len() as u128;
+    SPANS.iter().rposition(|span| u128::from(*span) <= target_length).unwrap_or(0).max(MIN_SPAN_INDEX)
 }
 
-/// Whose lane it is.
+/// The participant that a lane represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Owner {
     /// All clients together.
     Clients,
-    /// Where tasks enter.
+    /// The gateway, through which tasks enter the cluster.
     Gateway,
-    /// Ledger and dispatcher, or one control node.
+    /// One control node, or the whole control plane if it is not replicated.
     Control(ReplicaId),
     /// A worker.
     Worker(NodeId),
@@ -86,15 +92,14 @@ pub enum Owner {
 /// The lanes, from top to bottom.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Rows {
-    /// Whose they are.
+    /// The participant of each lane.
     pub owners: Vec<Owner>,
     indices: BTreeMap<Site, usize>,
 }
 
 impl Rows {
-    /// A lane for each participant of this run; of many workers for the first [`WORKERS_MAX`], and the one that is
-    /// looked at.
-    pub fn of(frame: &Frame, looked_at: Option<NodeId>) -> Self {
+    /// Creates a lane for each participant of the run. Only the first [`WORKERS_MAX`] workers and the `selected` one are included.
+    /*>>new*/ pub fn of(frame: &Frame, selected: Option<NodeId>) -> Self {
         let view = &frame.view;
         let mut rows = Self::default();
         if !view.classes.is_empty() {
@@ -110,8 +115,8 @@ impl Rows {
             view.control.iter().for_each(|node| rows.add(Owner::Control(node.id), [Site::Control(node.id)]))
         }
         let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
-        for (place, worker) in workers.enumerate() {
-            if place < WORKERS_MAX || looked_at == Some(worker.id) {
+        for (index, worker) in workers.enumerate() {
+            if index < WORKERS_MAX || selected == Some(worker.id) {
                 rows.add(Owner::Worker(worker.id), [Site::Worker(worker.id)]);
             }
         }
@@ -119,17 +124,17 @@ impl Rows {
     }
 
     fn add(&mut self, owner: Owner, sites: impl IntoIterator<Item = Site>) {
-        let place = self.owners.len();
-        self.indices.extend(sites.into_iter().map(|site| (site, place)));
+        let index = self.owners.len();
+        self.indices.extend(sites.into_iter().map(|site| (site, index)));
         self.owners.push(owner);
     }
 
-    /// The lane of a site, counted from the top.
-    pub fn of_site(&self, site: Site) -> Option<usize> {
+    /// Returns the index of the lane of `site`, counted from the top.
+    /*>>index_of*/ pub fn of_site(&self, site: Site) -> Option<usize> {
         self.indices.get(&site).copied()
     }
 
-    /// How high a lane is where `height` pixels are there for all.
+    /// Returns the height of one lane, given `height` pixels for all lanes.
     pub fn height(&self, height: f64) -> f64 {
         const HEIGHT_MIN: f64 = 12.0;
         const HEIGHT_MAX: f64 = 34.0;
@@ -144,7 +149,7 @@ mod tests {
     use switchyard::builtin;
 
     #[test]
-    fn the_present_stands_in_the_right_third_once_there_is_a_past() {
+    fn window_keeps_now_in_its_right_third() {
         let span = Duration(1_000_000);
         assert_eq!(Window::around(Time(300_000), span, false).from, Time(0));
         let later = Window::around(Time(10_000_000), span, false);
@@ -153,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn without_motion_the_window_goes_in_steps_and_never_loses_the_present() {
+    fn stepped_window_always_contains_now() {
         let span = Duration(1_000_000);
         let windows: Vec<_> =
             (0..400).map(|n| (Time(n * 10_000), Window::around(Time(n * 10_000), span, true))).collect();
@@ -164,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn everybody_has_a_lane_and_a_readable_stretch_is_found() {
+    fn every_site_has_a_lane_and_the_initial_zoom_is_readable() {
         let mut player = Player::new(builtin::scenario("playground").unwrap()).unwrap();
         player.seek(Time(10_000_000));
         let frame = player.frame();

@@ -1,4 +1,4 @@
-//! The caption and the description. A caption is the first of several that applies, and says what is drawn.
+//! The caption and the text description of the autoscaling picture. The caption is the first applicable one of several candidates.
 
 use super::cards::{metric_name, reason};
 use super::model::{Model, Scaler, format_delay};
@@ -11,8 +11,9 @@ use switchyard::trace::{Adjustment, Event, EventKind, Incident, Retirement};
 use switchyard::view::{ContainerStatus, ContainerView, ServiceView};
 use switchyard_diagram::svg::Font;
 
-/// What happens to a node is news for so many microseconds, within so many events.
+/// The time for which a node event stays in the caption, in microseconds.
 const CAPTION_MICROS: u64 = 20_000_000;
+/// The maximum number of recent events that are searched for a node event.
 const LOOK_BACK: usize = 2_000;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -21,27 +22,27 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return result(&model);
     }
-    let tellers =
+    let candidates =
         [no_leader, no_capacity_caption, node_event_caption, rollout_caption, failure_caption, scaling_caption];
-    let told = tellers.into_iter().find_map(|tell: fn(&Model) -> Option<StageCaption>| tell(&model));
-    told.unwrap_or_else(|| StageCaption { text: steady_text(&model), detail: cost_text(&model) })
+    let selected = candidates.into_iter().find_map(|candidate: fn(&Model) -> Option<StageCaption>| candidate(&model));
+    selected.unwrap_or_else(|| StageCaption { text: steady_text(&model), detail: cost_text(&model) })
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
     let nodes = model.nodes().take(16).map(|node| {
-        let here = || frame.view.containers.iter().filter(|container| container.node == Some(node.id));
-        let ready = here().filter(|container| container.status == ContainerStatus::Ready).count();
-        lang.fill(Text::AutoscaleNode, &[&node.name, &here().count().to_string(), &ready.to_string()])
+        let containers = || frame.view.containers.iter().filter(|container| container.node == Some(node.id));
+        let ready = containers().filter(|container| container.status == ContainerStatus::Ready).count();
+        lang.fill(Text::AutoscaleNode, &[&node.name, &containers().count().to_string(), &ready.to_string()])
     });
-    let stories = [scaling_caption(&model), rollout_caption(&model), failure_caption(&model)].into_iter().flatten();
-    let all =
-        [steady_text(&model)].into_iter().chain(stories.flat_map(|story| [story.text, story.detail])).chain(nodes);
-    all.chain([ordered_nodes_text(&model), cost_text(&model)]).filter(|sentence| !sentence.is_empty()).collect()
+    let captions = [scaling_caption(&model), rollout_caption(&model), failure_caption(&model)].into_iter().flatten();
+    let sentences =
+        [steady_text(&model)].into_iter().chain(captions.flat_map(|caption| [caption.text, caption.detail])).chain(nodes);
+    sentences.chain([ordered_nodes_text(&model), cost_text(&model)]).filter(|sentence| !sentence.is_empty()).collect()
 }
 
-/// A name that leaves room for its sentence.
+/// Truncates `name` so that it leaves space for the rest of its sentence.
 fn shorten(name: &str) -> String {
     Font::plain(10.0).cut(name, 110.0)
 }
@@ -76,26 +77,26 @@ fn result(model: &Model) -> StageCaption {
     let tally = model.frame.view.container_tally;
     let stuck = model.world.progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
     let latency = || Some(fill_text(model, Text::AutoscaleResultLatency, &[&format_seconds(view.metrics.p99()?)]));
-    let more = stuck.map(|stuck| unfinished_sentence(model.lang, &stuck)).or_else(latency);
+    let detail = stuck.map(|stuck| unfinished_sentence(model.lang, &stuck)).or_else(latency);
     let Some(elastic) = model.elastic else {
         let updated: usize = view.services.iter().map(|service| updated_ready_count(model, service)).sum();
-        let said =
+        let summary =
             fill_text(model, Text::AutoscaleResultServices, &[&tally.ready, &tally.desired, &updated, &tally.restarts]);
-        return StageCaption { text: said, detail: more.unwrap_or_default() };
+        return StageCaption { text: summary, detail: detail.unwrap_or_default() };
     };
     let bill = model.format_money(elastic.bill.total);
     let pools = elastic.pools.unwrap_or_default();
-    let said = match elastic.autoscalers.first() {
-        Some(it) => {
-            let peak = format_replicas(model.lang, it.peak.into());
-            fill_text(model, Text::AutoscaleResult, &[&shorten(&it.name), &peak, &it.reversals, &bill])
+    let summary = match elastic.autoscalers.first() {
+        Some(autoscaler) => {
+            let peak = format_replicas(model.lang, autoscaler.peak.into());
+            fill_text(model, Text::AutoscaleResult, &[&shorten(&autoscaler.name), &peak, &autoscaler.reversals, &bill])
         }
         None => {
             let hours = format_trimmed(elastic.bill.node_hours, 2);
             fill_text(model, Text::AutoscaleResultPools, &[&bill, &hours, &pools.replaced, &pools.reclaimed])
         }
     };
-    StageCaption { text: said, detail: more.unwrap_or_else(|| steady_text(model)) }
+    StageCaption { text: summary, detail: detail.unwrap_or_else(|| steady_text(model)) }
 }
 
 fn no_leader(model: &Model) -> Option<StageCaption> {
@@ -109,16 +110,16 @@ fn no_leader(model: &Model) -> Option<StageCaption> {
 fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
     let view = &model.frame.view;
     let tally = model.frame.view.container_tally;
-    let unplaced_services = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
-    let said = fill_text(
+    let unplaced = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
+    let summary = fill_text(
         model,
         Text::AutoscaleFitsNowhere,
-        &[&tally.ready, &tally.desired, &shorten(&unplaced_services.name)],
+        &[&tally.ready, &tally.desired, &shorten(&unplaced.name)],
     );
-    Some(StageCaption { text: said, detail: ordered_nodes_text(model) })
+    Some(StageCaption { text: summary, detail: ordered_nodes_text(model) })
 }
 
-/// A spot node that has its notice; else the last node that was ordered, came or went.
+/// Returns a caption about a spot node with a termination notice, or else about the latest node that was ordered, added or removed.
 fn node_event_caption(model: &Model) -> Option<StageCaption> {
     let frame = model.frame;
     let trace = model.frame.trace();
@@ -129,32 +130,32 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
             .take(LOOK_BACK)
             .take_while(|it| frame.view.now.since(it.at).0 <= CAPTION_MICROS)
     };
-    let told = |event: &Event| {
+    let describe_event = |event: &Event| {
         let (text, node) = match &event.kind {
             EventKind::NodeAdded { node } => (Text::AutoscaleJoined, node),
             EventKind::NodeRemoved { node } => (Text::AutoscaleLeft, node),
             EventKind::Resilience(incident) => {
-                let Incident::Elastic(what) = &**incident else { return None };
-                if let Adjustment::ReplacementOrdered { replaces, .. } = what {
+                let Incident::Elastic(adjustment) = &**incident else { return None };
+                if let Adjustment::ReplacementOrdered { replaces, .. } = adjustment {
                     return Some(model.lang.count(
                         (*replaces).into(),
                         Text::AutoscaleReplacesOne,
                         Text::AutoscaleReplaces,
                     ));
                 }
-                let is_news = matches!(what, Adjustment::NodeRetiring { .. });
-                return is_news.then(|| headline(frame, model.lang, event));
+                let is_notable = matches!(adjustment, Adjustment::NodeRetiring { .. });
+                return is_notable.then(|| headline(frame, model.lang, event));
             }
             _ => return None,
         };
         Some(fill_text(model, text, &[&shorten(&frame.node_name(*node)), &model.price_label()]))
     };
-    let noticed = model.world.retiring_nodes().into_iter().find(|(_, why)| *why == Retirement::SpotNotice);
+    let noticed = model.world.retiring_nodes().into_iter().find(|(_, retirement)| *retirement == Retirement::SpotNotice);
     let notice = noticed.map(|(node, _)| fill_text(model, Text::AutoscaleNoticed, &[&shorten(&frame.node_name(node))]));
-    let said = notice.or_else(|| model.elastic.and_then(|_| recent().find_map(told)))?;
+    let summary = notice.or_else(|| model.elastic.and_then(|_| recent().find_map(describe_event)))?;
     Some(StageCaption {
-        text: said,
-        detail: Some(ordered_nodes_text(model)).filter(|more| !more.is_empty()).unwrap_or_else(|| steady_text(model)),
+        text: summary,
+        detail: Some(ordered_nodes_text(model)).filter(|detail| !detail.is_empty()).unwrap_or_else(|| steady_text(model)),
     })
 }
 
@@ -165,24 +166,24 @@ fn updated_ready_count(model: &Model, service: &ServiceView) -> usize {
 
 fn rollout_caption(model: &Model) -> Option<StageCaption> {
     let view = &model.frame.view;
-    let is_old = |it: &&ContainerView| model.frame.service(it.service).is_some_and(|own| own.version != it.version);
+    let is_old = |it: &&ContainerView| model.frame.service(it.service).is_some_and(|service| service.version != it.version);
     let service = model.frame.service(view.containers.iter().find(is_old)?.service)?;
     let old = view.containers.iter().filter(is_old).filter(|it| it.service == service.id).count();
     let ready = updated_ready_count(model, service);
-    let [most, least] = model.rollout_bounds(service);
-    let said = fill_text(model, Text::AutoscaleRolling, &[&shorten(&service.image), &ready, &service.desired, &old]);
-    let why = || fill_text(model, Text::AutoscaleRollingWhy, &[&most, &least]);
-    Some(StageCaption { text: said, detail: failure_caption(model).map_or_else(why, |story| story.text) })
+    let [max_total, min_ready] = model.rollout_bounds(service);
+    let summary = fill_text(model, Text::AutoscaleRolling, &[&shorten(&service.image), &ready, &service.desired, &old]);
+    let explanation = || fill_text(model, Text::AutoscaleRollingWhy, &[&max_total, &min_ready]);
+    Some(StageCaption { text: summary, detail: failure_caption(model).map_or_else(explanation, |caption| caption.text) })
 }
 
 fn failure_caption(model: &Model) -> Option<StageCaption> {
-    let all = || model.frame.view.containers.iter();
-    if let Some(hung) = all().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0) {
-        let said = fill_text(model, Text::AutoscaleChecks, &[&shorten(&hung.name), &hung.failed_checks]);
-        return Some(StageCaption { text: said, detail: steady_text(model) });
+    let containers = || model.frame.view.containers.iter();
+    if let Some(hung) = containers().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0) {
+        let summary = fill_text(model, Text::AutoscaleChecks, &[&shorten(&hung.name), &hung.failed_checks]);
+        return Some(StageCaption { text: summary, detail: steady_text(model) });
     }
     let (failed, due) =
-        all().filter(|it| it.status == ContainerStatus::BackingOff).find_map(|it| Some((it, it.due?)))?;
+        containers().filter(|it| it.status == ContainerStatus::BackingOff).find_map(|it| Some((it, it.due?)))?;
     let longest = format_delay(model.scenario.services.get(failed.service.index())?.restart.max);
     Some(StageCaption {
         text: fill_text(model, Text::AutoscaleCrashLoop, &[&shorten(&failed.name), &model.countdown(due)]),
@@ -192,25 +193,25 @@ fn failure_caption(model: &Model) -> Option<StageCaption> {
 
 fn scaling_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
-    let scaler @ Scaler { spec, service, turn } = model.scaler?;
-    let Some(turn) = turn else {
-        let said =
+    let scaler @ Scaler { spec, service, turn: decision } = model.scaler?;
+    let Some(decision) = decision else {
+        let summary =
             fill_text(model, Text::AutoscaleNotYet, &[&service.ready, &service.desired, &format_delay(spec.every)]);
-        return Some(StageCaption { text: said, detail: cost_text(model) });
+        return Some(StageCaption { text: summary, detail: cost_text(model) });
     };
-    let (from, to) = turn.replicas();
+    let (from, to) = decision.replicas();
     let text = match to.cmp(&from) {
         std::cmp::Ordering::Greater => Text::AutoscaleUp,
         std::cmp::Ordering::Less => Text::AutoscaleDown,
         std::cmp::Ordering::Equal => Text::AutoscaleKeeps,
     };
-    let [value, target] = [turn.measured().1, spec.target].map(|amount| scaler.format_metric(lang, amount));
+    let [value, target] = [decision.measured().1, spec.target].map(|amount| scaler.format_metric(lang, amount));
     let mut detail = fill_text(
         model,
         Text::AutoscaleMeasured,
-        &[&value, &target, &turn.by_metric(), &lang.translate(metric_name(scaler))],
+        &[&value, &target, &decision.by_metric(), &lang.translate(metric_name(scaler))],
     );
-    detail.extend(reason(lang, scaler, turn).map(|reason| lang.fill(Text::AutoscaleAlso, &[&reason])));
+    detail.extend(reason(lang, scaler, decision).map(|reason| lang.fill(Text::AutoscaleAlso, &[&reason])));
     detail += lang.translate(Text::FullStop);
     let warming = model.frame.view.containers.iter().filter(|container| model.is_warming(container)).count();
     detail.extend((warming > 0).then(|| format!(" {}", fill_text(model, Text::AutoscaleWarmNote, &[&warming]))));

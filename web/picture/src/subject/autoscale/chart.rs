@@ -1,4 +1,4 @@
-//! Load and containers over time, or nodes and their price; and the bill.
+//! The charts of the autoscaling picture: load and containers over time, or nodes and their price, and the total cost.
 
 use super::model::Model;
 use crate::chart::line::{LineChart, Series};
@@ -12,27 +12,27 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 type Points = Vec<(Time, f64)>;
 
-/// Places among the lines of [`ElasticView::trend`].
+/// The index of the desired replicas among the lines of [`ElasticView::trend`]. The next constants index its other lines.
 const DESIRED: usize = 0;
 const READY: usize = 1;
 const NODES: usize = 2;
 const BILL: usize = 3;
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &ElasticView, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &ElasticView, area: Area) {
     let lang = model.lang;
     let bill = model.format_money(elastic.bill.total);
     let name =
         lang.translate(if model.scaler.is_some() { Text::ChartContainers } else { Text::AutoscaleNodesAndPrice });
     let (area, title) = if area.width >= 700.0 {
         let (left, right) = area.split_left(area.width - 232.0, GAP);
-        draw_bill(pen, model, elastic, right);
+        draw_bill(svg, model, elastic, right);
         (left, name.to_owned())
     } else {
         (area, lang.fill(Text::AutoscaleWithBill, &[name, &bill]))
     };
-    let inner = card(pen, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
-    let named = if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
-    let ghost = canvas.baseline_series(model.horizon(), |earlier| {
+    let inner = card(svg, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
+    let named_lines = if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
+    let baseline = canvas.baseline_series(model.horizon(), |earlier| {
         let line = if model.scaler.is_some() { READY } else { NODES };
         earlier.view.metrics.elastic.as_ref().map(|elastic| samples(elastic, line).collect()).unwrap_or_default()
     });
@@ -41,15 +41,15 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &Elas
         fill: (name == Text::ChartReady).then(|| Style::fill(Colour::Class0).fill_opacity(0.1)),
         ..Series::new(lang.translate(name), points, style)
     };
-    let lines: Vec<_> = ghost.into_iter().chain(named.into_iter().map(line)).collect();
+    let lines: Vec<_> = baseline.into_iter().chain(named_lines.into_iter().map(line)).collect();
     // An even number just above the peak: a round one would leave half of the chart empty.
     let top = (Series::peak(&lines, 1.0) * 0.53).ceil() * 2.0;
     let scale =
-        LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| format_trimmed(it, 1)).draw(pen, inner);
-    scale.draw_rule(pen, model.frame.view.now, Style::line(Colour::Strong, 1.0));
+        LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| format_trimmed(it, 1)).draw(svg, inner);
+    scale.draw_rule(svg, model.frame.view.now, Style::line(Colour::Strong, 1.0));
 }
 
-/// A line of the trend, with its value now.
+/// Returns the points of trend line `line`, followed by its current value `now`.
 fn sampled(model: &Model, elastic: &ElasticView, line: usize, now: f64) -> Points {
     samples(elastic, line).chain([(model.frame.view.now, now)]).collect()
 }
@@ -59,14 +59,14 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
     values.map(|(value, index)| (Time(index * elastic.trend.width.0), f64::from(*value)))
 }
 
-/// The trend adds up all autoscaled services, so the load of one stands beside it only when it is the only one.
+/// Returns the lines for the desired and ready containers. They are summed over all autoscaled services, so the load is included only if there is exactly one.
 fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let scaled =
-        || model.frame.view.services.iter().filter(|it| elastic.autoscalers.iter().any(|own| own.name == it.name));
-    let wanted = sampled(model, elastic, DESIRED, scaled().map(|service| f64::from(service.desired)).sum());
+        || model.frame.view.services.iter().filter(|service| elastic.autoscalers.iter().any(|autoscaler| autoscaler.name == service.name));
+    let desired = sampled(model, elastic, DESIRED, scaled().map(|service| f64::from(service.desired)).sum());
     let ready = sampled(model, elastic, READY, scaled().map(|service| f64::from(service.ready)).sum());
     let mut lines = vec![
-        (Text::ChartWanted, wanted, Style::line(Colour::Text, 1.5).dash("5 3")),
+        (Text::ChartWanted, desired, Style::line(Colour::Text, 1.5).dash("5 3")),
         (Text::ChartReady, ready, Style::line(Colour::Class0, 2.5)),
     ];
     if elastic.autoscalers.len() == 1 {
@@ -75,7 +75,7 @@ fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)
     lines
 }
 
-/// The price is the slope of the bill.
+/// Returns the lines for the number of nodes and their hourly price, which is the slope of the total cost.
 fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let bill = sampled(model, elastic, BILL, 0.0);
     let hours = elastic.trend.width.as_secs_f64() / 3_600.0;
@@ -88,17 +88,17 @@ fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     ]
 }
 
-fn draw_bill(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
+fn draw_bill(svg: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
     let lang = model.lang;
-    let (upper, lower) = card(pen, area).split_top(76.0, 28.0);
+    let (upper, lower) = card(svg, area).split_top(76.0, 28.0);
     let note = lang.fill(Text::AutoscaleBillNote, &[&format_trimmed(elastic.bill.node_hours, 2), &model.price_label()]);
     headline_metric(
-        pen,
+        svg,
         upper,
         Colour::Text,
         [lang.translate(Text::AutoscaleBill), &model.format_money(elastic.bill.total), &note],
     );
     if let Some(p99) = model.frame.view.metrics.p99().filter(|_| lower.height >= 54.0) {
-        headline_metric(pen, lower, Colour::Text, [lang.translate(Text::ScalingP99), &format_seconds(p99), ""]);
+        headline_metric(svg, lower, Colour::Text, [lang.translate(Text::ScalingP99), &format_seconds(p99), ""]);
     }
 }

@@ -1,4 +1,4 @@
-//! The lives of containers over time, from the trace: versions that take over from each other, and back-offs that double.
+//! A chart of container lifetimes, read from the trace. It shows versions replacing each other and restart back-offs doubling.
 
 use super::model::{Model, colour, format_delay};
 use crate::chart::Scale;
@@ -10,7 +10,7 @@ use switchyard::trace::{Event, EventKind, Exit};
 use switchyard::view::ContainerStatus;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The most events that are looked at, and the most lanes and stretches that are drawn.
+/// The maximum number of recent events that are read.
 const LOOK_BACK: u64 = 50_000;
 const LANES_MAX: usize = 32;
 const INTERVALS_MAX: usize = 300;
@@ -31,12 +31,12 @@ pub struct Interval {
     has_failed: bool,
 }
 
-/// A container takes the first lane of its service that is free.
+/// A row of the chart. A new container takes the first free row of its service.
 struct Lane {
     service: ServiceId,
     version: u16,
     container: Option<ContainerId>,
-    /// The place of its stretch that has not ended.
+    /// The index of the row's unfinished interval.
     open: Option<usize>,
 }
 
@@ -48,22 +48,22 @@ pub struct Lifetimes {
 }
 
 impl Lifetimes {
-    pub fn of(model: &Model) -> Self {
+    /*>>from_model*/ pub fn of(model: &Model) -> Self {
         let view = &model.frame.view;
         let trace = model.frame.trace();
-        let mut lives = Self::default();
+        let mut lifetimes = Self::default();
         let first = Seq(view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0));
-        lives.from = trace.get(first).filter(|_| first.0 > 0).map_or(Time::ZERO, |event| event.at.min(view.now));
-        trace.since(first).take_while(|event| event.seq < view.next).for_each(|event| lives.on_event(model, event));
-        // Those that were there before the first event have not changed since.
+        lifetimes.from = trace.get(first).filter(|_| first.0 > 0).map_or(Time::ZERO, |event| event.at.min(view.now));
+        trace.since(first).take_while(|event| event.seq < view.next).for_each(|event| lifetimes.on_event(model, event));
+        // Add the containers that were created before the first event that was read.
         for container in view.containers.iter().take(LANES_MAX) {
-            if lives.lanes.iter().all(|lane| lane.container != Some(container.id)) {
-                lives.add(container.id, container.service, container.version);
+            if lifetimes.lanes.iter().all(|lane| lane.container != Some(container.id)) {
+                lifetimes.add(container.id, container.service, container.version);
                 let is_ready = container.status == ContainerStatus::Ready;
-                lives.set_phase(container.id, container.since.max(lives.from), is_ready.then_some(Phase::Running));
+                lifetimes.set_phase(container.id, container.since.max(lifetimes.from), is_ready.then_some(Phase::Running));
             }
         }
-        lives
+        lifetimes
     }
 
     fn on_event(&mut self, model: &Model, event: &Event) {
@@ -71,9 +71,9 @@ impl Lifetimes {
             EventKind::ContainerCreated { container, service, version, .. } => self.add(container, service, version),
             EventKind::ContainerStarted { container, .. } => {
                 let spec = self.lane(container).and_then(|lane| model.scenario.services.get(lane.service.index()));
-                let is_checked =
+                let has_health_check =
                     spec.is_some_and(|it| it.health.is_some() || it.readiness.is_some() || it.startup.is_some());
-                self.set_phase(container, event.at, Some(if is_checked { Phase::Starting } else { Phase::Running }));
+                self.set_phase(container, event.at, Some(if has_health_check { Phase::Starting } else { Phase::Running }));
             }
             EventKind::ContainerHealthy { container, .. } => self.set_phase(container, event.at, Some(Phase::Running)),
             EventKind::ContainerUnready { container, .. } => self.set_phase(container, event.at, Some(Phase::Starting)),
@@ -108,16 +108,16 @@ impl Lifetimes {
         }
     }
 
-    /// Ends the container's stretch, and begins one of this phase.
+    /// Ends the container's current interval, and begins a new one if `phase` is given.
     fn set_phase(&mut self, container: ContainerId, at: Time, phase: Option<Phase>) {
-        let Some(place) = self.lanes.iter().position(|lane| lane.container == Some(container)) else { return };
-        let lane = &mut self.lanes[place];
+        let Some(index) = self.lanes.iter().position(|lane| lane.container == Some(container)) else { return };
+        let lane = &mut self.lanes[index];
         if let Some(open) = std::mem::replace(&mut lane.open, phase.map(|_| self.intervals.len())) {
             self.intervals[open].end = Some(at);
         }
         let colour = colour(lane.service, lane.version);
         self.intervals.extend(phase.map(|phase| Interval {
-            lane: place,
+            lane: index,
             colour,
             phase,
             start: at,
@@ -127,55 +127,55 @@ impl Lifetimes {
     }
 }
 
-pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let lang = model.lang;
-    let lives = Lifetimes::of(model);
-    let inner = card(pen, area).inset(-4.0, -5.0);
+    let lifetimes = Lifetimes::of(model);
+    let inner = card(svg, area).inset(-4.0, -5.0);
     let title = lang.translate(Text::AutoscaleLives);
-    let key = lang.translate(Text::AutoscaleLivesKey);
-    label(pen, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
-    if text_width(heading_style(), title) + text_width(small_style(), key) + GAP <= inner.width {
-        pen.text(inner.right(), inner.y + 12.0, small_style().end(), key);
+    let legend = lang.translate(Text::AutoscaleLivesKey);
+    label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
+    if text_width(heading_style(), title) + text_width(small_style(), legend) + GAP <= inner.width {
+        svg.text(inner.right(), inner.y + 12.0, small_style().end(), legend);
     }
-    let each = (inner.height - 40.0) / lives.lanes.len().max(1) as f64;
-    let left = if model.frame.view.services.len() > 1 && each >= 12.0 { 56.0 } else { 0.0 };
+    let lane_height = (inner.height - 40.0) / lifetimes.lanes.len().max(1) as f64;
+    let left = if model.frame.view.services.len() > 1 && lane_height >= 12.0 { 56.0 } else { 0.0 };
     let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
-    let scale = Scale::new(plot, (lives.from, model.horizon()));
-    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
-    scale.draw_round_axis(pen);
-    for (place, lane) in lives.lanes.iter().enumerate().filter(|_| left > 0.0) {
-        let y = plot.y + each * (place as f64 + 0.5) + 4.0;
-        label(pen, (inner.x, y), small_style(), left - 4.0, &model.frame.service_name(lane.service));
+    let scale = Scale::new(plot, (lifetimes.from, model.horizon()));
+    svg.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
+    scale.draw_round_axis(svg);
+    for (index, lane) in lifetimes.lanes.iter().enumerate().filter(|_| left > 0.0) {
+        let y = plot.y + lane_height * (index as f64 + 0.5) + 4.0;
+        label(svg, (inner.x, y), small_style(), left - 4.0, &model.frame.service_name(lane.service));
     }
     let now = model.frame.view.now;
-    for stretch in lives.intervals.iter().rev().take(INTERVALS_MAX) {
-        let from = scale.x(stretch.start);
-        let to = scale.x(stretch.end.unwrap_or(now));
-        let bar = Area::new(from, plot.y + each * stretch.lane as f64, to - from, each).inset(0.0, each / 9.0);
-        draw_interval(pen, stretch, bar);
+    for interval in lifetimes.intervals.iter().rev().take(INTERVALS_MAX) {
+        let from = scale.x(interval.start);
+        let to = scale.x(interval.end.unwrap_or(now));
+        let bar = Area::new(from, plot.y + lane_height * interval.lane as f64, to - from, lane_height).inset(0.0, lane_height / 9.0);
+        draw_interval(svg, interval, bar);
     }
-    pen.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Style::line(Colour::Text, 1.0));
+    svg.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Style::line(Colour::Text, 1.0));
 }
 
-fn draw_interval(pen: &mut SvgBuilder, stretch: &Interval, bar: Area) {
-    match stretch.phase {
-        Phase::Starting => pen.rect(bar, 0.0, Style::fill(stretch.colour).fill_opacity(0.3)),
-        Phase::Running => pen.rect(bar, 0.0, Style::fill(stretch.colour)),
+fn draw_interval(svg: &mut SvgBuilder, interval: &Interval, bar: Area) {
+    match interval.phase {
+        Phase::Starting => svg.rect(bar, 0.0, Style::fill(interval.colour).fill_opacity(0.3)),
+        Phase::Running => svg.rect(bar, 0.0, Style::fill(interval.colour)),
         Phase::BackingOff(delay) => {
-            pen.hatch(bar, 7.0, Style::line(Colour::Bad, 1.0).opacity(0.45));
-            let kind = TextStyle::new(12.0, Colour::Text).bold();
+            svg.hatch(bar, 7.0, Style::line(Colour::Bad, 1.0).opacity(0.45));
+            let style = TextStyle::new(12.0, Colour::Text).bold();
             let text = format_delay(delay);
-            if text_width(kind, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
-                pen.rect(
-                    Area::around(bar.middle(), text_width(kind, &text) + 4.0, 14.0),
+            if text_width(style, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
+                svg.rect(
+                    Area::around(bar.middle(), text_width(style, &text) + 4.0, 14.0),
                     3.0,
                     Style::fill(Colour::Panel),
                 );
-                centred_label(pen, bar, kind, &[&text]);
+                centred_label(svg, bar, style, &[&text]);
             }
         }
     }
-    if stretch.has_failed {
-        pen.line([bar.right(), bar.y - 1.0, bar.right(), bar.bottom() + 1.0], Style::line(Colour::Bad, 2.0));
+    if interval.has_failed {
+        svg.line([bar.right(), bar.y - 1.0, bar.right(), bar.bottom() + 1.0], Style::line(Colour::Bad, 2.0));
     }
 }

@@ -1,4 +1,4 @@
-//! The picture's model: autoscalers and containers, read from the run.
+//! The model of the autoscaling picture: autoscalers and containers, read from the run.
 
 use crate::frame::{Frame, StageSide};
 use crate::numbers::{format_decimal, format_duration, format_trimmed};
@@ -17,7 +17,7 @@ pub struct Model<'a> {
     pub scenario: &'a Scenario,
     pub world: &'a World,
     pub lang: Lang,
-    /// There when the scenario has an autoscaler of either kind.
+    /// The autoscaling metrics, if the scenario scales services or nodes.
     pub elastic: Option<&'a ElasticView>,
     /// The first horizontal autoscaler, whose loop is shown.
     pub scaler: Option<Scaler<'a>>,
@@ -27,14 +27,15 @@ pub struct Model<'a> {
 pub struct Scaler<'a> {
     pub spec: &'a Horizontal,
     pub service: &'a ServiceView,
-    pub turn: Option<ScalingTurn>,
+    /// The autoscaler's latest decision.
+    /*>>decision*/ pub turn: Option<ScalingTurn>,
 }
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
         let world = session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
         let scenario = session.scenario();
-        let scaler = scenario.autoscale.as_ref().and_then(|all| all.services.first()).and_then(|spec| {
+        let scaler = scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first()).and_then(|spec| {
             let service = frame.view.services.iter().find(|service| service.name == spec.service)?;
             Some(Scaler { spec, service, turn: world.scaling_turn(0) })
         });
@@ -42,12 +43,12 @@ impl<'a> Model<'a> {
         Self { frame, scenario, world, lang, elastic, scaler }
     }
 
-    /// Those in service.
+    /// Returns the nodes that have not been removed.
     pub fn nodes(&self) -> impl Iterator<Item = &'a WorkerView> + use<'a> {
         self.frame.view.workers.iter().filter(|node| node.health != Health::Removed)
     }
 
-    /// Prices are in any unit of money; the picture calls it the reader's.
+    /// Formats `amount` in the currency of the display language. Prices in a scenario have no particular currency.
     pub fn format_money(&self, amount: f64) -> String {
         self.lang.fill(Text::AutoscaleMoney, &[&format_decimal(amount, 2)])
     }
@@ -56,31 +57,31 @@ impl<'a> Model<'a> {
         self.lang.fill(Text::AutoscaleHourly, &[&format_decimal(price, 2)])
     }
 
-    /// What an hour of the nodes in service costs.
+    /// Formats the total hourly price of the current nodes.
     pub fn price_label(&self) -> String {
         self.format_hourly(self.nodes().map(|node| node.price).sum())
     }
 
-    /// A countdown, in whole seconds.
+    /// Formats the time until `due`, rounded up to whole seconds.
     pub fn countdown(&self, due: Time) -> String {
         format_delay(Duration(due.since(self.frame.view.now).0.div_ceil(SECOND) * SECOND))
     }
 
-    /// The end of the time axis, which grows in a few steps.
+    /// Returns the end of the time axis, which grows in a few steps.
     pub fn horizon(&self) -> Time {
         let view = &self.frame.view;
-        let least = Time((view.until.0 / 4).min(300 * SECOND));
-        ticks::timeline_end(view.now.max(least)).min(view.until)
+        let min_end = Time((view.until.0 / 4).min(300 * SECOND));
+        ticks::timeline_end(view.now.max(min_end)).min(view.until)
     }
 
-    /// True while the autoscaler takes the container for fully busy, whatever it serves.
+    /// Returns whether `container` is warming up, during which the autoscaler treats it as fully busy regardless of its load.
     pub fn is_warming(&self, container: &ContainerView) -> bool {
         let is_new = container.status == ContainerStatus::Ready && container.since > Time::ZERO;
         let age = self.frame.view.now.since(container.since);
         is_new && self.scaler.is_some_and(|it| it.service.id == container.service && age < it.spec.warm_up)
     }
 
-    /// The most containers and the fewest ready ones that an update of the service allows.
+    /// Returns the maximum number of containers and the minimum number of ready ones during a rolling update of `service`.
     pub fn rollout_bounds(&self, service: &ServiceView) -> [String; 2] {
         let spec = self.scenario.services.get(service.id.index());
         let (surge, unavailable) = spec.map_or((0, 0), |spec| spec.update.bounds(service.desired));
@@ -89,7 +90,7 @@ impl<'a> Model<'a> {
 }
 
 impl Scaler<'_> {
-    /// A value of the metric, with its unit.
+    /// Formats a value of the scaling metric with its unit.
     pub fn format_metric(&self, lang: Lang, value: f64) -> String {
         match self.spec.metric {
             ScaleMetric::Cpu => lang.fill(Text::AutoscalePercent, &[&format_trimmed(value, 0)]),
@@ -98,12 +99,12 @@ impl Scaler<'_> {
     }
 }
 
-/// Each version of a service has its own colour.
+/// Returns the colour for one version of a service.
 pub fn colour(service: ServiceId, version: u16) -> Colour {
     Colour::class(service.0.wrapping_mul(3).wrapping_add(version))
 }
 
-/// In seconds up to ten minutes, where a doubling is easier to see than in minutes.
+/// Formats a delay, using seconds up to ten minutes because a doubling is easier to see in seconds.
 pub fn format_delay(span: Duration) -> String {
     if (60 * SECOND..=600 * SECOND).contains(&span.0) {
         format!("{} s", span.0 / SECOND)

@@ -1,6 +1,6 @@
-//! Containers as tiles on their nodes, those that have none, and the nodes on order.
+//! Draws containers as tiles grouped by node, with further groups for unplaced containers and for nodes being provisioned.
 //!
-//! The groups flow in lines, with the largest tiles that fit. Where none fit, all containers are one group.
+//! The groups wrap into lines, using the largest tile size that fits. If none fits, all containers form one group.
 
 use super::model::{Model, colour};
 use crate::parts::{centred_label, label, pending_style, small_style, text_width};
@@ -14,10 +14,11 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const GROUPS_MAX: usize = 40;
 const TILES_MAX: usize = 200;
-/// The most nodes, and the most containers, that can be touched.
+/// The maximum number of nodes, and of containers, that are clickable.
 const INTERACTIVE_MAX: usize = 12;
-/// The height of a group's name, its margin, and the room between groups.
-const HEAD: f64 = 24.0;
+/// The height of a group's header.
+/*>>HEADER_HEIGHT*/ const HEAD: f64 = 24.0;
+/// The padding inside a group, and the gap between groups.
 const MARGIN: f64 = 6.0;
 
 struct Group<'a> {
@@ -27,30 +28,30 @@ struct Group<'a> {
     style: Style,
     node: Option<NodeId>,
     containers: Vec<&'a ContainerView>,
-    /// Its containers, and the room for more; at least 1.
+    /// The number of tiles, occupied or free; at least 1.
     slots: usize,
-    /// Of a node on order: how far it is, and the time that is left.
+    /// The progress (0 to 1) and the formatted remaining time of a node that is being provisioned.
     countdown: Option<(f64, String)>,
 }
 
-pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let groups = groups(model);
-    let Some(cells) = flow(&groups, area).filter(|_| !groups.is_empty()) else { return draw_all(pen, model, area) };
-    for (place, (group, (cell, _))) in groups.iter().zip(&cells).enumerate() {
-        keyed_group(pen, &group.key, (cell.x, cell.y), |pen| {
-            let draw = |pen: &mut SvgBuilder| draw_group(pen, group, Area { x: 0.0, y: 0.0, ..*cell });
-            match group.node.filter(|_| place < INTERACTIVE_MAX) {
-                Some(node) => button(pen, ClickAction::Worker(node), &group.name, draw),
-                None => draw(pen),
+    let Some(cells) = flow(&groups, area).filter(|_| !groups.is_empty()) else { return draw_all(svg, model, area) };
+    for (index, (group, (cell, _))) in groups.iter().zip(&cells).enumerate() {
+        keyed_group(svg, &group.key, (cell.x, cell.y), |svg| {
+            let draw = |svg: &mut SvgBuilder| draw_group(svg, group, Area { x: 0.0, y: 0.0, ..*cell });
+            match group.node.filter(|_| index < INTERACTIVE_MAX) {
+                Some(node) => button(svg, ClickAction::Worker(node), &group.name, draw),
+                None => draw(svg),
             }
         });
     }
     for (group, (cell, rows)) in groups.iter().zip(cells).filter(|(group, _)| group.countdown.is_none()) {
-        let tile = |place| body(cell).cell(place, [group.slots.div_ceil(rows), rows.min(group.slots)], 4.0);
-        for place in 0..group.slots {
-            match group.containers.get(place) {
-                Some(container) => draw_tile(pen, model, container, tile(place)),
-                None if group.node.is_some() => pen.rect(tile(place), 5.0, Style::fill(Colour::Line).fill_opacity(0.4)),
+        let tile = |index| body(cell).cell(index, [group.slots.div_ceil(rows), rows.min(group.slots)], 4.0);
+        for index in 0..group.slots {
+            match group.containers.get(index) {
+                Some(container) => draw_tile(svg, model, container, tile(index)),
+                None if group.node.is_some() => svg.rect(tile(index), 5.0, Style::fill(Colour::Line).fill_opacity(0.4)),
                 None => {}
             }
         }
@@ -61,50 +62,50 @@ fn body(cell: Area) -> Area {
     Area::new(cell.x + MARGIN, cell.y + HEAD, cell.width - 2.0 * MARGIN, cell.height - HEAD - MARGIN)
 }
 
-/// None when there are too many.
+/// Returns the groups to draw, or an empty list if there are too many nodes or containers.
 fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
     let lang = model.lang;
-    let all = &model.frame.view.containers;
+    let all_containers = &model.frame.view.containers;
     let orders = model.world.ordered_nodes();
-    if model.nodes().count() + orders.len() > GROUPS_MAX || all.len() > TILES_MAX {
+    if model.nodes().count() + orders.len() > GROUPS_MAX || all_containers.len() > TILES_MAX {
         return Vec::new();
     }
-    let plain = |key: String, name: &str, note: &str, style| {
+    let empty_group = |key: String, name: &str, note: &str, style| {
         let name = name.to_owned();
         let note = note.to_owned();
         Group { key, name, note, style, node: None, containers: Vec::new(), slots: 2, countdown: None }
     };
     let retiring = model.world.retiring_nodes();
-    let widest = all.iter().map(|it| it.demand[0]).fold(0.0, f64::max);
-    let of_node = |node: &WorkerView| {
-        let containers: Vec<_> = all.iter().filter(|container| container.node == Some(node.id)).collect();
-        let room = if widest > 0.0 { ((node.capacity[0] / widest) as usize).min(8) } else { 2 };
-        let (note, style) = state(model, node, retiring.iter().find(|(id, _)| *id == node.id).map(|(_, why)| *why));
-        let group = plain(format!("node-{}", node.id.0), &node.name, &note, style);
-        Group { node: Some(node.id), slots: room.max(containers.len()).max(1), containers, ..group }
+    let max_cpu_demand = all_containers.iter().map(|it| it.demand[0]).fold(0.0, f64::max);
+    let node_group = |node: &WorkerView| {
+        let containers: Vec<_> = all_containers.iter().filter(|container| container.node == Some(node.id)).collect();
+        let capacity = if max_cpu_demand > 0.0 { ((node.capacity[0] / max_cpu_demand) as usize).min(8) } else { 2 };
+        let (note, style) = state(model, node, retiring.iter().find(|(id, _)| *id == node.id).map(|(_, retirement)| *retirement));
+        let group = empty_group(format!("node-{}", node.id.0), &node.name, &note, style);
+        Group { node: Some(node.id), slots: capacity.max(containers.len()).max(1), containers, ..group }
     };
-    let mut groups: Vec<_> = model.nodes().map(of_node).collect();
+    let mut groups: Vec<_> = model.nodes().map(node_group).collect();
     let is_placed = |container: &ContainerView| groups.iter().any(|group| group.node == container.node);
-    let pending: Vec<_> = all.iter().filter(|container| !is_placed(container)).collect();
+    let pending: Vec<_> = all_containers.iter().filter(|container| !is_placed(container)).collect();
     if !pending.is_empty() {
         let note =
             if pending.iter().all(|it| it.ruled_out.is_empty()) { "" } else { lang.translate(Text::AutoscaleNoRoom) };
-        let group = plain("pending".to_owned(), lang.translate(Text::AutoscalePendingTitle), note, Style::default());
+        let group = empty_group("pending".to_owned(), lang.translate(Text::AutoscalePendingTitle), note, Style::default());
         groups.push(Group { slots: pending.len(), containers: pending, ..group });
     }
-    for (place, (pool, due)) in orders.into_iter().enumerate() {
+    for (index, (pool, due)) in orders.into_iter().enumerate() {
         let pool = &model.scenario.pools()[pool];
-        let done = 1.0 - due.since(model.frame.view.now).0 as f64 / pool.startup.0.max(1) as f64;
-        let countdown = Some((done, lang.fill(Text::AutoscaleToGo, &[&model.countdown(due)])));
+        let progress = 1.0 - due.since(model.frame.view.now).0 as f64 / pool.startup.0.max(1) as f64;
+        let countdown = Some((progress, lang.fill(Text::AutoscaleToGo, &[&model.countdown(due)])));
         groups.push(Group {
             countdown,
-            ..plain(format!("order-{place}"), &pool.name, lang.translate(Text::AutoscaleOnOrder), pending_style())
+            ..empty_group(format!("order-{index}"), &pool.name, lang.translate(Text::AutoscaleOnOrder), pending_style())
         });
     }
     groups
 }
 
-/// What stands beside a node's name, and its edge.
+/// Returns the note beside a node's name and the style of its box.
 fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (String, Style) {
     let text = match (node.health, retiring) {
         (Health::Crashed, _) => Text::Crashed,
@@ -119,16 +120,16 @@ fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (Str
     (model.lang.translate(text).to_owned(), Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5))
 }
 
-/// The area of each group, and its rows of tiles.
+/// Returns the area and the number of tile rows of each group, or `None` if the groups do not fit.
 fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
     let sizes = [120.0, 90.0, 72.0, 58.0, 48.0, 40.0, 32.0, 24.0, 18.0, 13.0];
     sizes.into_iter().flat_map(|size| [1, 2, 3].map(|rows| (size, rows))).find_map(|(size, rows): (f64, usize)| {
-        let wanted = |group: &Group| (group.slots.div_ceil(rows) as f64 * (size + 4.0) + 3.0 * MARGIN).max(68.0);
+        let min_width = |group: &Group| (group.slots.div_ceil(rows) as f64 * (size + 4.0) + 3.0 * MARGIN).max(68.0);
         let mut lines: Vec<Vec<f64>> = Vec::new();
-        for across in groups.iter().map(wanted) {
-            match lines.last_mut().filter(|line| line.iter().sum::<f64>() + across <= area.width + MARGIN) {
-                Some(line) => line.push(across),
-                None if across <= area.width + MARGIN => lines.push(vec![across]),
+        for group_width in groups.iter().map(min_width) {
+            match lines.last_mut().filter(|line| line.iter().sum::<f64>() + group_width <= area.width + MARGIN) {
+                Some(line) => line.push(group_width),
+                None if group_width <= area.width + MARGIN => lines.push(vec![group_width]),
                 None => return None,
             }
         }
@@ -137,43 +138,43 @@ fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
         }
         let stretch = (area.width + MARGIN) / lines.iter().map(|line| line.iter().sum()).fold(1.0, f64::max);
         let mut cells = Vec::new();
-        for (place, line) in lines.iter().enumerate() {
-            let mut cell = area.cell(place, [1, lines.len()], MARGIN);
-            for across in line {
-                cells.push((Area { width: across * stretch - MARGIN, ..cell }, rows));
-                cell.x += across * stretch;
+        for (index, line) in lines.iter().enumerate() {
+            let mut cell = area.cell(index, [1, lines.len()], MARGIN);
+            for group_width in line {
+                cells.push((Area { width: group_width * stretch - MARGIN, ..cell }, rows));
+                cell.x += group_width * stretch;
             }
         }
         Some(cells)
     })
 }
 
-fn draw_group(pen: &mut SvgBuilder, group: &Group, area: Area) {
-    pen.rect(area.inset(0.5, 0.5), 9.0, group.style);
+fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
+    svg.rect(area.inset(0.5, 0.5), 9.0, group.style);
     let head = area.inset(MARGIN + 1.0, 0.0);
-    let kind = TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
-    label(pen, (head.x, 17.0), kind, head.width, &group.name);
-    if text_width(kind, &group.name) + text_width(small_style(), &group.note) + 4.0 <= head.width {
-        pen.text(head.right(), 17.0, small_style().end(), &group.note);
+    let text_style = TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
+    label(svg, (head.x, 17.0), text_style, head.width, &group.name);
+    if text_width(text_style, &group.name) + text_width(small_style(), &group.note) + 4.0 <= head.width {
+        svg.text(head.right(), 17.0, small_style().end(), &group.note);
     }
-    let Some((done, left)) = &group.countdown else { return };
+    let Some((progress, remaining)) = &group.countdown else { return };
     let (text, bar) = body(area).split_top(body(area).height - 6.0, 0.0);
-    pen.rect(bar, 3.0, Style::fill(Colour::Line));
-    pen.rect(Area { width: bar.width * done, ..bar }, 3.0, Style::fill(Colour::Accent));
+    svg.rect(bar, 3.0, Style::fill(Colour::Line));
+    svg.rect(Area { width: bar.width * progress, ..bar }, 3.0, Style::fill(Colour::Accent));
     let large = TextStyle::new(18.0, Colour::Text).bold();
-    let is_large = text_width(large, left) + 4.0 <= text.width && text.height >= 30.0;
-    centred_label(pen, text, if is_large { large } else { TextStyle::new(11.0, Colour::Text) }, &[left]);
+    let is_large = text_width(large, remaining) + 4.0 <= text.width && text.height >= 30.0;
+    centred_label(svg, text, if is_large { large } else { TextStyle::new(11.0, Colour::Text) }, &[remaining]);
 }
 
-fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let all = &model.frame.view.containers;
+fn draw_all(svg: &mut SvgBuilder, model: &Model, area: Area) {
+    let all_containers = &model.frame.view.containers;
     let lang = model.lang;
     let mut area = area;
     if area.height >= 60.0 {
         let nodes = lang.fill(Text::AutoscaleAllNodes, &[&model.nodes().count().to_string()]);
-        pen.rect(area.inset(0.5, 0.5), 9.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
+        svg.rect(area.inset(0.5, 0.5), 9.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
         label(
-            pen,
+            svg,
             (area.x + MARGIN, area.y + 17.0),
             TextStyle::new(13.0, Colour::Text).bold(),
             area.width / 2.0,
@@ -181,23 +182,23 @@ fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
         );
         area = body(area);
     }
-    let most = TILES_MAX.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
-    if all.len() > most {
-        let more = lang.fill(Text::PictureMore, &[&(all.len() - most * 3 / 4).to_string()]);
-        label(pen, (area.right(), area.bottom() - 4.0), small_style().end(), 0.25 * area.width, &more);
+    let max_tiles = TILES_MAX.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
+    if all_containers.len() > max_tiles {
+        let overflow_label = lang.fill(Text::PictureMore, &[&(all_containers.len() - max_tiles * 3 / 4).to_string()]);
+        label(svg, (area.right(), area.bottom() - 4.0), small_style().end(), 0.25 * area.width, &overflow_label);
         area.width *= 0.75;
     }
-    let shown = if all.len() > most { most * 3 / 4 } else { all.len() };
+    let shown = if all_containers.len() > max_tiles { max_tiles * 3 / 4 } else { all_containers.len() };
     let rows = ((shown as f64 * area.height / area.width).sqrt().round() as usize).max(1);
-    for (place, container) in all[..shown].iter().enumerate() {
-        draw_tile(pen, model, container, area.cell(place, [shown.div_ceil(rows).max(4), rows], 3.0));
+    for (index, container) in all_containers[..shown].iter().enumerate() {
+        draw_tile(svg, model, container, area.cell(index, [shown.div_ceil(rows).max(4), rows], 3.0));
     }
 }
 
-/// The word for a container's state, a sign for where the word has no room, its look, and the colour of its text.
+/// Returns the label for a container's state, a symbol to use if the label does not fit, the tile's style, and the text colour.
 fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, Style, Colour) {
-    let own = colour(container.service, container.version);
-    let pale = Style::fill(own).fill_opacity(0.15).edge(own, 1.5);
+    let version_colour = colour(container.service, container.version);
+    let pale = Style::fill(version_colour).fill_opacity(0.15).edge(version_colour, 1.5);
     let bad = Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5);
     match container.status {
         ContainerStatus::Pending => (Text::AutoscalePending, "?", bad.dash("4 3"), Colour::Bad),
@@ -208,7 +209,7 @@ fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, 
         ContainerStatus::Ready if model.is_warming(container) => {
             (Text::AutoscaleWarming, "~", Style::fill(Colour::Class1), Colour::OnClass)
         }
-        ContainerStatus::Ready => (Text::CsReady, "", Style::fill(own), Colour::OnClass),
+        ContainerStatus::Ready => (Text::CsReady, "", Style::fill(version_colour), Colour::OnClass),
         ContainerStatus::BackingOff => (Text::AutoscaleBackingOff, "×", bad, Colour::Bad),
         status @ (ContainerStatus::Stopping | ContainerStatus::Completed) => {
             (status_text(status), "–", Style::fill(Colour::Line).edge(Colour::Strong, 1.0), Colour::Text)
@@ -217,50 +218,50 @@ fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, 
     }
 }
 
-fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, area: Area) {
-    let (word, sign, look, colour) = appearance(model, container);
-    let word = model.lang.translate(word);
+fn draw_tile(svg: &mut SvgBuilder, model: &Model, container: &ContainerView, area: Area) {
+    let (status_label, sign, tile_style, colour) = appearance(model, container);
+    let status_label = model.lang.translate(status_label);
     let tile = Area { x: 0.0, y: 0.0, ..area };
     let image = if model.elastic.is_some() { "" } else { &container.image };
     let due = container.due.map(|due| model.countdown(due));
     let size = text_size(tile);
-    let kind = TextStyle::new(size, colour);
-    let mut lines = vec![container.name.as_str(), word];
+    let text_style = TextStyle::new(size, colour);
+    let mut lines = vec![container.name.as_str(), status_label];
     lines.extend([due.as_deref().unwrap_or_default(), image].into_iter().filter(|line| !line.is_empty()));
     if !image.is_empty() && tile.height < 3.0 * (size + 3.0) + 4.0 {
         lines[0] = image;
     }
     let busy = model.world.container_load(container.id).filter(|_| tile.height >= 26.0);
-    let room = tile.split_top(tile.height - if busy.is_some() { 10.0 } else { 0.0 }, 0.0).0;
-    lines.truncate(((room.height - 4.0) / (size + 3.0)) as usize);
-    lines.retain(|line| text_width(kind.bold(), line) + 4.0 <= room.width);
-    let draw = |pen: &mut SvgBuilder| {
-        pen.rect(tile, (tile.width.min(tile.height) / 4.0).min(6.0), look);
+    let text_area = tile.split_top(tile.height - if busy.is_some() { 10.0 } else { 0.0 }, 0.0).0;
+    lines.truncate(((text_area.height - 4.0) / (size + 3.0)) as usize);
+    lines.retain(|line| text_width(text_style.bold(), line) + 4.0 <= text_area.width);
+    let draw = |svg: &mut SvgBuilder| {
+        svg.rect(tile, (tile.width.min(tile.height) / 4.0).min(6.0), tile_style);
         if lines.is_empty() {
             let tag = image.rsplit(':').next().filter(|_| sign.is_empty());
-            centred_label(pen, room, kind.bold(), &[tag.unwrap_or(sign)]);
+            centred_label(svg, text_area, text_style.bold(), &[tag.unwrap_or(sign)]);
         }
-        let text = Area::around(room.middle(), room.width, lines.len() as f64 * (size + 3.0));
-        for (place, line) in lines.iter().enumerate() {
+        let text = Area::around(text_area.middle(), text_area.width, lines.len() as f64 * (size + 3.0));
+        for (index, line) in lines.iter().enumerate() {
             centred_label(
-                pen,
-                text.cell(place, [1, lines.len()], 0.0),
-                if place == 0 { kind.bold() } else { kind },
+                svg,
+                text.cell(index, [1, lines.len()], 0.0),
+                if index == 0 { text_style.bold() } else { text_style },
                 &[line],
             );
         }
         if let Some(busy) = busy {
             let bar = Area::new(0.15 * tile.width, tile.height - 11.0, 0.7 * tile.width, 5.0);
-            pen.rect(bar, 2.0, Style::fill(colour).fill_opacity(0.3));
-            pen.rect(Area { width: bar.width * busy.min(1.0), ..bar }, 2.0, Style::fill(colour));
+            svg.rect(bar, 2.0, Style::fill(colour).fill_opacity(0.3));
+            svg.rect(Area { width: bar.width * busy.min(1.0), ..bar }, 2.0, Style::fill(colour));
         }
     };
-    let is_touched = model.frame.view.containers.iter().take(INTERACTIVE_MAX).any(|other| other.id == container.id);
-    keyed_group(pen, &format!("container-{}", container.id.0), (area.x, area.y), |pen| {
-        if is_touched {
-            button(pen, ClickAction::Container(container.id), &format!("{}: {word}", container.name), draw)
+    let is_clickable = model.frame.view.containers.iter().take(INTERACTIVE_MAX).any(|other| other.id == container.id);
+    keyed_group(svg, &format!("container-{}", container.id.0), (area.x, area.y), |svg| {
+        if is_clickable {
+            button(svg, ClickAction::Container(container.id), &format!("{}: {status_label}", container.name), draw)
         } else {
-            draw(pen)
+            draw(svg)
         }
     });
 }

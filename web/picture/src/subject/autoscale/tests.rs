@@ -11,7 +11,7 @@ use switchyard::script::{Role, Script};
 use switchyard::subject::PictureKind;
 use switchyard::trace::{Adjustment, EventKind, Incident};
 
-fn at(key: &str, seconds: u64) -> Frame {
+/*>>frame_at*/ fn at(key: &str, seconds: u64) -> Frame {
     let mut player = check::player(key);
     player.seek(Time::NEVER);
     player.seek(Time(seconds * SECOND));
@@ -19,8 +19,8 @@ fn at(key: &str, seconds: u64) -> Frame {
 }
 
 #[test]
-fn every_scenario_can_be_read() {
-    let edges = [
+fn picture_is_legible_for_every_scenario() {
+    let edge_cases = [
         "{version: 1, until: 5s, nodes: [{count: 300, cpu: 2}],
           services: [{name: web, replicas: 400, requests: {cpu: 1}, fails: {after: {fixed: 2s}}}]}",
         "{version: 1, until: 40s, nodes: [{cpu: 1}], workload: [{class: c, arrivals: {poisson: {rate: 5}}, service: {fixed: 9s}}],
@@ -28,21 +28,21 @@ fn every_scenario_can_be_read() {
           autoscale: {services: [{service: a-service-with-a-name-that-goes-on-and-on, class: c, max: 90, metric: total_backlog, target: 0.01}],
                       pools: [{name: a-pool-with-a-name-that-goes-on-and-on, node: {cpu: 2}, max: 60, startup: 20s}]}}",
     ];
-    check::assert_is_sound(PictureKind::Autoscale, &edges);
+    check::assert_is_sound(PictureKind::Autoscale, &edge_cases);
 }
 
 #[test]
-fn tiles_and_orders_are_those_of_the_trace() {
+fn tiles_and_ordered_nodes_match_the_trace() {
     let mut ordered = 0;
     check::for_each_frame(&mut check::player("spot-and-consolidation"), 14, |frame| {
         let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
-        let mut places = Vec::new();
+        let mut placements = Vec::new();
         let mut orders = 0;
         for event in frame.trace().until(frame.view.next) {
             match &event.kind {
-                EventKind::ContainerCreated { .. } => places.push(None),
-                EventKind::ContainerPlaced { container, node, .. } => places[container.index()] = Some(node.0),
-                EventKind::ContainerExited { container, .. } => places[container.index()] = None,
+                EventKind::ContainerCreated { .. } => placements.push(None),
+                EventKind::ContainerPlaced { container, node, .. } => placements[container.index()] = Some(node.0),
+                EventKind::ContainerExited { container, .. } => placements[container.index()] = None,
                 EventKind::NodeAdded { .. } => orders -= 1,
                 EventKind::Resilience(incident) => match **incident {
                     Incident::Elastic(Adjustment::NodesOrdered { nodes, .. }) => orders += usize::from(nodes),
@@ -52,12 +52,12 @@ fn tiles_and_orders_are_those_of_the_trace() {
                 _ => {}
             }
         }
-        assert_eq!(drawn.items_with_prefix("container-").len(), places.len());
+        assert_eq!(drawn.items_with_prefix("container-").len(), placements.len());
         assert_eq!(drawn.items_with_prefix("order-").len(), orders);
         for (id, (x, y)) in drawn.items_with_prefix("container-") {
             let is_group = |key: &str| key.starts_with("node-") || key == "pending";
             let group = drawn.items.iter().rfind(|(key, at)| is_group(key) && at.0 <= x && at.1 <= y).unwrap();
-            let node = places[id.parse::<usize>().unwrap()];
+            let node = placements[id.parse::<usize>().unwrap()];
             assert_eq!(group.0, node.map_or("pending".to_owned(), |node| format!("node-{node}")));
         }
         ordered += orders;
@@ -66,12 +66,12 @@ fn tiles_and_orders_are_those_of_the_trace() {
 }
 
 #[test]
-fn a_script_takes_the_place_of_the_formula() {
+fn script_result_replaces_the_formula() {
     switchyard_script::install();
-    let (scenario, moment) = crate::script::sample_scenario(Role::Autoscaler);
+    let (scenario, time) = crate::script::sample_scenario(Role::Autoscaler);
     let mut player =
         Player::new(scenario.scripted(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }"))).unwrap();
-    player.seek(moment);
+    player.seek(time);
     assert_eq!(Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE).texts_of("formula"), ["replicas(metrics) → 5"]);
 }
 
@@ -86,10 +86,10 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
             let Incident::Elastic(Adjustment::ReplicasDecided { to, recommended, .. }) = **incident else { continue };
             player.seek(event.at + Duration(1));
             let drawn = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
-            let [.., product, made] = drawn.texts_of("formula")[..] else { panic!("{drawn:?}") };
-            assert!(made.ends_with(&format!(": {recommended}")), "{made}");
+            let [.., product, conclusion] = drawn.texts_of("formula")[..] else { panic!("{drawn:?}") };
+            assert!(conclusion.ends_with(&format!(": {recommended}")), "{conclusion}");
             assert_eq!(drawn.texts_of("act")[1], to.to_string());
-            if made.starts_with("round up") {
+            if conclusion.starts_with("round up") {
                 assert!((-0.06..1.06).contains(&(f64::from(recommended) - product.parse::<f64>().unwrap())));
                 rounded += 1;
             }
@@ -99,15 +99,15 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
 }
 
 #[test]
-fn back_offs_double_and_none_is_of_the_future() {
+fn back_offs_double_and_no_interval_ends_in_the_future() {
     let frame = at("crash-loop", 200);
-    let lives = Lifetimes::of(&Model::new(&frame, &frame.session(), Lang::En));
-    let waits = lives.intervals.iter().filter_map(|stretch| match stretch.phase {
+    let lifetimes = Lifetimes::of(&Model::new(&frame, &frame.session(), Lang::En));
+    let waits = lifetimes.intervals.iter().filter_map(|interval| match interval.phase {
         Phase::BackingOff(delay) => Some(delay.0 / SECOND),
         _ => None,
     });
     assert_eq!(waits.filter(|wait| *wait > 10).collect::<Vec<_>>(), [20, 40, 80, 160]);
-    assert!(lives.intervals.iter().all(|stretch| stretch.end.is_none_or(|end| end <= frame.view.now)));
+    assert!(lifetimes.intervals.iter().all(|interval| interval.end.is_none_or(|end| end <= frame.view.now)));
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn the_knob_changes_the_result() {
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
-        let own = result(&knob.choices[knob.chosen]);
-        assert!(knob.choices.iter().any(|choice| result(choice) != own), "{key}");
+        let original = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().any(|choice| result(choice) != original), "{key}");
     }
 }

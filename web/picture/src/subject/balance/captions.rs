@@ -1,4 +1,4 @@
-//! The caption and the description: the last decision or what befell a worker, how the queues stand, and the result.
+//! The caption and the text description of the load balancing picture: the last decision or worker event, the state of the queues, and the final result.
 
 use super::columns::{is_ejected, unavailable_reason, visible_workers, worker_label};
 use super::reason::{Reason, balancer_name};
@@ -14,8 +14,10 @@ use switchyard::trace::{Event, EventKind, Incident, Part};
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::Font;
 
-/// For how many seconds of watching news goes before decisions.
+/// The real seconds for which a worker or policy event takes precedence over decisions in the caption.
 const CAPTION_SECONDS: u64 = 3;
+/// The number of characters after which a caption is truncated.
+const CAPTION_CHARS_MAX: usize = 125;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
@@ -23,7 +25,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     let recent = RecentPicks::of(frame);
     let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated_micros(CAPTION_SECONDS);
-    let (said, detail) = match (recent.last_event.as_ref().filter(is_fresh), recent.shown_pick(frame)) {
+    let (summary, detail) = match (recent.last_event.as_ref().filter(is_fresh), recent.shown_pick(frame)) {
         (Some(event), Some(_)) => (event_caption(frame, lang, event), state(frame, lang, &recent)),
         (None, Some(pick)) => (Reason::of(frame, lang, pick).sentence, state(frame, lang, &recent)),
         (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
@@ -31,7 +33,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         }
         (_, None) => (lang.translate(Text::BalanceStart).to_owned(), rule(frame, lang)),
     };
-    StageCaption { text: truncate_caption(&said), detail }
+    StageCaption { text: truncate_caption(&summary), detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -43,15 +45,15 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     lines
 }
 
-/// A sentence within the room of a caption, however long the names in it are.
+/// Truncates `sentence` to fit in a caption, however long the names in it are.
 pub fn truncate_caption(sentence: &str) -> String {
-    match sentence.char_indices().nth(125) {
+    match sentence.char_indices().nth(CAPTION_CHARS_MAX) {
         Some((end, _)) => sentence[..end].to_owned() + "…",
         None => sentence.to_owned(),
     }
 }
 
-/// The sentence on work that is left at the end, unless it was merely in progress.
+/// Returns a sentence about work left unfinished at the end of the run, unless it was merely in progress.
 pub fn unfinished_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let unfinished = (frame.side == StageSide::Shown).then(|| frame.session().world().progress().unfinished)??;
     (unfinished.stuck > 0 || unfinished.cause != Cause::InProgress).then(|| unfinished_sentence(lang, &unfinished))
@@ -71,53 +73,53 @@ fn rule(frame: &Frame, lang: Lang) -> String {
 
 fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
     match (&event.kind, &frame.view.metrics.resilience) {
-        (EventKind::Resilience(what), Some(now)) if **what == (Incident::Reconfigured { part: Part::Errors }) => {
-            lang.fill(Text::BalanceNowErrors, &[&format_percent(now.errors.rate)])
+        (EventKind::Resilience(incident), Some(resilience)) if **incident == (Incident::Reconfigured { part: Part::Errors }) => {
+            lang.fill(Text::BalanceNowErrors, &[&format_percent(resilience.errors.rate)])
         }
         _ => headline(frame, lang, event),
     }
 }
 
-/// The gravest thing about the workers.
+/// Describes the most serious current condition of the workers.
 fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
-    let names = |is: &dyn Fn(&WorkerView) -> bool| {
-        let mut all = present_workers(frame).filter(|worker| is(worker)).map(|it| Font::plain(1.0).cut(&it.name, 16.0));
-        let mut names: Vec<_> = all.by_ref().take(5).collect();
-        names.extend(Some(all.count()).filter(|more| *more > 0).map(|more| fill(Text::PictureMore, &[&more])));
+    let names = |predicate: &dyn Fn(&WorkerView) -> bool| {
+        let mut matching = present_workers(frame).filter(|worker| predicate(worker)).map(|it| Font::plain(1.0).cut(&it.name, 16.0));
+        let mut names: Vec<_> = matching.by_ref().take(5).collect();
+        names.extend(Some(matching.count()).filter(|omitted| *omitted > 0).map(|omitted| fill(Text::PictureMore, &[&omitted])));
         Some(lang.list(&names)).filter(|list| !list.is_empty())
     };
     let failed = recent.count(|pick| pick.has_failed);
-    let last = recent.picks.len();
+    let pick_count = recent.picks.len();
     if let Some(ejected) = names(&|worker| is_ejected(frame, worker.id)) {
-        return fill(Text::BalanceNowEjected, &[&ejected, &failed, &last]);
+        return fill(Text::BalanceNowEjected, &[&ejected, &failed, &pick_count]);
     }
     if let Some(slow) = present_workers(frame).find(|worker| worker.health == Health::Slow) {
         let speed = format_percent(slow.speed / slow.nominal_speed);
-        let got = recent.count(|pick| pick.node == slow.id);
-        return fill(Text::BalanceNowSlow, &[&slow.name, &speed, &got, &last, &slow.queue.length]);
+        let assigned = recent.count(|pick| pick.node == slow.id);
+        return fill(Text::BalanceNowSlow, &[&slow.name, &speed, &assigned, &pick_count, &slow.queue.length]);
     }
     let idle =
         present_workers(frame).filter(|it| it.running.is_empty() && unavailable_reason(frame, it).is_none()).count();
-    let all = present_workers(frame).count();
+    let total = present_workers(frame).count();
     let longest = present_workers(frame).max_by_key(|worker| worker.queue.length);
     let queues = match longest.filter(|worker| worker.queue.length > 0) {
-        _ if failed > 0 => fill(Text::BalanceNowFailed, &[&failed, &last]),
+        _ if failed > 0 => fill(Text::BalanceNowFailed, &[&failed, &pick_count]),
         _ if frame.view.binding == Binding::Late => {
-            fill(Text::BalanceNowCentral, &[&frame.view.central.length, &idle, &all])
+            fill(Text::BalanceNowCentral, &[&frame.view.central.length, &idle, &total])
         }
-        Some(worker) => fill(Text::BalanceNowLongest, &[&worker.name, &worker.queue.length, &idle, &all]),
-        None => fill(Text::BalanceNowEmpty, &[&idle, &all]),
+        Some(worker) => fill(Text::BalanceNowLongest, &[&worker.name, &worker.queue.length, &idle, &total]),
+        None => fill(Text::BalanceNowEmpty, &[&idle, &total]),
     };
     let down = names(&|worker| worker.health == Health::Crashed);
     down.map_or(String::new(), |down| fill(Text::BalanceNowDown, &[&down]) + " ") + &queues
 }
 
 pub fn latency_text(frame: &Frame, lang: Lang) -> String {
-    let all = &frame.view.metrics.all;
-    match all.tasks {
+    let task_metrics = &frame.view.metrics.all;
+    match task_metrics.tasks {
         0 => fill_text(lang, Text::BalanceEndNone, &[&frame.view.tally.arrived]),
-        _ => lang.fill(Text::BalanceEnd, &[&format_seconds(all.turnaround.mean), &format_seconds(all.turnaround.p99)]),
+        _ => lang.fill(Text::BalanceEnd, &[&format_seconds(task_metrics.turnaround.mean), &format_seconds(task_metrics.turnaround.p99)]),
     }
 }
 
@@ -125,17 +127,17 @@ fn result(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
     let ejections = metrics.resilience.as_ref().and_then(|it| it.healing.as_ref()).map_or(0, |it| it.ejections);
     if let Some(clients) = metrics.clients().filter(|clients| clients.failed > 0) {
-        let said = fill_text(lang, Text::BalanceEndFailed, &[&clients.failed, &clients.requests, &ejections]);
+        let summary = fill_text(lang, Text::BalanceEndFailed, &[&clients.failed, &clients.requests, &ejections]);
         return StageCaption {
-            text: said,
+            text: summary,
             detail: unfinished_caption(frame, lang).unwrap_or_else(|| latency_text(frame, lang)),
         };
     }
     let busy = |worker: &&WorkerView| (worker.utilisation * 1e6) as u64;
     let spread =
-        present_workers(frame).max_by_key(busy).zip(present_workers(frame).min_by_key(busy)).map(|(most, least)| {
-            let shares = [most, least].map(|worker| format_percent(worker.utilisation));
-            lang.fill(Text::BalanceEndBusy, &[&most.name, &shares[0], &least.name, &shares[1]])
+        present_workers(frame).max_by_key(busy).zip(present_workers(frame).min_by_key(busy)).map(|(busiest, idlest)| {
+            let shares = [busiest, idlest].map(|worker| format_percent(worker.utilisation));
+            lang.fill(Text::BalanceEndBusy, &[&busiest.name, &shares[0], &idlest.name, &shares[1]])
         });
     StageCaption {
         text: latency_text(frame, lang),

@@ -1,4 +1,4 @@
-//! The knob: the healing rule's parameter, the number of choices or of workers, the binding, or else the balancer.
+//! The knob (adjustable setting) of the load balancing picture: a parameter of a self-healing rule, the number of choices or workers, early or late binding, or else the balancer.
 
 use super::reason::balancer_name;
 use crate::numbers::format_trimmed;
@@ -13,7 +13,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         .or_else(|| late_binding_knob(scenario, lang))
         .or_else(|| choices_knob(scenario, lang))
         .or_else(|| {
-            let usual: &[&str] = if !scenario.network.places.is_empty() {
+            let presets: &[&str] = if !scenario.network.places.is_empty() {
                 &["geoproximity", "geo", "least_connections"]
             } else if scenario.nodes.iter().any(|node| node.region.is_some()) {
                 &["geo", "priority_failover", "locality_weighted", "least_connections"]
@@ -22,24 +22,24 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             } else {
                 &["random", "round_robin", "least_connections", "peak_ewma", "greedy"]
             };
-            Some(balancer_knob(scenario, lang, Text::BalanceBalancer, usual))
+            Some(balancer_knob(scenario, lang, Text::BalanceBalancer, presets))
         })
 }
 
 const WEIGHTED: [&str; 5] =
     ["random", "weighted_random", "lvs_weighted_round_robin", "smooth_weighted_round_robin", "weighted_least_request"];
 
-pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, usual: &[&str]) -> Knob {
+pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, presets: &[&str]) -> Knob {
     let choice = |key: &str| Choice::new(balancer_name(lang, key), "policies.balance", key);
-    Knob::categorical(lang.translate(label), scenario.policies.balance.key(), usual, choice)
+    Knob::categorical(lang.translate(label), scenario.policies.balance.key(), presets, choice)
 }
 
-/// A knob for a parameter of the scenario's balancer, whose other parameters stay.
-pub fn balancer_param_knob(scenario: &Scenario, label: &str, param: &str, usual: &[f64]) -> Option<Knob> {
+/// Returns a knob for one parameter of the scenario's balancer, which leaves the other parameters unchanged.
+pub fn balancer_param_knob(scenario: &Scenario, label: &str, param: &str, presets: &[f64]) -> Option<Knob> {
     let policy = &scenario.policies.balance;
-    let written = |value| serde_json::to_string(&with(policy, param, value)).unwrap_or_default();
-    let choice = |value| Choice::new(format_trimmed(value, 2), "policies.balance", written(value));
-    Some(Knob::numeric(label, value_of(policy, param)?, usual, choice))
+    let to_json = |value| serde_json::to_string(&with(policy, param, value)).unwrap_or_default();
+    let choice = |value| Choice::new(format_trimmed(value, 2), "policies.balance", to_json(value));
+    Some(Knob::numeric(label, value_of(policy, param)?, presets, choice))
 }
 
 fn value_of<F: Family>(policy: &Policy<F>, param: &str) -> Option<f64> {
@@ -50,8 +50,8 @@ fn value_of<F: Family>(policy: &Policy<F>, param: &str) -> Option<f64> {
     }
 }
 
-/// A parameter is either whole or real, and refuses the other kind.
-fn with<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
+/// Returns `policy` with `param` set to `value`. A parameter accepts either integers or reals, so both are tried.
+/*>>with_param*/ fn with<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
     let mut policy = policy.clone();
     let _ = policy.set(param, Value::Real(value)).or_else(|_| policy.set(param, Value::Integer(value as i64)));
     policy
@@ -59,8 +59,8 @@ fn with<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
 
 fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let rules = &scenario.policies.heal;
-    rules.0.iter().enumerate().find_map(|(place, rule)| {
-        let (label, param, usual): (_, _, &[f64]) = match rule.key() {
+    rules.0.iter().enumerate().find_map(|(index, rule)| {
+        let (label, param, presets): (_, _, &[f64]) = match rule.key() {
             "migrate" => (Text::BalanceKnobGap, "gap", &[2.0, 4.0, 8.0, 16.0]),
             "canary" => (Text::BalanceKnobTrial, "percent", &[5.0, 20.0, 50.0, 90.0]),
             _ => (Text::BalanceKnobEjected, "max_percent", &[0.0, 20.0, 50.0, 100.0]),
@@ -68,38 +68,38 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let choice = |value| {
             let mut rules = rules.clone();
             let number = format_trimmed(value, 1);
-            rules.0[place] = with(rule, param, value);
+            rules.0[index] = with(rule, param, value);
             let shown = if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
             Choice::new(shown, "policies.heal", serde_json::to_string(&rules).unwrap_or_default())
         };
-        Some(Knob::numeric(lang.translate(label), value_of(rule, param)?, usual, choice))
+        Some(Knob::numeric(lang.translate(label), value_of(rule, param)?, presets, choice))
     })
 }
 
 fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let all = scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
+    let worker_count = scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
     (scenario.policies.balance.key() == "power_of_d_choices").then(|| {
-        balancer_param_knob(scenario, lang.translate(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, all])
+        balancer_param_knob(scenario, lang.translate(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, worker_count])
     })?
 }
 
-/// Under a load that swings, a central queue asks for capacity; under a steady one, for the comparison with many queues.
+/// Returns the knob for a scenario with a central queue: the number of workers if the load fluctuates, and otherwise the choice between one queue and many.
 fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let policies = &scenario.policies;
     let sources = &scenario.workload;
     if policies.binding != Binding::Late {
         return None;
     }
-    let swings =
+    let load_fluctuates =
         sources.iter().any(|it| matches!(it.arrivals, Some(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })));
-    if swings
+    if load_fluctuates
         && let [nodes] = &scenario.nodes[..]
         && (2..=NODES / 2).contains(&usize::from(nodes.count))
     {
-        let own = f64::from(nodes.count);
+        let current = f64::from(nodes.count);
         let choice = |count| Choice::new(format_trimmed(count, 0), "nodes.0.count", format_trimmed(count, 0));
-        let usual = [own + (own / 4.0).floor(), (own * 1.5).ceil(), own * 2.0];
-        return Some(Knob::numeric(lang.translate(Text::Workers), own, &usual, choice));
+        let presets = [current + (current / 4.0).floor(), (current * 1.5).ceil(), current * 2.0];
+        return Some(Knob::numeric(lang.translate(Text::Workers), current, &presets, choice));
     }
     let choice = |key: &str| {
         let label = if key == "late" { Text::BalanceKnobLate } else { Text::BalanceKnobEarly };

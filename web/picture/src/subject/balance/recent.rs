@@ -6,18 +6,19 @@ use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard::trace::{CandidateId, Event, EventKind, Incident, Rule, Verdict};
 
-/// The most decisions that are read, and the most events that are read to find them.
+/// The maximum number of decisions that are collected.
 pub const PICKS_MAX: usize = 100;
+/// The maximum number of recent events that are searched for decisions.
 const LOOK_BACK: usize = 4_000;
 
-/// A task that was given to a worker.
+/// A decision that assigned a task to a worker.
 pub struct Pick {
     pub seq: Seq,
     pub at: Time,
     pub task: TaskId,
     pub class: ClassId,
     pub node: NodeId,
-    /// The place of the balancer in its table; `None` where another kind of rule decided.
+    /// The index of the balancer in `Balance::TABLE`, or `None` if another kind of rule decided.
     pub balancer: Option<usize>,
     /// The worker that had the task before.
     pub from: Option<NodeId>,
@@ -25,32 +26,32 @@ pub struct Pick {
 }
 
 impl Pick {
-    /// The workers that could have been chosen and were looked at, each with its score; the chosen one first.
+    /// Returns the eligible workers that the balancer considered, with their scores. The chosen one comes first.
     pub fn candidates(&self, frame: &Frame) -> Vec<(NodeId, i64)> {
         let trace = frame.trace();
-        let open = trace.candidates(self.seq).filter(|it| matches!(it.verdict, Verdict::Chosen | Verdict::Passed));
-        open.filter_map(|it| if let CandidateId::Node(node) = it.who { Some((node, it.score)) } else { None }).collect()
+        let eligible = trace.candidates(self.seq).filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
+        eligible.filter_map(|candidate| if let CandidateId::Node(node) = candidate.who { Some((node, candidate.score)) } else { None }).collect()
     }
 }
 
-/// What happened lately.
+/// The balancer's recent decisions, and related recent activity.
 #[derive(Default)]
 pub struct RecentPicks {
-    /// The newest first.
+    /// The decisions, newest first.
     pub picks: Vec<Pick>,
-    /// Arrivals a second.
+    /// The recent number of arrivals per second.
     pub arrival_rate: f64,
-    /// The last thing that happened to a worker or a policy.
+    /// The latest event that affected a worker or a policy.
     pub last_event: Option<Event>,
 }
 
 impl RecentPicks {
-    pub fn of(frame: &Frame) -> Self {
+    /*>>from_frame*/ pub fn of(frame: &Frame) -> Self {
         let trace = frame.trace();
         let mut recent = Self::default();
         let mut failed = Vec::new();
         let mut arrivals = 0;
-        let mut first = frame.view.now;
+        let mut first_arrival = frame.view.now;
         for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
             if recent.last_event.is_none()
                 && (mark_of(&event.kind).is_some() || matches!(event.kind, EventKind::NodeSlowed { .. }))
@@ -59,9 +60,9 @@ impl RecentPicks {
             }
             match event.kind {
                 EventKind::TaskAssigned { .. } if recent.picks.len() == PICKS_MAX => break,
-                EventKind::TaskAssigned { task, node, why, .. } => {
+                EventKind::TaskAssigned { task, node, why: reason, .. } => {
                     recent.of_task(task).for_each(|later| later.from = later.from.or(Some(node)));
-                    let balancer = if let Rule::Balance(place) = why.rule { Some(place.into()) } else { None };
+                    let balancer = if let Rule::Balance(index) = reason.rule { Some(index.into()) } else { None };
                     let class = frame.session().world().class_of(task).unwrap_or_default();
                     let seq = event.seq;
                     let at = event.at;
@@ -71,7 +72,7 @@ impl RecentPicks {
                 EventKind::TaskArrived { task, class, .. } => {
                     recent.of_task(task).for_each(|pick| pick.class = class);
                     arrivals += 1;
-                    first = event.at;
+                    first_arrival = event.at;
                 }
                 EventKind::Resilience(ref incident) => {
                     if let Incident::AttemptFailed { task, .. } = **incident {
@@ -81,24 +82,24 @@ impl RecentPicks {
                 _ => {}
             }
         }
-        let span = frame.view.now.since(first).as_secs_f64();
+        let span = frame.view.now.since(first_arrival).as_secs_f64();
         recent.arrival_rate = if span > 0.0 { f64::from(arrivals - 1) / span } else { 0.0 };
         recent
     }
 
-    /// The decision that is shown: the last one. While the run plays, one stays for a second of watching, or none could be read.
+    /// Returns the decision to show, which is normally the latest. During playback each one is held for a real second, so that it can be read.
     pub fn shown_pick(&self, frame: &Frame) -> Option<&Pick> {
         let now = frame.view.now.0;
-        let stay = if frame.playing { frame.speed.simulated_micros(1).max(1) } else { 1 };
-        self.picks.iter().find(|pick| pick.at.0 <= now - now % stay).or(self.picks.last())
+        let hold_micros = if frame.playing { frame.speed.simulated_micros(1).max(1) } else { 1 };
+        self.picks.iter().find(|pick| pick.at.0 <= now - now % hold_micros).or(self.picks.last())
     }
 
-    /// How many of the decisions are of a kind.
-    pub fn count(&self, is: impl Fn(&Pick) -> bool) -> usize {
-        self.picks.iter().filter(|pick| is(pick)).count()
+    /// Returns the number of decisions that satisfy `predicate`.
+    pub fn count(&self, predicate: impl Fn(&Pick) -> bool) -> usize {
+        self.picks.iter().filter(|pick| predicate(pick)).count()
     }
 
-    fn of_task(&mut self, task: TaskId) -> impl Iterator<Item = &mut Pick> {
+    /*>>picks_of_task*/ fn of_task(&mut self, task: TaskId) -> impl Iterator<Item = &mut Pick> {
         self.picks.iter_mut().filter(move |pick| pick.task == task)
     }
 }

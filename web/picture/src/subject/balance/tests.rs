@@ -8,17 +8,17 @@ use switchyard::clock::{SECOND, Time};
 use switchyard::subject::PictureKind;
 use switchyard::trace::EventKind;
 
-fn at(scenario: &str, seconds: u64) -> Frame {
+/*>>frame_at*/ fn at(scenario: &str, seconds: u64) -> Frame {
     let mut player = player(scenario);
     player.seek(Time(seconds * SECOND));
     player.frame()
 }
 
 #[test]
-fn every_scenario_can_be_read() {
+fn picture_is_legible_for_every_scenario() {
     let tasks = "workload: [{arrivals: {poisson: {rate: 40}}, service: {fixed: 1s}, region: a}]";
     let long = "<b>a name that goes on and on, well beyond the room of any column & any caption</b>";
-    let others = [
+    let edge_cases = [
         format!(
             "nodes: [{{count: 1000, region: a}}]\npolicies: {{balance: least_connections}}\nuntil: 1s\nversion: 1\n{tasks}"
         ),
@@ -30,12 +30,12 @@ fn every_scenario_can_be_read() {
              until: 3s\nversion: 1\n{tasks}"
         ),
     ];
-    assert_is_sound(PictureKind::Balance, &others.each_ref().map(String::as_str));
+    assert_is_sound(PictureKind::Balance, &edge_cases.each_ref().map(String::as_str));
 }
 
 #[test]
-fn a_column_has_the_tasks_that_the_trace_leaves_there() {
-    let mut most = 0;
+fn queue_lengths_match_the_trace() {
+    let mut max_count = 0;
     for_each_frame(&mut player("fast-and-slow-round-robin"), 6, |frame| {
         let mut waiting = [0; 6];
         for event in frame.trace().until(frame.view.next) {
@@ -50,14 +50,14 @@ fn a_column_has_the_tasks_that_the_trace_leaves_there() {
         for (node, count) in waiting.into_iter().enumerate() {
             let shown = drawn.texts_of(&format!("worker-{node}")).iter().find_map(|text| text.parse().ok());
             assert_eq!(shown.unwrap_or(0), count, "{node} at {}", frame.view.now);
-            most = most.max(count);
+            max_count = max_count.max(count);
         }
     });
-    assert!(most > 30);
+    assert!(max_count > 30);
 }
 
 #[test]
-fn the_two_choices_are_told_with_what_they_held() {
+fn two_choices_caption_reports_the_task_counts() {
     let text = "version: 1\nuntil: 60s\nnodes: [{count: 8}]\npolicies: {balance: power_of_d_choices}\n\
                 workload: [{arrivals: {poisson: {rate: 7}}, service: {exponential: {mean: 1s}}}]";
     for_each_frame(&mut player(text), 6, |frame| {
@@ -75,17 +75,17 @@ fn the_two_choices_are_told_with_what_they_held() {
         }
         let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
         let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
-        let said = (PICTURE.caption)(frame, Lang::En).text;
+        let caption = (PICTURE.caption)(frame, Lang::En).text;
         assert_eq!(drawn.texts_of("score-0"), vec![&*format!("held {count} ✓")]);
         assert_eq!(drawn.items_with_prefix("score-").len(), 2);
-        let has = |part: String| said.contains(&part);
-        assert!(has(format!("went to {}, ", frame.node_name(node))), "{said}");
-        assert!(has(format!("held {count}, and not")) || has(format!("(held {count})")), "{said}");
+        let has = |part: String| caption.contains(&part);
+        assert!(has(format!("went to {}, ", frame.node_name(node))), "{caption}");
+        assert!(has(format!("held {count}, and not")) || has(format!("(held {count})")), "{caption}");
     });
 }
 
 #[test]
-fn the_central_queue_has_all_that_wait() {
+fn central_queue_counts_all_waiting_tasks() {
     for_each_frame(&mut player("bursts"), 5, |frame| {
         let title = format!("Central queue: {}", frame.view.tally.waiting);
         assert_eq!(Drawn::of(frame, Lang::En, DESKTOP_SIZE).texts_of("central"), [title]);
@@ -93,15 +93,15 @@ fn the_central_queue_has_all_that_wait() {
 }
 
 #[test]
-fn what_ails_a_worker_is_drawn_and_said() {
-    for (scenario, seconds, drawn, said) in [
+fn worker_faults_appear_in_picture_and_caption() {
+    for (scenario, seconds, drawn, caption) in [
         ("slow-node", 60, "speed 0.2×", "w4 runs at 20 % of its speed"),
         ("grey-node", 15, "ejected", "Ejected: w2."),
         ("region-failover", 110, "2 of 5 workers up", "Down: east1, east2 and east3."),
     ] {
         let frame = at(scenario, seconds);
         assert!(Drawn::of(&frame, Lang::En, DESKTOP_SIZE).texts.iter().any(|text| text.0 == drawn), "{scenario}");
-        assert!((PICTURE.caption)(&frame, Lang::En).detail.starts_with(said), "{scenario}");
+        assert!((PICTURE.caption)(&frame, Lang::En).detail.starts_with(caption), "{scenario}");
     }
 }
 
@@ -111,11 +111,11 @@ fn every_kind_of_knob_changes_the_result() {
     {
         let scenario = builtin::scenario(key).unwrap().with(&[("until", "20s")]).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
-        let [own, last] = [knob.chosen, knob.choices.len() - 1].map(|place| {
-            let mut player = Player::new(knob.choices[place].apply_to(&scenario).unwrap()).unwrap();
+        let [original, last] = [knob.chosen, knob.choices.len() - 1].map(|index| {
+            let mut player = Player::new(knob.choices[index].apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En).text
         });
-        assert_ne!(own, last, "{key}");
+        assert_ne!(original, last, "{key}");
     }
 }

@@ -1,4 +1,4 @@
-//! The suspicion of the worker in question from heartbeat to heartbeat, below the threshold at which it is declared dead.
+//! Plots the failure detector's suspicion of the focused worker between heartbeats, and the threshold at which the worker is declared dead.
 
 use super::circle::heart;
 use super::model::DetectorModel;
@@ -12,81 +12,81 @@ use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The top of the axis, in thresholds.
+/// The top of the y axis, as a multiple of the threshold.
 const TOP: f64 = 1.25;
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     let world = past::world(canvas.frame);
     let now = canvas.frame.view.now;
-    let values = watch.policy.values();
-    let (title, text, threshold) = match watch.policy.key() {
+    let values = model.policy.values();
+    let (title, text, threshold) = match model.policy.key() {
         "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, format_trimmed(values.real(2), 1)),
         "chen" => (
             Text::DetectorScheduleOf,
             Text::DetectorMargin,
-            format_seconds((watch.period + values.duration(1)).as_secs_f64()),
+            format_seconds((model.period + values.duration(1)).as_secs_f64()),
         ),
         _ => (Text::DetectorSilenceOf, Text::DetectorTimeout, format_seconds(values.duration(1).as_secs_f64())),
     };
-    let room = draw_title(pen, area, &canvas.fill(title, &[&Font::bold(13.0).cut(&watch.focus.name, 60.0)]));
-    let silences = world.silences(watch.focus.id);
-    // The axis stands still soon after a deadline that has passed.
-    let deadline = world.heartbeat_deadline(watch.focus.id).unwrap_or(now);
-    let end = now.min(deadline + watch.periods(3)) + watch.period;
-    let heard = silences.last().map_or(now, |silence| silence[0].0);
-    let from = watch.periods_before(end, 14).min(watch.periods_before(heard, 4));
+    let body = draw_title(svg, area, &canvas.fill(title, &[&Font::bold(13.0).cut(&model.focus.name, 60.0)]));
+    let silences = world.silences(model.focus.id);
+    // Stop scrolling the axis soon after a missed deadline.
+    let deadline = world.heartbeat_deadline(model.focus.id).unwrap_or(now);
+    let end = now.min(deadline + model.periods(3)) + model.period;
+    let last_heartbeat = silences.last().map_or(now, |silence| silence[0].0);
+    let from = model.periods_before(end, 14).min(model.periods_before(last_heartbeat, 4));
     let left = text_width(small_style(), &threshold) + 8.0;
-    let inner = Area::new(room.x + left, room.y + 16.0, room.width - left, (room.height - 54.0).max(10.0));
-    let scale = Scale { area: inner, span: (from, end.max(from + watch.periods(14))), range: (0.0, TOP) };
+    let inner = Area::new(body.x + left, body.y + 16.0, body.width - left, (body.height - 54.0).max(10.0));
+    let scale = Scale { area: inner, span: (from, end.max(from + model.periods(14))), range: (0.0, TOP) };
     let y = scale.y(1.0);
-    pen.line([inner.x, inner.bottom(), inner.right(), inner.bottom()], Style::line(Colour::Line, 1.0));
-    pen.text(inner.x - 6.0, inner.bottom() + 3.0, small_style().end(), "0");
-    pen.text(inner.x - 6.0, y + 4.0, small_style().end(), &threshold);
-    pen.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
-    lanes::marks(pen, canvas, watch, scale);
+    svg.line([inner.x, inner.bottom(), inner.right(), inner.bottom()], Style::line(Colour::Line, 1.0));
+    svg.text(inner.x - 6.0, inner.bottom() + 3.0, small_style().end(), "0");
+    svg.text(inner.x - 6.0, y + 4.0, small_style().end(), &threshold);
+    svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
+    lanes::marks(svg, canvas, model, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
-    pen.polyline(&clip_curve(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
-    pen.haloed(
+    svg.polyline(&clip_curve(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
+    svg.haloed(
         (inner.x + 4.0, y - 4.0),
         TextStyle::new(12.0, Colour::Text).bold(),
         Colour::Panel,
         canvas.translate(text),
     );
-    for verdict in watch.verdicts.iter().rev().filter(|it| it.node == watch.focus.id && it.from >= from).take(24) {
-        pen.circle(
+    for verdict in model.verdicts.iter().rev().filter(|it| it.node == model.focus.id && it.from >= from).take(24) {
+        svg.circle(
             scale.x(verdict.from),
             y,
             4.5,
             Style::fill(if verdict.failed_at.is_some() { Colour::Text } else { Colour::Bad }),
         );
     }
-    beats(pen, canvas, watch, silences.iter().map(|silence| silence[0].0).collect(), scale);
+    beats(svg, canvas, model, silences.iter().map(|silence| silence[0].0).collect(), scale);
 }
 
-/// Below the scale, a heart for each heartbeat that came and a hollow one for each that is overdue; below them the time.
-fn beats(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, heard: Vec<Time>, scale: Scale) {
+/// Draws a heart below the plot for each heartbeat received and a hollow one for each that is overdue, and then the time axis.
+fn beats(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, heartbeats: Vec<Time>, scale: Scale) {
     let y = scale.area.bottom() + 10.0;
     let now = canvas.frame.view.now;
-    let last = heard.last().copied().unwrap_or(now);
-    for at in heard.into_iter().filter(|at| *at > scale.span.0) {
-        heart(pen, (scale.x(at), y), Style::fill(Colour::Term1));
+    let last = heartbeats.last().copied().unwrap_or(now);
+    for at in heartbeats.into_iter().filter(|at| *at > scale.span.0) {
+        heart(svg, (scale.x(at), y), Style::fill(Colour::Term1));
     }
-    let missed = (1..40).map(|count| last + watch.periods(count));
-    for at in missed.take_while(|at| *at + Duration(watch.period.0 / 2) < now && *at < scale.span.1) {
-        heart(pen, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
+    let missed = (1..40).map(|count| last + model.periods(count));
+    for at in missed.take_while(|at| *at + Duration(model.period.0 / 2) < now && *at < scale.span.1) {
+        heart(svg, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
     }
-    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.draw_round_axis(pen);
+    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.draw_round_axis(svg);
 }
 
-/// The curve within the scale: it runs along the top while it is above.
+/// Converts `points` to pixels. Parts of the curve above the axis run along its top edge.
 fn clip_curve(scale: Scale, points: &[(Time, f64)]) -> Vec<(f64, f64)> {
     let mut line = Vec::new();
     for pair in points.windows(2).filter(|pair| pair[0].0 >= scale.span.0) {
-        let (from, low) = pair[0];
-        let (to, high) = pair[1];
-        line.push((scale.x(from), scale.y(low)));
-        if low < TOP && high > TOP {
-            let share = (TOP - low) / (high.min(1e9) - low);
+        let (from, start_value) = pair[0];
+        let (to, end_value) = pair[1];
+        line.push((scale.x(from), scale.y(start_value)));
+        if start_value < TOP && end_value > TOP {
+            let share = (TOP - start_value) / (end_value.min(1e9) - start_value);
             line.push((scale.x(from + Duration((to.since(from).0 as f64 * share) as u64)), scale.y(TOP)));
         }
     }

@@ -1,4 +1,4 @@
-//! Timelines of states: the members' opinions of one worker, and the verdicts on all.
+//! State timelines of a failure detector: each member's opinion of one worker, and the verdicts on all workers.
 
 use super::draw_title;
 use super::model::{DetectorModel, Method};
@@ -14,22 +14,26 @@ use switchyard::detect::swim::Status;
 use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The most stretches of a lane; earlier ones are left blank.
+/// The maximum number of intervals drawn in a lane. Earlier ones are left blank.
 const INTERVALS_MAX: usize = 40;
 
-/// A state as it is drawn: its word, its colour, and whether that is solid.
+/// The appearance of a state.
 #[derive(Clone, Copy, PartialEq)]
-pub struct StateStyle(pub Text, pub Colour, pub bool);
+pub struct StateStyle {
+    pub label: Text,
+    pub colour: Colour,
+    pub is_solid: bool,
+}
 
-pub const ALIVE: StateStyle = StateStyle(Text::DetectorAlive, Colour::Good, false);
-pub const SUSPECT: StateStyle = StateStyle(Text::DetectorSuspect, Colour::Class1, false);
-pub const DEAD: StateStyle = StateStyle(Text::DetectorDead, Colour::Text, true);
-const NO_NEWS: StateStyle = StateStyle(Text::DetectorNoNews, Colour::Class1, false);
-const UNDETECTED: StateStyle = StateStyle(Text::DetectorUndetected, Colour::Bad, false);
-const FALSE_ALARM: StateStyle = StateStyle(Text::DetectorFalseAlarm, Colour::Bad, true);
+pub const ALIVE: StateStyle = StateStyle { label: Text::DetectorAlive, colour: Colour::Good, is_solid: false };
+pub const SUSPECT: StateStyle = StateStyle { label: Text::DetectorSuspect, colour: Colour::Class1, is_solid: false };
+pub const DEAD: StateStyle = StateStyle { label: Text::DetectorDead, colour: Colour::Text, is_solid: true };
+const NO_NEWS: StateStyle = StateStyle { label: Text::DetectorNoNews, colour: Colour::Class1, is_solid: false };
+const UNDETECTED: StateStyle = StateStyle { label: Text::DetectorUndetected, colour: Colour::Bad, is_solid: false };
+const FALSE_ALARM: StateStyle = StateStyle { label: Text::DetectorFalseAlarm, colour: Colour::Bad, is_solid: true };
 
 impl StateStyle {
-    pub fn of(status: Status, method: Method) -> Self {
+    /*>>from_status*/ pub fn of(status: Status, method: Method) -> Self {
         match status {
             Status::Alive => ALIVE,
             Status::Suspect if method == Method::Gossip => NO_NEWS,
@@ -38,15 +42,15 @@ impl StateStyle {
         }
     }
 
-    /// A verdict held against the truth.
-    pub fn of_verdict(is_down: bool, is_given_up: bool) -> Self {
-        [[ALIVE, FALSE_ALARM], [UNDETECTED, DEAD]][usize::from(is_down)][usize::from(is_given_up)]
+    /// Returns the style for a detector's verdict compared with the worker's actual state.
+    pub fn of_verdict(is_down: bool, is_declared_dead: bool) -> Self {
+        [[ALIVE, FALSE_ALARM], [UNDETECTED, DEAD]][usize::from(is_down)][usize::from(is_declared_dead)]
     }
 
     pub fn style(self) -> Style {
-        Style::fill(self.1).fill_opacity(if self.2 {
+        Style::fill(self.colour).fill_opacity(if self.is_solid {
             1.0
-        } else if self.1 == Colour::Good {
+        } else if self.colour == Colour::Good {
             0.17
         } else {
             0.32
@@ -54,19 +58,19 @@ impl StateStyle {
     }
 
     pub fn text_style(self) -> TextStyle {
-        TextStyle::new(12.0, if self.2 { Colour::Panel } else { Colour::Text }).bold()
+        TextStyle::new(12.0, if self.is_solid { Colour::Panel } else { Colour::Text }).bold()
     }
 }
 
 pub struct Lane {
     pub name: String,
-    /// Ascending. Each holds until the next, the last until now.
+    /// The state changes in chronological order. Each state lasts until the next, and the last one until now.
     pub changes: Vec<(Time, StateStyle)>,
 }
 
-/// The lanes that have room, above 20 pixels for an axis.
+/// Draws as many lanes as fit, leaving 20 pixels below them for an axis.
 pub fn draw(
-    pen: &mut SvgBuilder,
+    svg: &mut SvgBuilder,
     canvas: &Canvas,
     (key, lanes): (&str, &[Lane]),
     span: (Time, Time),
@@ -77,56 +81,56 @@ pub fn draw(
     let lanes = &lanes[..lanes.len().min((height / 11.5) as usize)];
     let left = lanes.iter().map(|lane| text_width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
     let scale = Scale::new(Area::new(area.x + left, area.y, area.width - left, height), span);
-    for (place, lane) in lanes.iter().enumerate() {
-        let row = scale.area.cell(place, [1, lanes.len()], 0.0);
+    for (index, lane) in lanes.iter().enumerate() {
+        let row = scale.area.cell(index, [1, lanes.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
-        label(pen, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
-        pen.rect(row, 2.0, Style::fill(Colour::Line).fill_opacity(0.3));
-        keyed_group(pen, &format!("{key}-{place}"), (0.0, 0.0), |pen| draw_intervals(pen, canvas, lane, scale, row));
+        label(svg, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
+        svg.rect(row, 2.0, Style::fill(Colour::Line).fill_opacity(0.3));
+        keyed_group(svg, &format!("{key}-{index}"), (0.0, 0.0), |svg| draw_intervals(svg, canvas, lane, scale, row));
     }
     let x = scale.x(canvas.frame.view.now);
     if canvas.frame.view.now <= span.1 {
-        pen.line([x, area.y, x, scale.area.bottom()], Style::line(Colour::Accent, 1.5));
+        svg.line([x, area.y, x, scale.area.bottom()], Style::line(Colour::Accent, 1.5));
     }
     scale
 }
 
-fn draw_intervals(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
+fn draw_intervals(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
     let ends = lane.changes.iter().skip(1).map(|change| change.0).chain([canvas.frame.view.now]);
-    let all = lane.changes.iter().zip(ends).filter(|((from, _), to)| *to > scale.span.0 && *from < scale.span.1);
-    let all: Vec<_> = all.collect();
-    // Solid ones last: they may be so short that they are widened.
+    let intervals = lane.changes.iter().zip(ends).filter(|((from, _), to)| *to > scale.span.0 && *from < scale.span.1);
+    let intervals: Vec<_> = intervals.collect();
+    // Draw solid intervals last, because very short ones are widened.
     for is_solid in [false, true] {
-        for ((from, tone), to) in all.iter().rev().take(INTERVALS_MAX).filter(|((_, tone), _)| tone.2 == is_solid) {
+        for ((from, state_style), to) in intervals.iter().rev().take(INTERVALS_MAX).filter(|((_, state_style), _)| state_style.is_solid == is_solid) {
             let x = scale.x(*from);
             let bar = Area { x, width: (scale.x(*to) - x).max(if is_solid { 3.0 } else { 0.0 }), ..row };
-            pen.rect(bar, 0.0, tone.style());
-            let word = canvas.translate(tone.0);
-            if text_width(tone.text_style(), word) + 10.0 <= bar.width && row.height >= 10.0 {
-                pen.text(x + 6.0, row.middle().1 + 4.0, tone.text_style(), word);
+            svg.rect(bar, 0.0, state_style.style());
+            let text = canvas.translate(state_style.label);
+            if text_width(state_style.text_style(), text) + 10.0 <= bar.width && row.height >= 10.0 {
+                svg.text(x + 6.0, row.middle().1 + 4.0, state_style.text_style(), text);
             }
         }
     }
 }
 
-/// A title with a key to some tones beside it, where there is room; returns the room below.
-pub fn draw_legend(pen: &mut SvgBuilder, canvas: &Canvas, title: &str, tones: &[StateStyle], area: Area) -> Area {
+/// Draws a title, with as much of a legend for `states` as fits beside it. Returns the area below.
+pub fn draw_legend(svg: &mut SvgBuilder, canvas: &Canvas, title: &str, states: &[StateStyle], area: Area) -> Area {
     let mut x = area.right();
-    for tone in tones.iter().rev() {
-        let word = canvas.translate(tone.0);
-        x -= text_width(small_style(), word) + 28.0;
+    for state_style in states.iter().rev() {
+        let text = canvas.translate(state_style.label);
+        x -= text_width(small_style(), text) + 28.0;
         if x >= area.x + text_width(heading_style(), title) {
-            pen.rect([x + 12.0, area.y + 2.0, 11.0, 11.0], 2.0, tone.style());
-            pen.text(x + 28.0, area.y + 12.0, small_style(), word);
+            svg.rect([x + 12.0, area.y + 2.0, 11.0, 11.0], 2.0, state_style.style());
+            svg.text(x + 28.0, area.y + 12.0, small_style(), text);
         }
     }
-    draw_title(pen, area, title)
+    draw_title(svg, area, title)
 }
 
-/// When the worker in question failed and when it was declared dead, with words in the 16 pixels above the scale.
-pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, scale: Scale) {
-    let failed = watch.fault().map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
-    let declared = watch.verdict().map(|verdict| match verdict.failed_at {
+/// Marks the times at which the focused worker failed and was declared dead, with labels in the 16 pixels above the plot.
+pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale: Scale) {
+    let failed = model.fault().map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
+    let declared = model.verdict().map(|verdict| match verdict.failed_at {
         Some(at) => (
             verdict.from,
             Colour::Text,
@@ -134,80 +138,82 @@ pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, scale
         ),
         None => (verdict.from, Colour::Bad, canvas.translate(Text::DetectorFalseAlarm).to_owned()),
     });
-    let mut taken = Area::default();
-    for (place, mark) in [declared, failed].into_iter().enumerate() {
+    let mut occupied = Area::default();
+    for (index, mark) in [declared, failed].into_iter().enumerate() {
         let Some((at, colour, text)) = mark.filter(|mark| (scale.span.0..=scale.span.1).contains(&mark.0)) else {
             continue;
         };
         let x = scale.x(at);
-        let kind = TextStyle::new(12.0, colour).bold();
+        let text_style = TextStyle::new(12.0, colour).bold();
         let top = scale.area.y;
-        pen.line([x, top - 3.0, x, scale.area.bottom()], Style::line(colour, 1.3).dash("4 3"));
-        let wide = text_width(kind, &text);
-        let left = if place == 0 {
+        svg.line([x, top - 3.0, x, scale.area.bottom()], Style::line(colour, 1.3).dash("4 3"));
+        let width = text_width(text_style, &text);
+        let left = if index == 0 {
             x - 8.0
         } else {
-            (x - wide / 2.0).min(if taken.x > x - 8.0 { taken.x - wide - 8.0 } else { x })
+            (x - width / 2.0).min(if occupied.x > x - 8.0 { occupied.x - width - 8.0 } else { x })
         };
-        let own = Area::new(left.min(scale.area.right() - wide), top - 16.0, wide, 14.0);
-        let own = if own.meets(taken) { Area { x: taken.x - wide - 8.0, ..own } } else { own };
-        if own.x >= scale.area.x - 4.0 {
-            pen.text(own.x, top - 6.0, kind, &text);
-            taken = own;
+        let label_area = Area::new(left.min(scale.area.right() - width), top - 16.0, width, 14.0);
+        let label_area = if label_area.meets(occupied) { Area { x: occupied.x - width - 8.0, ..label_area } } else { label_area };
+        if label_area.x >= scale.area.x - 4.0 {
+            svg.text(label_area.x, top - 6.0, text_style, &text);
+            occupied = label_area;
         }
     }
 }
 
-/// What each member has thought of the worker in question. Once all hold it dead, the axis stands still.
-pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
+/// Draws each member's opinion of the focused worker over time. The axis stops scrolling once all consider it dead.
+pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     let world = past::world(canvas.frame);
     let now = canvas.frame.view.now;
     let lane = |member: Option<&WorkerView>| {
-        let opinion = world.opinion(member.map(|worker| worker.id), watch.focus.id).unwrap_or_default();
-        let changes = opinion.changes().iter().map(|(at, status)| (*at, StateStyle::of(*status, watch.method)));
+        let opinion = world.opinion(member.map(|worker| worker.id), model.focus.id).unwrap_or_default();
+        let changes = opinion.changes().iter().map(|(at, status)| (*at, StateStyle::of(*status, model.method)));
         let name = member.map_or(canvas.translate(Text::DetectorMonitor), |worker| &worker.name).to_owned();
         Lane { name, changes: [(Time::ZERO, ALIVE)].into_iter().chain(changes).collect() }
     };
-    let others = watch.drawn_workers.iter().filter(|worker| worker.id != watch.focus.id).map(|worker| Some(*worker));
+    let others = model.drawn_workers.iter().filter(|worker| worker.id != model.focus.id).map(|worker| Some(*worker));
     let lanes: Vec<_> = [None].into_iter().chain(others).map(lane).collect();
     let last = lanes.iter().filter_map(|lane| lane.changes.last()).map(|it| if it.1 == DEAD { it.0 } else { now });
-    let end = (last.max().unwrap_or(now) + watch.periods(3)).min(now) + watch.period;
-    let fault = watch.fault().filter(|fault| fault.to.is_none_or(|to| to >= watch.periods_before(now, 20)));
-    let from = fault.map_or(watch.periods_before(end, 14), |fault| watch.periods_before(fault.from, 4));
-    let name = Font::bold(13.0).cut(&watch.focus.name, 80.0);
-    let room = draw_title(pen, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
-    let span = (from, end.max(from + watch.periods(14)));
-    let scale = draw(pen, canvas, ("opinions", &lanes), span, room.split_top(16.0, 0.0).1);
-    scale.draw_round_axis(pen);
-    marks(pen, canvas, watch, scale);
+    let end = (last.max().unwrap_or(now) + model.periods(3)).min(now) + model.period;
+    let fault = model.fault().filter(|fault| fault.to.is_none_or(|to| to >= model.periods_before(now, 20)));
+    let from = fault.map_or(model.periods_before(end, 14), |fault| model.periods_before(fault.from, 4));
+    let name = Font::bold(13.0).cut(&model.focus.name, 80.0);
+    let body = draw_title(svg, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
+    let span = (from, end.max(from + model.periods(14)));
+    let scale = draw(svg, canvas, ("opinions", &lanes), span, body.split_top(16.0, 0.0).1);
+    scale.draw_round_axis(svg);
+    marks(svg, canvas, model, scale);
 }
 
-/// The verdicts of the whole run, held against the truth.
-pub fn verdicts(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
-    let frame = canvas.frame;
-    let start = past::window_start(canvas.frame, &canvas.frame.trace());
+/// Draws the verdicts of the whole run, compared with the workers' actual states.
+pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
+    // The kinds of transition, which also index `state` below.
+const IS_DOWN: usize = 0;
+const IS_DECLARED_DEAD: usize = 1;
+let frame = canvas.frame; let start = past::window_start(canvas.frame, &canvas.frame.trace());
     let lane = |worker: &&WorkerView| {
-        let faults = watch.faults.iter().filter(|it| it.node == Some(worker.id)).map(|it| (0, it.from, it.to));
-        let verdicts = watch.verdicts.iter().filter(|it| it.node == worker.id).map(|it| (1, it.from, it.to));
+        let faults = model.faults.iter().filter(|it| it.node == Some(worker.id)).map(|it| (IS_DOWN, it.from, it.to));
+        let verdicts = model.verdicts.iter().filter(|it| it.node == worker.id).map(|it| (IS_DECLARED_DEAD, it.from, it.to));
         let ends =
             |(kind, from, to): (usize, Time, Option<Time>)| [Some((from, kind, true)), to.map(|to| (to, kind, false))];
-        let mut turns: Vec<_> = faults.chain(verdicts).flat_map(ends).flatten().collect();
-        // A verdict from before the reach of the trace still stands.
-        let mut state = [false, worker.suspected && !turns.iter().any(|turn| turn.1 == 1)];
-        switchyard::order::sort_by_key(&mut turns, |turn| (turn.0.0, 0));
-        let mut changes = vec![(Time::ZERO, StateStyle::of_verdict(false, state[1]))];
-        for (at, kind, holds) in turns {
-            // A worker that comes back is held dead a little longer, which is no false alarm.
-            let is_back = kind == 0 && !holds && state[1];
-            state[kind] = holds;
-            changes.extend((!is_back).then(|| (at, StateStyle::of_verdict(state[0], state[1]))));
+        let mut transitions: Vec<_> = faults.chain(verdicts).flat_map(ends).flatten().collect();
+        // A verdict that is older than the retained trace still applies.
+        let mut state = [false, worker.suspected && !transitions.iter().any(|transition| transition.1 == IS_DECLARED_DEAD)];
+        switchyard::order::sort_by_key(&mut transitions, |transition| (transition.0.0, 0));
+        let mut changes = vec![(Time::ZERO, StateStyle::of_verdict(false, state[IS_DECLARED_DEAD]))];
+        for (at, kind, is_active) in transitions {
+            // A worker that recovers is considered dead a little longer, which is not a false alarm.
+            let has_recovered = kind == IS_DOWN && !is_active && state[IS_DECLARED_DEAD];
+            state[kind] = is_active;
+            changes.extend((!has_recovered).then(|| (at, StateStyle::of_verdict(state[IS_DOWN], state[IS_DECLARED_DEAD]))));
         }
         Lane { name: worker.name.clone(), changes }
     };
-    let lanes: Vec<_> = watch.drawn_workers.iter().map(lane).collect();
-    let room =
-        draw_legend(pen, canvas, canvas.translate(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
+    let lanes: Vec<_> = model.drawn_workers.iter().map(lane).collect();
+    let body =
+        draw_legend(svg, canvas, canvas.translate(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
     let span =
         (start, if start > Time::ZERO || frame.view.until == Time::NEVER { frame.view.now } else { frame.view.until });
-    draw(pen, canvas, ("verdicts", &lanes), span, room).draw_round_axis(pen);
+    draw(svg, canvas, ("verdicts", &lanes), span, body).draw_round_axis(svg);
 }

@@ -1,4 +1,4 @@
-//! The worker in question, the failures so far, and the verdicts of the detector on them.
+//! The model of the failure detection picture: the focused worker, the failures so far, and the detector's verdicts.
 
 use crate::frame::Frame;
 use crate::subject::past::{self, Fault};
@@ -9,8 +9,10 @@ use switchyard::ids::NodeId;
 use switchyard::trace::EventKind;
 use switchyard::view::{Health, WorkerView};
 
-/// The most workers that are drawn.
+/// The maximum number of workers that are drawn.
 const DRAWN_MAX: usize = 7;
+/// The number of recent faults or verdicts that are searched for a worker.
+const LOOK_BACK: usize = 256;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Method {
@@ -23,22 +25,22 @@ pub struct DetectorModel<'a> {
     pub policy: &'a DetectPolicy,
     pub method: Method,
     pub period: Duration,
-    /// The worker that is down and failed last; or else the one that failed or was declared dead last; or else the first.
+    /// The worker that the picture focuses on: the most recently failed worker that is still down; otherwise the one that last failed or was declared dead; otherwise the first.
     pub focus: &'a WorkerView,
-    /// The first workers, with the one in question.
+    /// The first few workers, always including `focus`.
     pub drawn_workers: Vec<&'a WorkerView>,
     /// Crashes and freezes.
     pub faults: Vec<Fault>,
     pub verdicts: Vec<Verdict>,
 }
 
-/// A stretch of time in which a worker was held to be dead.
+/// An interval during which the detector considered a worker dead.
 pub struct Verdict {
     pub node: NodeId,
     pub from: Time,
     pub to: Option<Time>,
     pub silence: Duration,
-    /// When the worker had failed; none for a false alarm.
+    /// The time at which the worker failed, or `None` for a false alarm.
     pub failed_at: Option<Time>,
 }
 
@@ -47,16 +49,16 @@ pub fn is_down(worker: &WorkerView) -> bool {
 }
 
 impl<'a> DetectorModel<'a> {
-    pub fn of(frame: &'a Frame) -> Option<Self> {
+    /*>>from_frame*/ pub fn of(frame: &'a Frame) -> Option<Self> {
         let policy = frame.view.metrics.resilience.as_ref()?.policies.detector.as_ref()?;
         let mut faults = past::faults(frame);
         faults.retain(|fault| matches!(fault.kind, Text::Crashed | Text::Paused));
         let verdicts = verdicts(frame, &faults);
         let workers = &frame.view.workers;
-        let open = faults.iter().rfind(|fault| fault.to.is_none()).and_then(|fault| fault.node);
+        let still_down = faults.iter().rfind(|fault| fault.to.is_none()).and_then(|fault| fault.node);
         let last = [faults.last().map(|it| (it.from, it.node)), verdicts.last().map(|it| (it.from, Some(it.node)))];
-        let named = open.or(last.into_iter().flatten().max().and_then(|last| last.1)).and_then(|it| frame.worker(it));
-        let focus = named.or(workers.iter().find(|it| is_down(it))).or(workers.first())?;
+        let last_affected = still_down.or(last.into_iter().flatten().max().and_then(|last| last.1)).and_then(|it| frame.worker(it));
+        let focus = last_affected.or(workers.iter().find(|it| is_down(it))).or(workers.first())?;
         let mut drawn_workers: Vec<_> = workers.iter().take(DRAWN_MAX).collect();
         if focus.id.index() >= DRAWN_MAX {
             drawn_workers[DRAWN_MAX - 1] = focus;
@@ -69,12 +71,12 @@ impl<'a> DetectorModel<'a> {
         Some(Self { policy, method, period: policy.values().duration(0), focus, drawn_workers, faults, verdicts })
     }
 
-    /// The latest failure of the worker in question.
+    /// Returns the latest failure of the focused worker.
     pub fn fault(&self) -> Option<&Fault> {
         self.faults.iter().rfind(|fault| fault.node == Some(self.focus.id))
     }
 
-    /// The latest verdict on it.
+    /// Returns the latest verdict on the focused worker.
     pub fn verdict(&self) -> Option<&Verdict> {
         self.verdicts.iter().rfind(|verdict| verdict.node == self.focus.id)
     }
@@ -83,7 +85,7 @@ impl<'a> DetectorModel<'a> {
         Duration(self.period.0.saturating_mul(count))
     }
 
-    /// So many periods before a moment, or the start.
+    /// Returns the time `count` detector periods before `at`, but not before the start of the run.
     pub fn periods_before(&self, at: Time, count: u64) -> Time {
         Time(at.0.saturating_sub(self.periods(count).0))
     }
@@ -95,12 +97,12 @@ fn verdicts(frame: &Frame, faults: &[Fault]) -> Vec<Verdict> {
     for event in past::events_since(frame, &trace, Time::ZERO) {
         match event.kind {
             EventKind::NodeDown { node, silence, .. } => {
-                let own = faults.iter().rev().take(256).find(|it| it.node == Some(node) && it.from <= event.at);
-                let failed_at = own.filter(|fault| fault.to.is_none_or(|to| to > event.at)).map(|fault| fault.from);
+                let latest_fault = faults.iter().rev().take(LOOK_BACK).find(|it| it.node == Some(node) && it.from <= event.at);
+                let failed_at = latest_fault.filter(|fault| fault.to.is_none_or(|to| to > event.at)).map(|fault| fault.from);
                 verdicts.push(Verdict { node, from: event.at, to: None, silence, failed_at });
             }
             EventKind::NodeUp { node } => {
-                if let Some(verdict) = verdicts.iter_mut().rev().take(256).find(|it| it.node == node) {
+                if let Some(verdict) = verdicts.iter_mut().rev().take(LOOK_BACK).find(|it| it.node == node) {
                     verdict.to.get_or_insert(event.at);
                 }
             }

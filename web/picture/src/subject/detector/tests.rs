@@ -11,13 +11,13 @@ use switchyard::ids::NodeId;
 use switchyard::subject::PictureKind;
 use switchyard::view::Health;
 
-const MANY: &str = "version: 1
+/*>>MANY_MEMBERS*/ const MANY: &str = "version: 1
 title: Many members
 until: 12s
 nodes: [{name: '<b>&a-member-with-a-very-long-name', count: 200}]
 policies: {detect: swim}
 script: [{at: 2s, crash: '<b>&a-member-with-a-very-long-name150'}]";
-const ALONE: &str = "version: 1
+/*>>SINGLE_WORKER*/ const ALONE: &str = "version: 1
 title: One worker that comes back, and no latency
 until: 30s
 nodes: [{count: 1}]
@@ -29,34 +29,34 @@ until: 20h
 nodes: [{count: 300, labels: {zone: a-zone-with-a-very-long-name}}, {count: 1}]
 redundancy: {needed: 280, mttf: 100h, repair: 1h, zone_mttf: 10h}";
 
-fn at(player: &mut Player, millis: u64) -> Frame {
+/*>>frame_at*/ fn at(player: &mut Player, millis: u64) -> Frame {
     player.seek(Time(millis * 1_000));
     player.frame()
 }
 
 #[test]
-fn it_is_sound() {
+fn picture_is_legible_for_every_scenario() {
     assert_is_sound(PictureKind::Detector, &[MANY, ALONE, FLEET]);
 }
 
 #[test]
-fn verdicts_are_those_that_the_run_counts() {
+fn verdicts_match_the_detector_metrics() {
     for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", ALONE] {
         for_each_frame(&mut player(key), 9, |frame| {
-            let watch = DetectorModel::of(frame).unwrap();
-            let figures = frame.view.metrics.detector().unwrap();
-            let wrong = watch.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
-            assert_eq!([wrong, watch.verdicts.len() as u64 - wrong], [figures.false_alarms, figures.detected], "{key}");
-            let said = (PICTURE.caption)(frame, Lang::En).text;
-            let focus = watch.focus;
-            assert!(!said.contains("has not declared") || focus.health == Health::Crashed && !focus.suspected);
-            assert!(!said.starts_with("The monitor declared") || focus.health == Health::Crashed && focus.suspected);
+            let model = DetectorModel::of(frame).unwrap();
+            let metrics = frame.view.metrics.detector().unwrap();
+            let false_alarms = model.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
+            assert_eq!([false_alarms, model.verdicts.len() as u64 - false_alarms], [metrics.false_alarms, metrics.detected], "{key}");
+            let caption = (PICTURE.caption)(frame, Lang::En).text;
+            let focus = model.focus;
+            assert!(!caption.contains("has not declared") || focus.health == Health::Crashed && !focus.suspected);
+            assert!(!caption.starts_with("The monitor declared") || focus.health == Health::Crashed && focus.suspected);
         });
     }
 }
 
 #[test]
-fn the_monitors_opinion_is_the_ledgers() {
+fn monitor_label_matches_the_workers_suspected_flag() {
     for key in ["detect-swim", "detect-gossip"] {
         let mut player = player(key);
         for millis in [44_000, 30_000, 24_000, 20_500] {
@@ -91,7 +91,7 @@ fn the_curve_meets_the_threshold_at_the_verdict() {
 }
 
 #[test]
-fn units_serve_as_the_view_says() {
+fn unit_labels_match_the_view() {
     for key in ["cold-standby", "common-cause", "shared-spares", "three-zones"] {
         for_each_frame(&mut player(key), 24, |frame| {
             let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
@@ -117,7 +117,7 @@ fn each_knob_changes_the_result() {
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
-        let own = result(&knob.choices[knob.chosen]);
-        assert!(knob.choices.iter().any(|choice| result(choice) != own), "{key}");
+        let original = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().any(|choice| result(choice) != original), "{key}");
     }
 }

@@ -10,15 +10,15 @@ use switchyard::trace::{EventKind, MessageKind, ResilienceMessage, Site};
 const PING: MessageKind = MessageKind::Resilience(ResilienceMessage::Probe);
 const REQUEST: MessageKind = MessageKind::Resilience(ResilienceMessage::ProbeRequest);
 const GOSSIP: MessageKind = MessageKind::Resilience(ResilienceMessage::Gossip);
-/// For how many periods a probe is shown.
+/// The number of detector periods for which a probe is shown.
 const SHOWN_PERIODS: u64 = 3;
 
-/// A worker, or none for the monitor.
+/// A member of the detector: a worker, or `None` for the monitor.
 pub type Member = Option<NodeId>;
 
 pub struct Message {
     seq: Seq,
-    /// The message that it follows from.
+    /// The message whose delivery caused this one.
     cause: Option<Seq>,
     kind: MessageKind,
     pub from: Member,
@@ -29,22 +29,22 @@ pub struct Message {
 }
 
 impl Message {
-    /// Whether a member sent it because its period began.
+    /// Returns whether the message was sent because a new period began.
     pub fn is_periodic(&self) -> bool {
         self.cause.is_none() && [PING, GOSSIP].contains(&self.kind)
     }
 }
 
-/// The messages among the members that are drawn, the oldest first.
-pub fn recent(frame: &Frame, watch: &DetectorModel) -> Vec<Message> {
+/// Returns the recent messages between the members that are drawn, oldest first.
+pub fn recent(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
     let member = |site| match site {
-        Site::Worker(node) => watch.drawn_workers.iter().any(|worker| worker.id == node).then_some(Some(node)),
+        Site::Worker(node) => model.drawn_workers.iter().any(|worker| worker.id == node).then_some(Some(node)),
         Site::Control(_) => Some(None),
         _ => None,
     };
     let trace = frame.trace();
     let mut messages = Vec::<Message>::new();
-    for event in past::events_since(frame, &trace, watch.periods_before(frame.view.now, SHOWN_PERIODS)) {
+    for event in past::events_since(frame, &trace, model.periods_before(frame.view.now, SHOWN_PERIODS)) {
         match event.kind {
             EventKind::MessageSent {
                 to,
@@ -57,8 +57,8 @@ pub fn recent(frame: &Frame, watch: &DetectorModel) -> Vec<Message> {
                 messages.push(Message { seq: event.seq, cause, kind, from, to, sent: event.at, due, is_lost: false });
             }
             EventKind::MessageDropped { message, .. } => {
-                if let Ok(place) = messages.binary_search_by_key(&message, |it| it.seq) {
-                    messages[place].is_lost = true;
+                if let Ok(index) = messages.binary_search_by_key(&message, |candidate| candidate.seq) {
+                    messages[index].is_lost = true;
                 }
             }
             _ => {}
@@ -67,21 +67,20 @@ pub fn recent(frame: &Frame, watch: &DetectorModel) -> Vec<Message> {
     messages
 }
 
-/// The latest probe of the worker in question, by preference one that went unanswered: the ping, the requests to others, and
-/// their pings.
-pub fn probe<'a>(messages: &'a [Message], watch: &DetectorModel) -> [Vec<&'a Message>; 3] {
+/// Returns the three steps of the latest SWIM probe of the focused worker: the direct ping, the requests to other members, and their indirect pings. A probe whose direct ping went unanswered is preferred.
+pub fn probe<'a>(messages: &'a [Message], model: &DetectorModel) -> [Vec<&'a Message>; 3] {
     let requests = |ping: &Message| {
-        let period = ping.sent..ping.sent + watch.period;
-        let own = |it: &&Message| it.kind == REQUEST && it.from == ping.from && period.contains(&it.sent);
-        messages.iter().filter(own).collect::<Vec<_>>()
+        let period = ping.sent..ping.sent + model.period;
+        let is_follow_up = |candidate: &&Message| candidate.kind == REQUEST && candidate.from == ping.from && period.contains(&candidate.sent);
+        messages.iter().filter(is_follow_up).collect::<Vec<_>>()
     };
     let pings =
-        || messages.iter().rev().filter(|it| it.kind == PING && it.is_periodic() && it.to == Some(watch.focus.id));
+        || messages.iter().rev().filter(|candidate| candidate.kind == PING && candidate.is_periodic() && candidate.to == Some(model.focus.id));
     let Some(ping) = pings().find(|ping| !requests(ping).is_empty()).or(pings().next()) else {
         return Default::default();
     };
     let requests = requests(ping);
-    let is_asked = |it: &&Message| it.kind == PING && requests.iter().any(|request| Some(request.seq) == it.cause);
-    let indirect = messages.iter().filter(is_asked).collect();
+    let is_indirect_ping = |candidate: &&Message| candidate.kind == PING && requests.iter().any(|request| Some(request.seq) == candidate.cause);
+    let indirect = messages.iter().filter(is_indirect_ping).collect();
     [vec![ping], requests, indirect]
 }

@@ -1,4 +1,4 @@
-//! A lane for each processor, with the figure of the job and its races beside or below them.
+//! The Gantt chart of a job, with a lane for each processor. The job's key metric and its stragglers (slow tasks, which may race a speculative copy) are drawn beside or below it.
 
 use super::model::{Model, RunningTask, Shape};
 use super::straggler;
@@ -15,61 +15,61 @@ use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const BARS_MAX: usize = 280;
-/// The most lanes of one node and of all, and the least height of one.
+/// The maximum number of lanes for one node.
 const NODE_LANES_MAX: usize = 8;
+/// The maximum number of lanes in total.
 const LANES_MAX: usize = 64;
-const LANE_MIN: f64 = 3.5;
-/// The room of the figure beside the lanes, and that of a race.
-const SIDE: f64 = 260.0;
-const RACE: f64 = 68.0;
+/*>>LANE_HEIGHT_MIN*/ const LANE_MIN: f64 = 3.5;
+/// The width of the metrics beside the lanes.
+/*>>SIDEBAR_WIDTH*/ const SIDE: f64 = 260.0;
+/*>>STRAGGLER_HEIGHT*/ const RACE: f64 = 68.0;
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
-    let inner = card(pen, area);
-    let inner = draw_metrics(pen, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+    let inner = card(svg, area);
+    let inner = draw_metrics(svg, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
     let workers = &canvas.frame.view.workers;
     let body = inner.split_top(inner.height - 18.0, 0.0).0;
-    let tops = lane_offsets(workers, ((body.height / LANE_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
-    let shown = &workers[..tops.len() - 1];
-    let pitch = body.height / tops[tops.len() - 1].max(1) as f64;
+    let offsets = lane_offsets(workers, ((body.height / LANE_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
+    let shown = &workers[..offsets.len() - 1];
+    let pitch = body.height / offsets[offsets.len() - 1].max(1) as f64;
     let names: Vec<_> = shown.iter().map(node_label).collect();
-    let more =
-        Some(workers.len() - shown.len()).filter(|more| *more > 0).map_or(String::new(), |more| format!("+{more}"));
-    let least = text_width(small_style(), &more) + 12.0;
+    let omitted_label = Some(workers.len() - shown.len()).filter(|count| *count > 0).map_or(String::new(), |count| format!("+{count}"));
+    let min_label_width = text_width(small_style(), &omitted_label) + 12.0;
     let left =
-        names.iter().map(|name| text_width(heading_style(), name) + 8.0).fold(least, f64::max).min(0.32 * body.width);
-    label(pen, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &more);
-    let past = RecentBars::of(canvas.frame, shown.len(), BARS_MAX);
-    let scale = Scale::new(body.split_left(left, 0.0).1, past.window(canvas.frame, horizon(model)));
+        names.iter().map(|name| text_width(heading_style(), name) + 8.0).fold(min_label_width, f64::max).min(0.32 * body.width);
+    label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
+    let recent = RecentBars::of(canvas.frame, shown.len(), BARS_MAX);
+    let scale = Scale::new(body.split_left(left, 0.0).1, recent.window(canvas.frame, horizon(model)));
     let lane = |node: usize, lane: usize| {
-        let y = body.y + pitch * (tops[node] + lane).min(tops[node + 1] - 1) as f64;
+        let y = body.y + pitch * (offsets[node] + lane).min(offsets[node + 1] - 1) as f64;
         Area { y, height: pitch, ..scale.area }.inset(0.0, (0.07 * pitch).max((pitch - 44.0) / 2.0))
     };
     for (node, (worker, name)) in shown.iter().zip(&names).enumerate() {
-        let [top, bottom] = [tops[node], tops[node + 1]].map(|lane| body.y + pitch * lane as f64);
-        pen.line([body.x, bottom, body.right(), bottom], Style::line(Colour::Line, 1.0));
+        let [top, bottom] = [offsets[node], offsets[node + 1]].map(|lane| body.y + pitch * lane as f64);
+        svg.line([body.x, bottom, body.right(), bottom], Style::line(Colour::Line, 1.0));
         let colour = if matches!(worker.health, Health::Up) { Colour::Soft } else { Colour::Bad };
-        let kind = TextStyle::new((bottom - top).clamp(11.0, 13.0), colour).bold();
+        let text_style = TextStyle::new((bottom - top).clamp(11.0, 13.0), colour).bold();
         label(
-            pen,
+            svg,
             (body.x, (top + bottom) / 2.0 + 4.0),
-            kind,
+            text_style,
             left - 6.0,
             if bottom - top >= 10.0 { name } else { "" },
         );
     }
-    bars(pen, model, &past, scale, lane);
-    pen.line([scale.x(past.now), body.y - 3.0, scale.x(past.now), body.bottom()], Style::line(Colour::Accent, 1.5));
-    time_labels(pen, scale, body.bottom(), past.now, &round_times(scale));
+    bars(svg, model, &recent, scale, lane);
+    svg.line([scale.x(recent.now), body.y - 3.0, scale.x(recent.now), body.bottom()], Style::line(Colour::Accent, 1.5));
+    time_labels(svg, scale, body.bottom(), recent.now, &round_times(scale));
 }
 
-/// The first lane of each node that has room among `most` lanes, and the number of all of these lanes.
-fn lane_offsets(workers: &[WorkerView], most: usize) -> Vec<usize> {
-    let mut below = 0;
+/// Returns the index of the first lane of each node that fits within `max_lanes`, followed by the total number of their lanes.
+fn lane_offsets(workers: &[WorkerView], max_lanes: usize) -> Vec<usize> {
+    let mut lane_count = 0;
     let bottoms = workers.iter().map(|worker| {
-        below += (worker.capacity[0].ceil() as usize).clamp(1, NODE_LANES_MAX);
-        below
+        lane_count += (worker.capacity[0].ceil() as usize).clamp(1, NODE_LANES_MAX);
+        lane_count
     });
-    [0].into_iter().chain(bottoms.take_while(|bottom| *bottom <= most)).collect()
+    [0].into_iter().chain(bottoms.take_while(|bottom| *bottom <= max_lanes)).collect()
 }
 
 fn node_label(worker: &WorkerView) -> String {
@@ -80,65 +80,65 @@ fn node_label(worker: &WorkerView) -> String {
     }
 }
 
-/// The time that the axis should reach: the end of what runs, and at least the earliest end of all.
+/// Returns the time that the axis should reach: the projected end of the running tasks, and at least the earliest possible end of the job.
 fn horizon(model: &Model) -> Time {
     let session = model.frame.session();
     let view = &model.frame.view;
     let running = view.workers.iter().take(LANES_MAX).flat_map(|it| it.running.iter().map(|task| (it.id, task.id)));
     let ends = running.filter_map(|(node, task)| session.world().projected_end(node, task));
-    let least = match model.shape {
+    let min_end = match model.shape {
         Shape::Stages(_) if view.until != Time::NEVER => Time(view.until.0 / 2),
         _ => model.earliest_end,
     };
-    let last = ends.fold(least, Time::max).0.max(1);
+    let last = ends.fold(min_end, Time::max).0.max(1);
     let step = crate::ticks::time_step(Duration(last), 8).0;
     Time(last.div_ceil(step) * step)
 }
 
-/// Draws the figure and the races; returns the room that is left.
-fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
+/// Draws the key metric and the stragglers. Returns the remaining area.
+fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
     let lang = model.lang;
     let view = &model.frame.view;
-    let [idle, all] = model.idle_counts();
+    let [idle, total] = model.idle_counts();
     let (name, value) = if view.over && model.done == model.total {
         (lang.translate(Text::JobMakespan), seconds_label(view.metrics.makespan))
     } else {
-        (lang.translate(Text::JobIdle), format!("{idle} / {all}"))
+        (lang.translate(Text::JobIdle), format!("{idle} / {total}"))
     };
     let is_batch = matches!(model.shape, Shape::Stages(_));
     if area.width < 800.0 || is_batch && area.height < 108.0 + RACE {
-        let high = if !is_batch {
+        let height = if !is_batch {
             18.0
         } else if area.height < 200.0 {
             34.0
         } else {
             56.0
         };
-        let (rest, below) = area.split_top(area.height - high - 6.0, 6.0);
+        let (rest, below) = area.split_top(area.height - height - 6.0, 6.0);
         match model.stragglers.first() {
-            Some(first) => straggler::draw(pen, model, first, below),
+            Some(first) => straggler::draw(svg, model, first, below),
             None => {
-                keyed_group(pen, "figure", (0.0, 0.0), |pen| metric_line(pen, below, Colour::Text, [name, &value]));
-                notes(pen, model, below.split_top(18.0, 0.0).1);
+                keyed_group(svg, "figure", (0.0, 0.0), |svg| metric_line(svg, below, Colour::Text, [name, &value]));
+                notes(svg, model, below.split_top(18.0, 0.0).1);
             }
         }
         return rest;
     }
     let (rest, side) = area.split_left(area.width - 24.0 - if is_batch { SIDE } else { 190.0 }, 24.0);
-    pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
-    keyed_group(pen, "figure", (0.0, 0.0), |pen| headline_metric(pen, side, Colour::Text, [name, &value, ""]));
+    svg.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
+    keyed_group(svg, "figure", (0.0, 0.0), |svg| headline_metric(svg, side, Colour::Text, [name, &value, ""]));
     let mut below = side.split_top(62.0, 0.0).1;
-    below = below.split_top(notes(pen, model, below), 12.0).1;
+    below = below.split_top(notes(svg, model, below), 12.0).1;
     let count = model.stragglers.len().min(((below.height + 12.0) / (RACE + 12.0)) as usize);
-    for (place, race) in model.stragglers.iter().enumerate().take(count) {
-        let cell = below.cell(place, [1, count], 12.0);
-        straggler::draw(pen, model, race, Area { height: cell.height.min(1.5 * RACE), ..cell });
+    for (index, straggler) in model.stragglers.iter().enumerate().take(count) {
+        let cell = below.cell(index, [1, count], 12.0);
+        straggler::draw(svg, model, straggler, Area { height: cell.height.min(1.5 * RACE), ..cell });
     }
     rest
 }
 
-/// Further figures and what the bars mean, a line each as far as they fit; returns their height.
-fn notes(pen: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
+/// Draws further metrics or the legend, as many lines as fit. Returns their height.
+fn notes(svg: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     let lang = model.lang;
     let metrics = &model.frame.view.metrics;
     let lines = match model.shape {
@@ -153,58 +153,58 @@ fn notes(pen: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
         ],
     };
     let count = lines.len().min((area.height / 16.0) as usize);
-    for (place, line) in lines.iter().enumerate().take(count) {
-        label(pen, (area.x, area.y + 13.0 + 17.0 * place as f64), small_style(), area.width, line);
+    for (index, line) in lines.iter().enumerate().take(count) {
+        label(svg, (area.x, area.y + 13.0 + 17.0 * index as f64), small_style(), area.width, line);
     }
     17.0 * count as f64
 }
 
-fn bars(pen: &mut SvgBuilder, model: &Model, past: &RecentBars, scale: Scale, lane: impl Fn(usize, usize) -> Area) {
+fn bars(svg: &mut SvgBuilder, model: &Model, recent: &RecentBars, scale: Scale, lane: impl Fn(usize, usize) -> Area) {
     let session = model.frame.session();
     let mut bars = Bars::default();
-    let mut taken = Vec::<Area>::new();
-    for bar in past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
+    let mut labelled = Vec::<Area>::new();
+    for bar in recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
         let lane = lane(bar.node.index(), bar.lane.into());
-        let Some(whole) = past.area(scale, bar, lane) else { continue };
-        let fetch = scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - whole.x;
-        let (fetching, area) = whole.split_left(fetch.min(whole.width), 0.0);
+        let Some(full_bar) = recent.area(scale, bar, lane) else { continue };
+        let fetch = scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - full_bar.x;
+        let (fetching, area) = full_bar.split_left(fetch.min(full_bar.width), 0.0);
         let (colour, texts) = style(model, bar);
-        let is_open = bar.end.is_none();
+        let is_running = bar.end.is_none();
         let is_wasted = bar.outcome == Outcome::Lost
             || bar.outcome == Outcome::Preempted && session.world().job_task(bar.task).is_some();
         if fetching.width > 0.0 {
-            pen.hatch(fetching, 5.0, Style::line(colour, 1.0).opacity(0.7));
+            svg.hatch(fetching, 5.0, Style::line(colour, 1.0).opacity(0.7));
         }
-        bars.add(pen, area, Style::fill(colour).fill_opacity(if is_open { 1.0 } else { 0.28 }));
+        bars.add(svg, area, Style::fill(colour).fill_opacity(if is_running { 1.0 } else { 0.28 }));
         if is_wasted {
-            pen.hatch(area, 7.0, Style::line(colour, 1.0).opacity(0.45));
+            svg.hatch(area, 7.0, Style::line(colour, 1.0).opacity(0.45));
         }
-        // Tasks that need less than a processor share a lane: only one of them is named.
-        if taken.iter().any(|other| other.meets(whole.inset(0.5, 0.5))) {
+        // Tasks that need less than a processor share a lane, so label only one of them.
+        if labelled.iter().any(|other| other.meets(full_bar.inset(0.5, 0.5))) {
             continue;
         }
-        taken.push(whole);
+        labelled.push(full_bar);
         caption_bar(
-            pen,
+            svg,
             area,
-            if is_open { Colour::OnClass } else { Colour::Text },
+            if is_running { Colour::OnClass } else { Colour::Text },
             &texts.each_ref().map(String::as_str),
         );
-        if let Some(end) = session.world().projected_end(bar.node, bar.task).filter(|_| is_open) {
-            let ahead = Area { x: whole.right(), width: scale.x(end) - whole.right(), ..lane };
-            pen.rect(ahead.inset(0.0, 0.5), 2.0, Style::fill(colour).fill_opacity(0.07).edge(colour, 1.0).dash("4 3"));
-            forecast(pen, model, bar, ahead, colour);
+        if let Some(end) = session.world().projected_end(bar.node, bar.task).filter(|_| is_running) {
+            let ahead = Area { x: full_bar.right(), width: scale.x(end) - full_bar.right(), ..lane };
+            svg.rect(ahead.inset(0.0, 0.5), 2.0, Style::fill(colour).fill_opacity(0.07).edge(colour, 1.0).dash("4 3"));
+            forecast(svg, model, bar, ahead, colour);
         }
     }
-    bars.finish(pen);
+    bars.finish(svg);
 }
 
-/// The colour of a bar, and what may be written on it.
+/// Returns the colour of `bar` and its candidate labels.
 fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
     let session = model.frame.session();
     let name = session.task_name(bar.task);
     if let Some(member) = session.world().job_task(bar.task) {
-        let is_raced = model.stragglers.iter().any(|race| race.original.task.id == bar.task);
+        let is_straggler = model.stragglers.iter().any(|straggler| straggler.original.task.id == bar.task);
         return match member.slowdown() {
             _ if member.is_copy() => (
                 Colour::Good,
@@ -213,10 +213,10 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
                     model.lang.translate(Text::JobCopy).to_owned(),
                 ],
             ),
-            times if times > 1.0 => {
-                (Colour::Bad, [model.lang.fill(Text::JobTimesSlower, &[&name, &format_trimmed(times, 1)]), name])
+            slowdown if slowdown > 1.0 => {
+                (Colour::Bad, [model.lang.fill(Text::JobTimesSlower, &[&name, &format_trimmed(slowdown, 1)]), name])
             }
-            _ if is_raced => (Colour::Bad, [name, String::new()]),
+            _ if is_straggler => (Colour::Bad, [name, String::new()]),
             _ => (stage_colour(bar.class), Default::default()),
         };
     }
@@ -230,13 +230,13 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
     )
 }
 
-/// When a task of a race will end, on the part of its bar that is still to come.
-fn forecast(pen: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
-    let mut runners = model.stragglers.iter().flat_map(|race| [Some(race.original), race.copy]).flatten();
+/// Draws the projected end time of a straggler or its copy on `ahead`, the future part of its bar.
+fn forecast(svg: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
+    let mut runners = model.stragglers.iter().flat_map(|straggler| [Some(straggler.original), straggler.copy]).flatten();
     let Some(RunningTask { end, .. }) = runners.find(|runner| runner.task.id == bar.task) else { return };
     let end = duration_label(end.since(Time::ZERO));
     centred_label(
-        pen,
+        svg,
         ahead,
         TextStyle::new(11.0, colour).bold(),
         &[&model.lang.fill(Text::JobWouldEnd, &[&end]), &end],

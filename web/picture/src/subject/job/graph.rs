@@ -1,4 +1,4 @@
-//! A graph of tasks from left to right, with its critical path; a graph too large for its room as a column for each level.
+//! Draws a task graph from left to right, with its critical path. A graph that is too large for its area is summarised as a column for each level.
 
 use super::model::{Model, Vertex};
 use super::tile::{State, draw_title};
@@ -10,36 +10,38 @@ use crate::subject::lanes::duration_label;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The most boxes, edges and lanes of edges together; and the most boxes that can be touched.
+/// The maximum total number of boxes, edges, and lanes (the gaps through which edges cross a level).
 const PARTS_MAX: usize = 400;
+/// The number of boxes up to which they are clickable.
 const CLICKABLE_MAX: usize = 24;
-/// The margins of [`Layers`] together, and the breadth of an edge that passes a level.
+/// The sum of the two margins that [`Layers`] adds.
 const MARGINS: f64 = 16.0;
+/// The space reserved for an edge that crosses a level.
 const LANE: u32 = 6;
 
-pub fn draw(pen: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area) {
+pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area) {
     let critical = model.lang.fill(Text::JobCritical, &[&duration_label(Model::critical_work(vertices))]);
     let done = model.lang.fill(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
-    let area = draw_title(pen, area, &done, (&critical, Colour::Bad));
-    let Some((layers, cell)) = fit_layout(vertices, area) else { return levels(pen, vertices, area) };
+    let area = draw_title(svg, area, &done, (&critical, Colour::Bad));
+    let Some((layers, cell)) = fit_layout(vertices, area) else { return levels(svg, vertices, area) };
     let x = area.middle().0 - f64::from(layers.width) / 2.0;
     let y = area.middle().1 - f64::from(layers.height) / 2.0;
-    pen.moved(x, y, 1.0, |pen| {
+    svg.moved(x, y, 1.0, |svg| {
         for line in layers.lines() {
-            let on_path = vertices[line.to].0.after.iter().map(|it| *it as usize).filter(|it| vertices[*it].0.critical);
+            let on_path = vertices[line.to].0.after.iter().map(|dependency| *dependency as usize).filter(|dependency| vertices[*dependency].0.critical);
             let is_critical =
-                vertices[line.to].0.critical && on_path.max_by_key(|it| vertices[*it].0.level) == Some(line.from);
-            let look = if is_critical { Style::line(Colour::Bad, 2.5) } else { Style::line(Colour::Link, 1.0) };
-            pen.path(&line.path, if state(&vertices[line.from]) == State::Done { look } else { look.dash("5 3") });
+                vertices[line.to].0.critical && on_path.max_by_key(|dependency| vertices[*dependency].0.level) == Some(line.from);
+            let style = if is_critical { Style::line(Colour::Bad, 2.5) } else { Style::line(Colour::Link, 1.0) };
+            svg.path(&line.path, if state(&vertices[line.from]) == State::Done { style } else { style.dash("5 3") });
         }
-        for (place, vertex) in vertices.iter().enumerate() {
-            let corner = layers.position(place).unwrap_or_default();
-            keyed_group(pen, &format!("vertex-{place}"), (corner.x.into(), corner.y.into()), |pen| {
-                let told =
+        for (index, vertex) in vertices.iter().enumerate() {
+            let corner = layers.position(index).unwrap_or_default();
+            keyed_group(svg, &format!("vertex-{index}"), (corner.x.into(), corner.y.into()), |svg| {
+                let label =
                     model.lang.fill(Text::GraphLabel, &[&vertex.0.name, model.lang.translate(state(vertex).text())]);
                 match vertex.1.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
-                    Some(task) => button(pen, ClickAction::Task(task), &told, |pen| task_box(pen, model, vertex, cell)),
-                    None => task_box(pen, model, vertex, cell),
+                    Some(task) => button(svg, ClickAction::Task(task), &label, |svg| task_box(svg, model, vertex, cell)),
+                    None => task_box(svg, model, vertex, cell),
                 }
             });
         }
@@ -50,62 +52,62 @@ fn state((_, progress): &Vertex) -> State {
     State::of(progress.status, progress.running, progress.free)
 }
 
-/// The layout that fills an area, and its box; `None` when boxes would be too small.
+/// Returns a layout that fills `area` and the size of one box, or `None` if the graph is too large or its boxes would be too small.
 fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
-    let needs = |(it, _): &Vertex| it.after.iter().map(|place| *place as usize).collect();
-    let items: Vec<_> = vertices.iter().map(|it| Item { layer: it.0.level as usize, needs: needs(it) }).collect();
+    let dependencies = |(vertex, _): &Vertex| vertex.after.iter().map(|index| *index as usize).collect();
+    let items: Vec<_> = vertices.iter().map(|vertex| Item { layer: vertex.0.level as usize, needs: dependencies(vertex) }).collect();
     if Layers::slot_count(&items) + items.iter().map(|item| item.needs.len()).sum::<usize>() > PARTS_MAX {
         return None;
     }
     let count = items.iter().map(|item| item.layer + 1).max()?;
-    let row = |layer: usize| {
-        let passes =
-            |item: &Item| item.needs.iter().filter(|it| items[**it].layer < layer && layer < item.layer).count();
-        let lanes = f64::from(LANE) * items.iter().map(passes).sum::<usize>() as f64;
+    let row_height = |layer: usize| {
+        let crossing_edges =
+            |item: &Item| item.needs.iter().filter(|dependency| items[**dependency].layer < layer && layer < item.layer).count();
+        let lanes = f64::from(LANE) * items.iter().map(crossing_edges).sum::<usize>() as f64;
         (area.height - lanes) / items.iter().filter(|item| item.layer == layer).count().max(1) as f64
     };
-    let pitch = (0..count).map(row).fold(64.0, f64::min);
-    let wide = ((area.width + MARGINS) / (count as f64 * 1.25 - 0.25) - 4.0).min(170.0).floor();
-    let between = ((area.width - wide * count as f64) / (count - 1).max(1) as f64).min(260.0);
+    let pitch = (0..count).map(row_height).fold(64.0, f64::min);
+    let box_width = ((area.width + MARGINS) / (count as f64 * 1.25 - 0.25) - 4.0).min(170.0).floor();
+    let layer_gap = ((area.width - box_width * count as f64) / (count - 1).max(1) as f64).min(260.0);
     let gap = (0.14 * pitch) as u32;
-    let cell = Area::new(0.0, 0.0, wide, (0.86 * pitch).floor());
+    let cell = Area::new(0.0, 0.0, box_width, (0.86 * pitch).floor());
     let sizes = Sizes {
-        cell: (wide as u32, cell.height as u32),
-        layer_gap: between as u32,
+        cell: (box_width as u32, cell.height as u32),
+        layer_gap: layer_gap as u32,
         gap,
         lane: LANE,
         rows: 1,
         is_vertical: false,
     };
-    (wide >= 14.0 && cell.height >= 8.0).then(|| (Layers::of(&items, sizes), cell))
+    (box_width >= 14.0 && cell.height >= 8.0).then(|| (Layers::of(&items, sizes), cell))
 }
 
-fn task_box(pen: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
+fn task_box(svg: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
     let state = state(vertex);
     let (task, progress) = vertex;
-    let colour = state.draw(pen, area, if task.critical { Colour::Bad } else { Colour::Accent });
+    let colour = state.draw(svg, area, if task.critical { Colour::Bad } else { Colour::Accent });
     let name = Font::bold(14.0).cut(&task.name, area.width - 4.0);
     let marked = if state == State::Done { format!("✓ {name}") } else { name.clone() };
     if area.height < 32.0 {
-        let whole = format!("{marked} · {}", duration_label(task.work));
-        let texts = [&whole, &marked, &task.name, &name].map(String::as_str);
+        let full_label = format!("{marked} · {}", duration_label(task.work));
+        let texts = [&full_label, &marked, &task.name, &name].map(String::as_str);
         return centred_label(
-            pen,
+            svg,
             area,
             TextStyle::new(if area.width < 100.0 { 11.0 } else { 12.0 }, colour).bold(),
             &texts,
         );
     }
     let (above, below) = area.inset(0.0, (area.height - 32.0) / 2.0).split_top(17.0, 0.0);
-    caption_bar(pen, above, colour, &[&marked, &name]);
+    caption_bar(svg, above, colour, &[&marked, &name]);
     let work = duration_label(task.work);
     let node = progress.node.map(|node| model.frame.node_name(node));
     let node = node.unwrap_or_else(|| model.lang.translate(state.text()).to_owned());
-    centred_label(pen, below, TextStyle::new(12.0, colour), &[&format!("{work} · {node}"), &work]);
+    centred_label(svg, below, TextStyle::new(12.0, colour), &[&format!("{work} · {node}"), &work]);
 }
 
-/// A column for each level, or for several, as high as it has tasks: those that are done below those that run.
-fn levels(pen: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
+/// Draws a column for each level or group of levels, with a height proportional to its number of tasks. Finished tasks are stacked below running ones.
+fn levels(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     let count = vertices.iter().map(|(vertex, _)| vertex.level as usize + 1).max().unwrap_or(1);
     let columns = count.min((area.width / 12.0) as usize).max(1);
     let mut counts = vec![[0_usize; 3]; columns];
@@ -113,15 +115,15 @@ fn levels(pen: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
         let part = [State::Done, State::Running].iter().position(|it| *it == state(vertex)).unwrap_or(2);
         counts[vertex.0.level as usize * columns / count][part] += 1;
     }
-    let most = counts.iter().map(|parts| parts.iter().sum::<usize>()).max().unwrap_or(1).max(1);
+    let max_tasks = counts.iter().map(|parts| parts.iter().sum::<usize>()).max().unwrap_or(1).max(1);
     for (column, parts) in counts.iter().enumerate() {
         let cell = area.cell(column, [columns, 1], 3.0);
         let mut y = area.bottom();
         for (tasks, state) in parts.iter().zip([State::Done, State::Running, State::Held]).filter(|it| *it.0 > 0) {
-            let height = area.height * *tasks as f64 / most as f64;
+            let height = area.height * *tasks as f64 / max_tasks as f64;
             y -= height;
-            let colour = state.draw(pen, Area { y, height, ..cell }, Colour::Accent);
-            centred_label(pen, Area { y, height, ..cell }, TextStyle::new(12.0, colour), &[&tasks.to_string()]);
+            let colour = state.draw(svg, Area { y, height, ..cell }, Colour::Accent);
+            centred_label(svg, Area { y, height, ..cell }, TextStyle::new(12.0, colour), &[&tasks.to_string()]);
         }
     }
 }

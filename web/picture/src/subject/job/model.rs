@@ -1,4 +1,4 @@
-//! One moment of a job: its shape, and the tasks that hold it up.
+//! A snapshot of a job: its structure, and the stragglers that delay it.
 
 use crate::frame::Frame;
 use crate::subject::lanes::listed_tasks;
@@ -7,17 +7,18 @@ use switchyard::clock::{Duration, Time};
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::view::{BatchView, Health, JobTask, TaskView, VertexProgress, VertexView};
 
-/// A larger graph is drawn as a bag: the core works its levels out anew whenever it is asked.
+/// The maximum number of tasks drawn as a graph. A larger graph is drawn as independent tasks, because the simulator recomputes its levels on every query.
 const VERTICES_MAX: usize = 1_000;
-/// The nodes among whose tasks stragglers are looked for, and the most that are followed.
+/// The maximum number of nodes that are searched for stragglers.
 const NODES_MAX: usize = 256;
-const RACES_MAX: usize = 8;
+/*>>STRAGGLERS_MAX*/ const RACES_MAX: usize = 8;
 
 pub type Vertex = (VertexView, VertexProgress);
 
 pub enum Shape<'a> {
     Graph(Vec<Vertex>),
     Stages(&'a BatchView),
+    /// Independent tasks.
     Bag,
 }
 
@@ -27,11 +28,11 @@ pub struct RunningTask<'a> {
     pub task: &'a TaskView,
     pub member: JobTask,
     pub node: NodeId,
-    /// When it ends if nothing changes.
+    /// The projected end time, if nothing changes.
     pub end: Time,
 }
 
-/// A task that straggles or has a copy.
+/// A task that runs slowly or has a speculative copy.
 pub struct Straggler<'a> {
     pub original: RunningTask<'a>,
     pub copy: Option<RunningTask<'a>>,
@@ -41,19 +42,19 @@ pub struct Model<'a> {
     pub frame: &'a Frame,
     pub lang: Lang,
     pub shape: Shape<'a>,
-    /// Those with a copy first, then those that would end last.
+    /// The stragglers: first those with a copy, and within each group the latest projected end first.
     pub stragglers: Vec<Straggler<'a>>,
-    /// How many tasks there are to do, copies aside, and how many of them are done.
+    /// The number of tasks, excluding speculative copies.
     pub total: u64,
     pub done: u64,
-    /// From this work on a task of a bag counts as long: twice the mean.
+    /// The amount of work from which an independent task counts as long: twice the mean.
     pub long_threshold: Duration,
-    /// The job cannot be done earlier.
+    /// A lower bound on the job's completion time.
     pub earliest_end: Time,
 }
 
 impl<'a> Model<'a> {
-    pub fn of(frame: &'a Frame, lang: Lang) -> Self {
+    /*>>new*/ pub fn of(frame: &'a Frame, lang: Lang) -> Self {
         let session = frame.session();
         let view = &frame.view;
         let tasks = listed_tasks(session.scenario(), VERTICES_MAX).unwrap_or_default();
@@ -67,8 +68,8 @@ impl<'a> Model<'a> {
         let speeds = || view.workers.iter().map(|worker| (worker.nominal_speed, worker.capacity[0]));
         let fastest = speeds().map(|(speed, _)| speed).fold(1e-3, f64::max);
         let work: f64 = tasks.iter().map(|task| task.work.0 as f64).sum();
-        let alone = tasks.iter().map(|task| task.arrival.0 as f64 + task.work.0 as f64 / fastest);
-        let least = alone.fold(work / speeds().map(|(speed, cpu)| speed * cpu).sum::<f64>().max(1e-3), f64::max);
+        let earliest_task_ends = tasks.iter().map(|task| task.arrival.0 as f64 + task.work.0 as f64 / fastest);
+        let lower_bound = earliest_task_ends.fold(work / speeds().map(|(speed, cpu)| speed * cpu).sum::<f64>().max(1e-3), f64::max);
         let long_threshold =
             Duration(if tasks.is_empty() { u64::MAX } else { (2.0 * work / tasks.len() as f64) as u64 });
         let listed: usize = session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
@@ -86,7 +87,7 @@ impl<'a> Model<'a> {
             total,
             done,
             long_threshold,
-            earliest_end: Time(least as u64),
+            earliest_end: Time(lower_bound as u64),
         }
     }
 
@@ -95,21 +96,21 @@ impl<'a> Model<'a> {
         vertices.iter().find(|(_, progress)| progress.task == Some(task)).map(|(vertex, _)| vertex)
     }
 
-    /// The work on the critical path of a graph.
+    /// Returns the total work on the graph's critical path.
     pub fn critical_work(vertices: &[Vertex]) -> Duration {
         vertices.iter().filter(|(vertex, _)| vertex.critical).map(|(vertex, _)| vertex.work).sum()
     }
 
-    /// How many processors are idle, and how many are up.
+    /// Returns the numbers of idle processors and of processors that are up, as strings.
     pub fn idle_counts(&self) -> [String; 2] {
         let up = self.frame.view.workers.iter().filter(|it| !matches!(it.health, Health::Crashed | Health::Removed));
-        let (used, all) = up.fold((0.0, 0.0), |sum, worker| (sum.0 + worker.used[0], sum.1 + worker.capacity[0]));
-        [all - used, all].map(|count| crate::numbers::format_trimmed(count, 1))
+        let (used, capacity) = up.fold((0.0, 0.0), |sum, worker| (sum.0 + worker.used[0], sum.1 + worker.capacity[0]));
+        [capacity - used, capacity].map(|count| crate::numbers::format_trimmed(count, 1))
     }
 }
 
 impl RunningTask<'_> {
-    /// The share of its work that is done.
+    /// Returns the fraction of the task's work that is done.
     pub fn progress(self) -> f64 {
         1.0 - self.task.remaining.0 as f64 / self.task.work.0.max(1) as f64
     }
@@ -117,24 +118,25 @@ impl RunningTask<'_> {
 
 fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
     let session = frame.session();
-    let mut runners = Vec::new();
+    let mut running = Vec::new();
     for worker in frame.view.workers.iter().take(NODES_MAX) {
-        runners.extend(worker.running.iter().filter_map(|task| {
+        running.extend(worker.running.iter().filter_map(|task| {
             let member = session.world().job_task(task.id)?;
             let end = session.world().projected_end(worker.id, task.id)?;
             Some(RunningTask { task, member, node: worker.id, end })
         }));
     }
-    let copies: Vec<_> = runners.iter().filter(|it| it.member.is_copy()).take(RACES_MAX).copied().collect();
-    let race =
+    let copies: Vec<_> = running.iter().filter(|it| it.member.is_copy()).take(RACES_MAX).copied().collect();
+    let copy_index =
         |original: &RunningTask<'_>| copies.iter().position(|copy| copy.member.place() == original.member.place());
-    let originals = runners.iter().filter(|it| !it.member.is_copy());
-    let all = originals.map(|it| Straggler { original: *it, copy: race(it).map(|place| copies[place]) });
-    let mut races: Vec<_> = all.filter(|race| race.copy.is_some() || race.original.member.slowdown() > 1.0).collect();
-    let order = |race: &Straggler| {
-        (u64::from(race.copy.is_none()) << 63 | (u64::MAX >> 1).saturating_sub(race.original.end.0), 0)
+    let originals = running.iter().filter(|it| !it.member.is_copy());
+    let candidates = originals.map(|it| Straggler { original: *it, copy: copy_index(it).map(|index| copies[index]) });
+    let mut stragglers: Vec<_> = candidates.filter(|straggler| straggler.copy.is_some() || straggler.original.member.slowdown() > 1.0).collect();
+    // The top bit puts tasks with a copy first; the other bits sort by descending end time.
+    let order = |straggler: &Straggler| {
+        (u64::from(straggler.copy.is_none()) << 63 | (u64::MAX >> 1).saturating_sub(straggler.original.end.0), 0)
     };
-    switchyard::order::sort_by_key(&mut races, order);
-    races.truncate(RACES_MAX);
-    races
+    switchyard::order::sort_by_key(&mut stragglers, order);
+    stragglers.truncate(RACES_MAX);
+    stragglers
 }

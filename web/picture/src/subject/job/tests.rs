@@ -7,25 +7,25 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 
-fn at(key: &str, seconds: u64) -> Frame {
+/*>>frame_at*/ fn at(key: &str, seconds: u64) -> Frame {
     let mut player = player(key);
     player.seek(Time::NEVER);
     player.seek(Time(seconds * 1_000_000));
     player.frame()
 }
 
-fn said(frame: &Frame) -> String {
+/*>>caption_text*/ fn said(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
 #[test]
-fn every_scenario_can_be_read() {
-    let task = |place: usize| format!("{{name: t{place}, work: 1s, after: [t{}]}}", (place - 1) / 3);
+fn picture_is_legible_for_every_scenario() {
+    let task = |index: usize| format!("{{name: t{index}, work: 1s, after: [t{}]}}", (index - 1) / 3);
     let tree = format!(
         "version: 1\ntitle: tree\nnodes: [{{count: 4}}]\nworkload: [{{class: a, cpu: 0.5, tasks: [{{name: t0, work: 1s}}, {}]}}]",
         (1..200).map(task).collect::<Vec<_>>().join(", ")
     );
-    let edges = [
+    let edge_cases = [
         &tree,
         "version: 1\ntitle: large\nnodes: [{count: 1000}]\npolicies: {binding: late}\nbatch: {jobs: [\
          {name: a, stages: [{tasks: 1200, service: {fixed: 2s}}]}, {name: b, arrival: 1s, stages: [{tasks: 2, service: {fixed: 1s}}]}]}",
@@ -33,7 +33,7 @@ fn every_scenario_can_be_read() {
          script: [{at: 4s, crash: nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn}]\nworkload: [{class: a, tasks: [{name: a, work: 1us}, \
          {name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h, after: [a]}]}]",
     ];
-    assert_is_sound(PictureKind::Job, &edges);
+    assert_is_sound(PictureKind::Job, &edge_cases);
 }
 
 #[test]
@@ -55,12 +55,12 @@ fn tiles_are_the_tasks_of_the_run() {
 }
 
 #[test]
-fn a_task_stands_behind_those_it_waits_for_and_is_ticked_when_done() {
+fn task_is_drawn_right_of_its_dependencies_and_ticked_when_done() {
     for_each_frame(&mut player("graph-heft"), 6, |frame| {
         let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
         let boxes = drawn.items_with_prefix("vertex-");
-        for (vertex, (_, own)) in frame.session().graph().iter().zip(&boxes) {
-            assert!(vertex.after.iter().all(|before| boxes[*before as usize].1.0 < own.0));
+        for (vertex, (_, position)) in frame.session().graph().iter().zip(&boxes) {
+            assert!(vertex.after.iter().all(|dependency| boxes[*dependency as usize].1.0 < position.0));
         }
         let ticked = drawn.texts.iter().filter(|(text, _, key)| key.starts_with("vertex-") && text.starts_with('✓'));
         assert_eq!(boxes.len(), 10);
@@ -79,7 +79,7 @@ fn the_copy_races_the_straggler() {
 }
 
 #[test]
-fn the_known_future_is_not_drawn() {
+fn picture_is_the_same_after_rewinding() {
     let mut forward = player("mapreduce");
     forward.seek(Time(100_000_000));
     assert_eq!(

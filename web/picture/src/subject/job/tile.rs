@@ -1,4 +1,4 @@
-//! A task as a tile, the same in graphs, stages and bags.
+//! Draws a task as a tile, which looks the same in task graphs, stages and bags of independent tasks.
 
 use crate::parts::{heading_style, label, small_style, text_width};
 use crate::text::Text;
@@ -6,10 +6,10 @@ use switchyard::ids::ClassId;
 use switchyard::view::TaskStatus;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// How far a task is.
+/// The progress state of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// It has not arrived, or waits for others.
+    /// The task has not arrived, or is waiting for its dependencies.
     Held,
     Ready,
     Running,
@@ -18,12 +18,12 @@ pub enum State {
 }
 
 impl State {
-    pub fn of(status: Option<TaskStatus>, runs: bool, is_free: bool) -> Self {
+    /*>>from_status*/ pub fn of(status: Option<TaskStatus>, is_running: bool, is_unblocked: bool) -> Self {
         match status {
             Some(TaskStatus::Completed) => Self::Done,
             Some(TaskStatus::Rejected) => Self::Rejected,
-            _ if runs => Self::Running,
-            Some(_) if is_free => Self::Ready,
+            _ if is_running => Self::Running,
+            Some(_) if is_unblocked => Self::Ready,
             _ => Self::Held,
         }
     }
@@ -38,41 +38,41 @@ impl State {
         }
     }
 
-    /// Draws the tile; returns the colour of what is written on it.
-    pub fn draw(self, pen: &mut SvgBuilder, area: Area, colour: Colour) -> Colour {
+    /// Draws the tile and returns the colour for text on it.
+    pub fn draw(self, svg: &mut SvgBuilder, area: Area, colour: Colour) -> Colour {
         let radius = (area.width.min(area.height) / 5.0).min(6.0);
-        let look = match self {
+        let style = match self {
             Self::Held | Self::Rejected => Style::fill(Colour::Panel).edge(colour, 1.0).dash("4 3"),
             Self::Ready => Style::fill(Colour::Panel).edge(colour, 1.5),
             Self::Running => Style::fill(colour),
             Self::Done => Style::fill(colour).fill_opacity(0.24),
         };
-        pen.rect(area, radius, look);
+        svg.rect(area, radius, style);
         if self == Self::Rejected {
-            pen.hatch(area, 6.0, Style::line(Colour::Strong, 1.0));
+            svg.hatch(area, 6.0, Style::line(Colour::Strong, 1.0));
         }
         if self == Self::Running { Colour::OnClass } else { Colour::Text }
     }
 }
 
-/// The colour of a stage. Red and green, and what is near them, are kept for stragglers and their copies.
+/// Returns the colour of a stage. Reds and greens are reserved for stragglers and their copies.
 pub fn stage_colour(class: ClassId) -> Colour {
     [Colour::Accent, Colour::Class5, Colour::Class7][class.index() % 3]
 }
 
-/// A title on the left of an area, and a note on the right where it fits; returns the room below.
-pub fn draw_title(pen: &mut SvgBuilder, area: Area, title: &str, (note, colour): (&str, Colour)) -> Area {
-    label(pen, (area.x, area.y + 13.0), heading_style(), area.width, title);
+/// Draws a title at the left of `area`, and a note at the right if it fits. Returns the area below.
+pub fn draw_title(svg: &mut SvgBuilder, area: Area, title: &str, (note, colour): (&str, Colour)) -> Area {
+    label(svg, (area.x, area.y + 13.0), heading_style(), area.width, title);
     if text_width(heading_style(), title) + text_width(small_style().bold(), note) + 12.0 <= area.width {
-        pen.text(area.right(), area.y + 13.0, TextStyle { colour, ..small_style().bold().end() }, note);
+        svg.text(area.right(), area.y + 13.0, TextStyle { colour, ..small_style().bold().end() }, note);
     }
     area.split_top(20.0, 0.0).1
 }
 
-/// A bar that is filled up to a share.
-pub fn meter(pen: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
+/// Draws a progress bar filled to the fraction `share`, and returns the filled area.
+pub fn meter(svg: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
     let filled = Area { width: area.width * share.clamp(0.0, 1.0), ..area };
-    pen.rect(area, 3.0, Style::fill(colour).fill_opacity(0.16));
-    pen.rect(filled, 3.0, Style::fill(colour));
+    svg.rect(area, 3.0, Style::fill(colour).fill_opacity(0.16));
+    svg.rect(filled, 3.0, Style::fill(colour));
     filled
 }

@@ -14,48 +14,48 @@ use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 use switchyard::trace::{Event, EventKind, Incident, JobEvent};
 
-/// The most stages or tasks that get a sentence each.
+/// The maximum number of stages, tasks or workers that get a sentence each.
 const SENTENCES_MAX: usize = 16;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::of(frame, lang);
     let [done, total] = [model.done, model.total].map(|count| count.to_string());
     if frame.view.over {
-        let said = if model.done == model.total {
+        let summary = if model.done == model.total {
             lang.fill(Text::JobAllDone, &[&total, &seconds_label(frame.view.metrics.makespan)])
         } else {
             lang.fill(Text::JobSomeDone, &[&done, &total])
         };
-        return result_caption(frame, lang, said, verdict(&model));
+        return result_caption(frame, lang, summary, verdict(&model));
     }
-    let [idle, all] = model.idle_counts();
-    let said = match (model.stragglers.first(), latest_ranked_event(frame, rank)) {
-        (Some(race), _) => describe_race(&model, race),
+    let [idle, processors] = model.idle_counts();
+    let summary = match (model.stragglers.first(), latest_ranked_event(frame, rank)) {
+        (Some(straggler), _) => describe_race(&model, straggler),
         (None, Some(event)) => describe_event(&model, &event),
         (None, None) => lang.translate(Text::JobNotYet).to_owned(),
     };
-    StageCaption { text: said, detail: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
+    StageCaption { text: summary, detail: lang.fill(Text::JobCounts, &[&done, &total, &idle, &processors]) }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::of(frame, lang);
-    let StageCaption { text: said, detail } = caption(frame, lang);
+    let StageCaption { text: summary, detail } = caption(frame, lang);
     let line = |name: &str, state: &str| {
         lang.fill(Text::GraphLabel, &[&truncate_name(name), state]) + lang.translate(Text::FullStop)
     };
-    let mut sentences = vec![said, detail];
+    let mut sentences = vec![summary, detail];
     match &model.shape {
         Shape::Graph(vertices) => {
             let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(SENTENCES_MAX);
             sentences.push(lang.fill(Text::JobPathIs, &[&duration_label(Model::critical_work(vertices))]));
             sentences.extend(
-                path.map(|(it, at)| line(&it.name, lang.translate(State::of(at.status, at.running, at.free).text()))),
+                path.map(|(vertex, progress)| line(&vertex.name, lang.translate(State::of(progress.status, progress.running, progress.free).text()))),
             );
         }
         Shape::Stages(batch) => {
-            sentences.extend(batch.jobs.iter().flat_map(|job| &job.stages).take(SENTENCES_MAX).map(|it| {
-                let done = lang.fill(Text::StageDone, &[&it.done.to_string(), &it.tasks.to_string()]);
-                line(&frame.class_name(lang, it.class), &done)
+            sentences.extend(batch.jobs.iter().flat_map(|job| &job.stages).take(SENTENCES_MAX).map(|stage| {
+                let done = lang.fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
+                line(&frame.class_name(lang, stage.class), &done)
             }))
         }
         Shape::Bag => sentences.extend(frame.view.workers.iter().take(SENTENCES_MAX).map(|worker| {
@@ -69,6 +69,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     sentences
 }
 
+/// Returns the priority of an event for the caption. Higher wins, and 0 is never shown.
 fn rank(kind: &EventKind) -> u8 {
     match kind {
         EventKind::Resilience(incident) => match **incident {
@@ -109,15 +110,15 @@ fn describe_event(model: &Model, event: &Event) -> String {
 
 fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> String {
     let name = truncate_name(&original.task.name);
-    let own = format_percent(original.progress());
+    let original_progress = format_percent(original.progress());
     let Some(copy) = copy else {
-        return model.lang.fill(Text::JobStraggles, &[&name, &own, &format_trimmed(original.member.slowdown(), 1)]);
+        return model.lang.fill(Text::JobStraggles, &[&name, &original_progress, &format_trimmed(original.member.slowdown(), 1)]);
     };
     let text = if copy.progress() > original.progress() { Text::JobCopyAhead } else { Text::JobCopyBehind };
-    model.lang.fill(text, &[&name, &format_percent(copy.progress()), &own])
+    model.lang.fill(text, &[&name, &format_percent(copy.progress()), &original_progress])
 }
 
-/// What explains the makespan.
+/// Returns a sentence that explains the makespan.
 fn verdict(model: &Model) -> String {
     let frame = model.frame;
     let lang = model.lang;
@@ -125,13 +126,13 @@ fn verdict(model: &Model) -> String {
         let counts = [batch.copies_won, batch.copies].map(|count| count.to_string());
         return lang.fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds_label(batch.wasted)]);
     }
-    let past = RecentBars::of(frame, usize::MAX, 1_000);
-    let Some(last) = past.bars.iter().max_by_key(|bar| bar.end).filter(|_| model.done == model.total) else {
+    let recent = RecentBars::of(frame, usize::MAX, 1_000);
+    let Some(last) = recent.bars.iter().max_by_key(|bar| bar.end).filter(|_| model.done == model.total) else {
         return String::new();
     };
-    let took = duration_label(last.end.unwrap_or(Time::ZERO).since(last.start));
+    let duration = duration_label(last.end.unwrap_or(Time::ZERO).since(last.start));
     lang.fill(
         Text::JobLast,
-        &[&truncate_name(&frame.task_name(last.task)), &truncate_name(&frame.node_name(last.node)), &took],
+        &[&truncate_name(&frame.task_name(last.task)), &truncate_name(&frame.node_name(last.node)), &duration],
     )
 }

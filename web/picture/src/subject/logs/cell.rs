@@ -1,4 +1,4 @@
-//! A strip of cells: what a memory or a disk holds at each index.
+//! Draws a strip of cells that shows what a replica's memory or disk holds at each log index.
 
 use super::grid::Table;
 use super::model::Row;
@@ -7,28 +7,28 @@ use crate::text::Text;
 use switchyard::consensus::{Index, Term};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// What a strip shows.
+/// The storage that a strip shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Store {
     Memory,
     Disk,
-    /// The disk, and what only the memory has yet.
+    /// The disk, plus the entries that are so far only in memory.
     Both,
 }
 
-/// What stands at an index.
+/// The state of the log entry at one index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {
     InMemory(Term),
-    /// In memory, and not yet on disk.
+    /// An entry that is in memory but not yet on disk.
     Unsynced(Term),
     Stored(Term),
-    /// Called durable by a disk that lies.
+    /// An entry that a faulty disk has reported as durable but has only cached.
     Cached(Term),
-    /// To be replaced by the leader.
+    /// An entry that the leader will replace.
     Conflicting(Term),
     Corrupt,
-    /// Called durable, and gone.
+    /// An entry that was reported as durable and then lost.
     Forgotten,
 }
 
@@ -52,66 +52,66 @@ impl Cell {
     }
 }
 
-pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
+pub fn strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
     let canvas = table.canvas;
     let node = row.node;
-    draw_background(pen, table, row, store, area);
+    draw_background(svg, table, row, store, area);
     let margin = (0.09 * area.height).min(0.05 * area.width / table.columns.len() as f64).clamp(1.0, 4.0);
     if store == Store::Memory && row.is_down() {
-        pen.rect(area.inset(margin, margin), 5.0, pending_style());
-        return centred_label(pen, area, small_style(), &[canvas.translate(Text::LogsGone)]);
+        svg.rect(area.inset(margin, margin), 5.0, pending_style());
+        return centred_label(svg, area, small_style(), &[canvas.translate(Text::LogsGone)]);
     }
-    let base = if store == Store::Disk { row.snapshot_index.min(row.confirmed) } else { row.snapshot_index };
-    if table.x_after(base) > area.x {
-        snapshot(pen, table, row, store, Area { width: table.x_after(base) - area.x, ..area }.inset(margin, margin));
+    let snapshot_end = if store == Store::Disk { row.snapshot_index.min(row.confirmed) } else { row.snapshot_index };
+    if table.x_after(snapshot_end) > area.x {
+        snapshot(svg, table, row, store, Area { width: table.x_after(snapshot_end) - area.x, ..area }.inset(margin, margin));
     }
-    for (place, (first, last)) in table.columns.iter().enumerate().filter(|(_, (_, last))| *last > base) {
-        // A folded column shows the first entry in it, and only its second half where the snapshot reaches into it.
-        let index = (base + 1).max(*first);
-        let mut room = table.cell_area(area, place);
+    for (column, (first, last)) in table.columns.iter().enumerate().filter(|(_, (_, last))| *last > snapshot_end) {
+        // A column that spans several indexes shows its first entry. If the snapshot covers part of it, only its right half is used.
+        let index = (snapshot_end + 1).max(*first);
+        let mut cell_area = table.cell_area(area, column);
         if index > *first {
-            room = room.cell(1, [2, 1], 0.0);
+            cell_area = cell_area.cell(1, [2, 1], 0.0);
         }
-        let (Some(cell), room) = (Cell::at(row, store, index), room.inset(margin, margin)) else { continue };
-        let letter = node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
+        let (Some(cell), cell_area) = (Cell::at(row, store, index), cell_area.inset(margin, margin)) else { continue };
+        let symbol = node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
         if first < last {
-            dots(pen, table, cell, room)
+            dots(svg, table, cell, cell_area)
         } else {
-            entry(pen, table, cell, letter, room)
+            entry(svg, table, cell, symbol, cell_area)
         }
         if store != Store::Memory && first == last && row.repaired.is_some_and(|(repaired, _)| repaired == index) {
-            pen.rect(room.inset(-2.0, -2.0), 7.0, Style::line(Colour::Good, 3.0));
+            svg.rect(cell_area.inset(-2.0, -2.0), 7.0, Style::line(Colour::Good, 3.0));
         }
     }
 }
 
-/// The band of a disk, and the name of a strip.
-fn draw_background(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
+/// Draws the background of a disk strip, and the strip's label.
+fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
     let canvas = table.canvas;
     let node = row.node;
     if store != Store::Memory {
-        pen.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
+        svg.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
     }
     if store != Store::Both {
         let is_faulty =
             store == Store::Disk && (node.disk_lies > 0 || node.disk_full || !node.disk_corrupted.is_empty());
-        let kind = if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
+        let text_style = if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
         let y = area.middle().1 + 4.0;
-        pen.text(
+        svg.text(
             area.x - 6.0,
             y,
-            kind.end(),
+            text_style.end(),
             canvas.translate(if store == Store::Disk { Text::LogsDisk } else { Text::LogsMemory }),
         );
     }
 }
 
-fn snapshot(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block: Area) {
+fn snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block: Area) {
     let Some((last, _)) = row.node.replica.snapshot else { return };
-    let (strength, on) = if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
-    pen.rect(block, 5.0, Style::fill(Colour::Class7).fill_opacity(strength));
-    let long = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
-    centred_label(pen, block, TextStyle::new(12.0, on).bold(), &[&long, table.canvas.translate(Text::LogsSnapshot)]);
+    let (opacity, foreground) = if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
+    svg.rect(block, 5.0, Style::fill(Colour::Class7).fill_opacity(opacity));
+    let long_label = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
+    centred_label(svg, block, TextStyle::new(12.0, foreground).bold(), &[&long_label, table.canvas.translate(Text::LogsSnapshot)]);
 }
 
 fn colour(table: &Table, cell: Cell) -> Colour {
@@ -123,19 +123,19 @@ fn colour(table: &Table, cell: Cell) -> Colour {
     }
 }
 
-fn dots(pen: &mut SvgBuilder, table: &Table, cell: Cell, room: Area) {
-    let (x, y) = room.middle();
-    let step = (room.width / 4.0).min(8.0);
-    for place in [-1.0, 0.0, 1.0] {
-        pen.circle(x + place * step, y, (step / 3.0).max(1.0), Style::fill(colour(table, cell)));
+fn dots(svg: &mut SvgBuilder, table: &Table, cell: Cell, cell_area: Area) {
+    let (x, y) = cell_area.middle();
+    let step = (cell_area.width / 4.0).min(8.0);
+    for offset in [-1.0, 0.0, 1.0] {
+        svg.circle(x + offset * step, y, (step / 3.0).max(1.0), Style::fill(colour(table, cell)));
     }
 }
 
-fn entry(pen: &mut SvgBuilder, table: &Table, cell: Cell, letter: Option<char>, room: Area) {
+fn entry(svg: &mut SvgBuilder, table: &Table, cell: Cell, symbol: Option<char>, cell_area: Area) {
     let colour = colour(table, cell);
-    let (x, y) = room.middle();
-    let reach = (0.22 * room.height).min(0.25 * room.width);
-    let (look, on, term) = match cell {
+    let (x, y) = cell_area.middle();
+    let mark_radius = (0.22 * cell_area.height).min(0.25 * cell_area.width);
+    let (style, foreground, term) = match cell {
         Cell::InMemory(term) => (Style::fill(colour).fill_opacity(0.18), Colour::Text, term),
         Cell::Stored(term) => (Style::fill(colour), Colour::OnTerm, term),
         Cell::Unsynced(term) | Cell::Cached(term) => {
@@ -143,36 +143,36 @@ fn entry(pen: &mut SvgBuilder, table: &Table, cell: Cell, letter: Option<char>, 
         }
         Cell::Conflicting(term) => (Style::fill(colour).fill_opacity(0.2).edge(Colour::Bad, 1.5), Colour::Text, term),
         Cell::Corrupt => {
-            pen.rect(room, 5.0, Style::fill(Colour::BadWash).edge(colour, 2.0));
+            svg.rect(cell_area, 5.0, Style::fill(Colour::BadWash).edge(colour, 2.0));
             let crack = [
-                (x + reach, room.y),
-                (x - reach, y - reach / 2.0),
-                (x + reach, y + reach / 2.0),
-                (x - reach, room.bottom()),
+                (x + mark_radius, cell_area.y),
+                (x - mark_radius, y - mark_radius / 2.0),
+                (x + mark_radius, y + mark_radius / 2.0),
+                (x - mark_radius, cell_area.bottom()),
             ];
-            return pen.polyline(&crack, Style::line(colour, 2.0));
+            return svg.polyline(&crack, Style::line(colour, 2.0));
         }
         Cell::Forgotten => {
-            pen.rect(room, 5.0, Style::fill(Colour::BadWash).edge(colour, 1.5).dash("4 3"));
+            svg.rect(cell_area, 5.0, Style::fill(Colour::BadWash).edge(colour, 1.5).dash("4 3"));
             let cross = [
-                (x - reach, y - reach),
-                (x + reach, y + reach),
+                (x - mark_radius, y - mark_radius),
+                (x + mark_radius, y + mark_radius),
                 (x, y),
-                (x + reach, y - reach),
-                (x - reach, y + reach),
+                (x + mark_radius, y - mark_radius),
+                (x - mark_radius, y + mark_radius),
             ];
-            return pen.polyline(&cross, Style::line(colour, 2.0));
+            return svg.polyline(&cross, Style::line(colour, 2.0));
         }
     };
-    pen.rect(room, 5.0, look);
+    svg.rect(cell_area, 5.0, style);
     if matches!(cell, Cell::Conflicting(_)) {
-        pen.hatch(room.inset(1.0, 1.0), 8.0, Style::line(colour, 1.2).opacity(0.5));
+        svg.hatch(cell_area.inset(1.0, 1.0), 8.0, Style::line(colour, 1.2).opacity(0.5));
     }
-    let size = (0.45 * room.height).min(0.45 * room.width).clamp(11.0, 20.0).floor();
+    let size = (0.45 * cell_area.height).min(0.45 * cell_area.width).clamp(11.0, 20.0).floor();
     centred_label(
-        pen,
-        room,
-        TextStyle::new(size, on).bold(),
-        &[&letter.map_or_else(|| table.vocabulary.term_label(term), String::from)],
+        svg,
+        cell_area,
+        TextStyle::new(size, foreground).bold(),
+        &[&symbol.map_or_else(|| table.vocabulary.term_label(term), String::from)],
     );
 }

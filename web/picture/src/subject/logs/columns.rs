@@ -1,15 +1,15 @@
-//! The choice of columns: indices at which logs end, diverge or are corrupted, and their neighbours. The rest is folded.
+//! Chooses the columns of the table of replicated logs. Indexes at which logs end, diverge or are corrupted get their own columns, as do their neighbours. Each range in between is folded into one column.
 
 use super::model::Logs;
 
-/// The first and the last index of a column; they differ where it is folded.
+/// The first and last log index of a column. They differ if the column is folded.
 pub type Column = (u64, u64);
 
-/// At most `most` columns, which cover every index from 1 to the end of the longest log.
-pub fn of(logs: &Logs, most: usize) -> Vec<Column> {
-    let top = logs.last_index.max(logs.violation_range.map_or(0, |(_, last)| last));
-    if top <= most as u64 {
-        return (1..=(top + 1).max(4).min(most as u64)).map(|index| (index, index)).collect();
+/// Returns at most `max_columns` columns that cover every index from 1 to the end of the longest log.
+/*>>choose*/ pub fn of(logs: &Logs, max_columns: usize) -> Vec<Column> {
+    let last_index = logs.last_index.max(logs.violation_range.map_or(0, |(_, last)| last));
+    if last_index <= max_columns as u64 {
+        return (1..=(last_index + 1).max(4).min(max_columns as u64)).map(|index| (index, index)).collect();
     }
     let mut anchors = Vec::new();
     anchors.extend(logs.violation_range.into_iter().flat_map(|(first, last)| [first, first - 1, last]));
@@ -17,20 +17,20 @@ pub fn of(logs: &Logs, most: usize) -> Vec<Column> {
         anchors.extend(row.node.disk_corrupted.first().map(|index| index.0).or(row.repaired.map(|(index, _)| index)));
         anchors.extend((row.durable < row.confirmed).then_some(row.durable + 1));
     }
-    // Logs that keep up end among the last few columns, which therefore do not change with every message.
-    anchors.extend((0..(most as u64 / 4).max(1)).map(|back| top - back));
+    // Always show the last few indexes. Up-to-date logs end there, so the columns do not change with every message.
+    anchors.extend((0..(max_columns as u64 / 4).max(1)).map(|back| last_index - back));
     anchors.extend(logs.rows.iter().flat_map(|row| [row.last, row.conflict.unwrap_or(0)]));
     anchors.extend(logs.leader().map(|leader| leader.snapshot_index));
-    let far = || anchors.iter().filter(|index| **index > 0 && **index + most as u64 / 4 < top);
-    let near = far().map(|index| index + 1).chain(far().map(|index| index - 1));
-    let mut shown = vec![top];
+    let early_anchors = || anchors.iter().filter(|index| **index > 0 && **index + max_columns as u64 / 4 < last_index);
+    let neighbours = early_anchors().map(|index| index + 1).chain(early_anchors().map(|index| index - 1));
+    let mut shown = vec![last_index];
     for index in
-        anchors.iter().copied().chain(near).chain((1..=top).rev().take(most)).filter(|it| (1..top).contains(it))
+        anchors.iter().copied().chain(neighbours).chain((1..=last_index).rev().take(max_columns)).filter(|it| (1..last_index).contains(it))
     {
-        let Err(place) = shown.binary_search(&index) else { continue };
-        shown.insert(place, index);
-        if folded(&shown).count() > most {
-            shown.remove(place);
+        let Err(position) = shown.binary_search(&index) else { continue };
+        shown.insert(position, index);
+        if folded(&shown).count() > max_columns {
+            shown.remove(position);
         }
     }
     folded(&shown).collect()

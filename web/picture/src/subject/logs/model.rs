@@ -1,4 +1,4 @@
-//! The logs of a moment: how far each reaches in memory and on disk, where it leaves the leader's, and what was lost.
+//! A snapshot of the replicated logs: the extent of each in memory and on disk, where it diverges from the leader's, and what was lost.
 
 use crate::frame::{Frame, StageSide};
 use switchyard::consensus::raft::Why;
@@ -9,9 +9,9 @@ use switchyard::trace::{DiskEvent, Event, EventKind, Invariant, Site};
 use switchyard::view::{ControlView, Health};
 use switchyard::world::ReplicaLog;
 
-/// How many events are looked back.
+/// The maximum number of recent events that are read.
 pub const LOOK_BACK: usize = 8_000;
-/// How many entries of two logs are compared.
+/// The maximum number of entries that are compared between two logs.
 const COMPARED_MAX: usize = 256;
 
 /// The logs of all control nodes.
@@ -19,36 +19,37 @@ pub struct Logs<'a> {
     pub rows: Vec<Row<'a>>,
     /// The row of the leader.
     leader: Option<usize>,
-    /// The last index of any log.
+    /// The highest index in any log.
     pub last_index: u64,
-    /// The first and the last index that the first violation is about.
+    /// The first and last index affected by the first safety violation.
     pub violation_range: Option<(u64, u64)>,
-    /// True when these were committed, and a leader was elected without them.
+    /// Whether the entries in `violation_range` were committed and a leader was then elected without them.
     pub is_lost: bool,
 }
 
-/// One log. Invariant: `durable <= confirmed`.
+/// The log of one control node. Invariant: `durable <= confirmed`.
 pub struct Row<'a> {
     pub node: &'a ControlView,
-    /// `None` on a stage that shows another run than the session's: the view has to do.
+    /// The full log. It is `None` if the frame does not show the session's current state, in which case only the summary in `node` is available.
     log: Option<ReplicaLog<'a>>,
-    /// The last entry that only the snapshot has.
+    /// The last index that exists only in the snapshot.
     pub snapshot_index: u64,
     pub last: u64,
     pub commit: u64,
-    /// The last entry that the disk calls durable, and the last that is.
+    /// The last index that the disk reports as durable.
     pub confirmed: u64,
+    /// The last index that is actually durable.
     pub durable: u64,
     /// The last entry that the disk had confirmed before it lost entries.
     pub once_confirmed: u64,
     /// The first entry that the leader will replace.
     pub conflict: Option<u64>,
-    /// The entry that was repaired last, and by whose copy.
+    /// The index of the last repaired entry, and the replica that supplied the copy.
     pub repaired: Option<(u64, ReplicaId)>,
 }
 
 impl<'a> Logs<'a> {
-    pub fn of(frame: &'a Frame, session: &'a Session) -> Self {
+    /*>>new*/ pub fn of(frame: &'a Frame, session: &'a Session) -> Self {
         let view = &frame.view;
         let world = session.world();
         let is_shown = frame.side == StageSide::Shown && world.next_seq() == view.next;
@@ -58,12 +59,12 @@ impl<'a> Logs<'a> {
             leader: frame.leader().map(|leader| leader.id.index()),
             last_index: rows.iter().map(|row| row.last.max(row.confirmed)).max().unwrap_or(0),
             violation_range: violation_range(frame),
-            is_lost: view.broken.is_some_and(|broken| broken.invariant == Invariant::LeaderCompleteness),
+            is_lost: view.broken.is_some_and(|violation| violation.invariant == Invariant::LeaderCompleteness),
             rows,
         };
-        for place in 0..logs.rows.len() {
-            (logs.rows[place].conflict, logs.rows[place].once_confirmed) =
-                (logs.conflict(place), logs.once_confirmed(place));
+        for row_index in 0..logs.rows.len() {
+            logs.rows[row_index].conflict = logs.conflict(row_index);
+logs.rows[row_index].once_confirmed = logs.once_confirmed(row_index);
         }
         frame.trace().until(view.next).rev().take(LOOK_BACK).for_each(|event| logs.note_repair(event));
         logs
@@ -73,18 +74,18 @@ impl<'a> Logs<'a> {
         self.rows.get(self.leader?)
     }
 
-    /// The leader that a node has to follow: not itself, and not one of an earlier term.
+    /// Returns the leader that `row` must follow, or `None` if there is none, it is the node itself, or it has an earlier term.
     pub fn leader_of(&self, row: &Row) -> Option<&Row<'a>> {
-        let own = &row.node.replica;
-        self.leader().filter(|it| it.node.id != own.id && it.node.replica.current_term >= own.current_term)
+        let replica = &row.node.replica;
+        self.leader().filter(|it| it.node.id != replica.id && it.node.replica.current_term >= replica.current_term)
     }
 
-    /// What the leader believes of a node.
+    /// Returns the leader's replication state for the node of `row`.
     pub fn peer(&self, row: &Row) -> Option<&'a PeerView> {
         self.leader_of(row)?.node.replica.peers.iter().find(|peer| peer.id == row.node.id)
     }
 
-    /// The term that most logs have at an index, and how many have it or a snapshot in its place.
+    /// Returns the most common term at `index`, and the number of logs that have it or a snapshot that covers it.
     pub fn copies(&self, index: u64) -> Option<(Term, usize)> {
         let terms: Vec<_> = self.rows.iter().filter_map(|row| row.term(index)).collect();
         let count = |term: &Term| (*term, terms.iter().filter(|other| *other == term).count());
@@ -92,19 +93,19 @@ impl<'a> Logs<'a> {
         Some((term, count + self.rows.iter().filter(|row| index <= row.snapshot_index).count()))
     }
 
-    fn conflict(&self, place: usize) -> Option<u64> {
-        let row = &self.rows[place];
+    fn conflict(&self, row_index: usize) -> Option<u64> {
+        let row = &self.rows[row_index];
         let leader = self.leader_of(row)?;
         let differs = |index: &u64| match (row.term(*index), leader.term(*index)) {
-            (Some(own), Some(other)) => own != other,
-            (Some(own), None) => *index > leader.last && own < leader.node.replica.current_term,
+            (Some(term), Some(leader_term)) => term != leader_term,
+            (Some(term), None) => *index > leader.last && term < leader.node.replica.current_term,
             (None, _) => false,
         };
         (1..=row.last).rev().take(COMPARED_MAX).take_while(differs).last()
     }
 
-    fn once_confirmed(&self, place: usize) -> u64 {
-        let node = self.rows[place].node;
+    fn once_confirmed(&self, row_index: usize) -> u64 {
+        let node = self.rows[row_index].node;
         if node.disk_forgot == 0 && node.disk_truncated == 0 {
             return 0;
         }
@@ -149,7 +150,7 @@ impl<'a> Row<'a> {
         self.node.health == Health::Crashed
     }
 
-    /// The term of an entry in memory, or on the disk while the node is down.
+    /// Returns the term of an entry in memory, or on disk while the node is down.
     pub fn term(&self, index: u64) -> Option<Term> {
         let term = match &self.log {
             _ if index <= self.snapshot_index || index > self.last => None,
@@ -166,14 +167,14 @@ impl<'a> Row<'a> {
     }
 }
 
-/// The violation names the last committed entry that a new leader lacks; the votes for it tell where its log ended.
+/// Returns the range of indexes affected by a safety violation. If a new leader lacks committed entries, the violation names the last one, and the votes for that leader show where its log ended.
 fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
-    let broken = frame.view.broken.filter(|broken| broken.index > Index::ZERO)?;
+    let violation = frame.view.broken.filter(|violation| violation.index > Index::ZERO)?;
     let trace = frame.trace();
     let end_of_log = |event: &Event| match &event.kind {
         EventKind::Consensus { note } => match **note {
             Why::Voted { candidate, term, candidate_last, .. }
-                if (candidate, term) == (broken.replica, broken.term) =>
+                if (candidate, term) == (violation.replica, violation.term) =>
             {
                 Some(candidate_last.index.0)
             }
@@ -181,7 +182,7 @@ fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
         },
         _ => None,
     };
-    let at = frame.view.broken_at.filter(|_| broken.invariant == Invariant::LeaderCompleteness);
+    let at = frame.view.broken_at.filter(|_| violation.invariant == Invariant::LeaderCompleteness);
     let end = at.and_then(|at| trace.until(at).rev().take(LOOK_BACK).find_map(end_of_log));
-    Some((end.map_or(broken.index.0, |end| broken.index.0.min(end + 1)), broken.index.0))
+    Some((end.map_or(violation.index.0, |end| violation.index.0.min(end + 1)), violation.index.0))
 }

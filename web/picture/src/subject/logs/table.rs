@@ -1,4 +1,4 @@
-//! The table of logs: its layout, its head and foot, and what is drawn across its rows.
+//! Draws the table of replicated logs: its layout, its header and footer, and the partitions and messages that cross its rows.
 
 use super::columns;
 use super::grid::Table;
@@ -11,17 +11,17 @@ use crate::wording::vocabulary::Vocabulary;
 use switchyard::trace::{MessageKind, RepairMessage, Site};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The height of the hint and the indices.
-const HEAD: f64 = 36.0;
+/// The height of the header, which holds a hint and the log indexes.
+/*>>HEADER_HEIGHT*/ const HEAD: f64 = 36.0;
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let logs = Logs::of(canvas.frame, &session);
     let area = canvas.area;
     let count = logs.rows.len().max(1) as f64;
-    let foot = if area.height - HEAD > 40.0 * count + 24.0 && !canvas.is_low() { 24.0 } else { 0.0 };
-    let each = ((area.height - HEAD - foot) / count).max(16.0);
-    let is_split = each
+    let footer_height = if area.height - HEAD > 40.0 * count + 24.0 && !canvas.is_low() { 24.0 } else { 0.0 };
+    let row_height = ((area.height - HEAD - footer_height) / count).max(16.0);
+    let is_split = row_height
         >= if canvas.is_narrow() {
             100.0
         } else if count <= 3.0 {
@@ -37,95 +37,95 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         170.0
     };
     let right = if area.width >= 900.0 { 0.17 * area.width + 30.0 } else { 2.0 };
-    let cells = Area::new(left, HEAD, area.width - left - right, each * count);
-    let least = (text_width(small_style().bold(), &logs.last_index.to_string()) + 8.0).max(if area.width >= 900.0 {
+    let cells = Area::new(left, HEAD, area.width - left - right, row_height * count);
+    let min_column_width = (text_width(small_style().bold(), &logs.last_index.to_string()) + 8.0).max(if area.width >= 900.0 {
         44.0
     } else {
         24.0
     });
-    let most = ((cells.width / least) as usize).min(200 / count as usize).clamp(3, 18);
+    let max_columns = ((cells.width / min_column_width) as usize).min(200 / count as usize).clamp(3, 18);
     let vocabulary = Vocabulary::of(&canvas.frame.view, canvas.lang);
-    let table = Table { canvas, logs: &logs, vocabulary, columns: columns::of(&logs, most), cells, is_split };
-    table.head(pen);
-    for (place, own) in logs.rows.iter().enumerate() {
-        row::draw(pen, &table, own, table.row(place));
+    let table = Table { canvas, logs: &logs, vocabulary, columns: columns::of(&logs, max_columns), cells, is_split };
+    table.head(svg);
+    for (row_index, log_row) in logs.rows.iter().enumerate() {
+        row::draw(svg, &table, log_row, table.row(row_index));
     }
-    table.draw_partitions(pen);
-    table.transfers(pen);
-    if foot > 0.0 {
-        table.copies(pen);
+    table.draw_partitions(svg);
+    table.transfers(svg);
+    if footer_height > 0.0 {
+        table.copies(svg);
     }
-    (cells.bottom() + foot).max(area.height)
+    (cells.bottom() + footer_height).max(area.height)
 }
 
 impl Table<'_> {
-    /// The indices, and above them what is violated or else what a cell is.
-    fn head(&self, pen: &mut SvgBuilder) {
+    /// Draws the log indexes, and above them the safety violation or a hint on how to read a cell.
+    fn head(&self, svg: &mut SvgBuilder) {
         let canvas = self.canvas;
         let mut hint_end = self.canvas.area.width;
         if let Some((first, last)) = self.logs.violation_range {
             let from = self.x_after(first - 1);
             let to = self.x_after(last);
-            pen.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).fill_opacity(0.11));
+            svg.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).fill_opacity(0.11));
             let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
             let text = canvas.fill(text, &[&words::range_label(canvas.lang, first, last)]);
-            let kind = TextStyle::new(13.0, Colour::Bad).bold();
-            let across = text_width(kind, &text);
-            hint_end = ((from + to - across) / 2.0).min(canvas.area.width - across).max(0.0);
-            label(pen, (hint_end, 14.0), kind, canvas.area.width, &text);
+            let style = TextStyle::new(13.0, Colour::Bad).bold();
+            let label_width = text_width(style, &text);
+            hint_end = ((from + to - label_width) / 2.0).min(canvas.area.width - label_width).max(0.0);
+            label(svg, (hint_end, 14.0), style, canvas.area.width, &text);
         }
         let hint = self.vocabulary.translate(Text::LogsHint);
         let x = if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 };
         if x + text_width(small_style(), &hint) + 8.0 < hint_end {
-            pen.text(x, 13.0, small_style(), &hint);
+            svg.text(x, 13.0, small_style(), &hint);
         }
-        pen.text(self.cells.x - 8.0, 31.0, small_style().end(), canvas.translate(Text::LogsIndex));
-        for (place, (first, last)) in self.columns.iter().enumerate() {
+        svg.text(self.cells.x - 8.0, 31.0, small_style().end(), canvas.translate(Text::LogsIndex));
+        for (column, (first, last)) in self.columns.iter().enumerate() {
             let is_violated = self.logs.violation_range.is_some_and(|(from, to)| (from..=to).contains(first));
-            let kind = if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
-            let room = self.cell_area(Area { y: 18.0, height: 18.0, ..self.cells }, place);
-            centred_label(pen, room, kind, &[&if first == last { first.to_string() } else { "…".to_owned() }]);
+            let style = if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
+            let cell_area = self.cell_area(Area { y: 18.0, height: 18.0, ..self.cells }, column);
+            centred_label(svg, cell_area, style, &[&if first == last { first.to_string() } else { "…".to_owned() }]);
         }
     }
 
-    /// How many logs have each entry: bold where that is a majority.
-    fn copies(&self, pen: &mut SvgBuilder) {
+    /// Draws the number of logs that have each entry, in bold if it is a majority.
+    fn copies(&self, svg: &mut SvgBuilder) {
         let strip = Area { y: self.cells.bottom() + 2.0, height: 22.0, ..self.cells };
-        let all = self.logs.rows.len();
-        pen.text(strip.x - 8.0, strip.y + 15.0, small_style().end(), self.canvas.translate(Text::LogsCopies));
-        for (place, (index, _)) in self.columns.iter().enumerate().filter(|(_, (first, last))| first == last) {
+        let total = self.logs.rows.len();
+        svg.text(strip.x - 8.0, strip.y + 15.0, small_style().end(), self.canvas.translate(Text::LogsCopies));
+        for (column, (index, _)) in self.columns.iter().enumerate().filter(|(_, (first, last))| first == last) {
             let Some((term, count)) = self.logs.copies(*index) else { continue };
-            let kind = if 2 * count > all {
+            let style = if 2 * count > total {
                 TextStyle::new(13.0, Colour::term(self.vocabulary.ordinal(term))).bold()
             } else {
                 small_style()
             };
-            centred_label(pen, self.cell_area(strip, place), kind, &[&format!("{count}/{all}"), &count.to_string()]);
+            centred_label(svg, self.cell_area(strip, column), style, &[&format!("{count}/{total}"), &count.to_string()]);
         }
     }
 
-    /// A line between neighbours that cannot reach each other.
-    fn draw_partitions(&self, pen: &mut SvgBuilder) {
+    /// Draws a line between adjacent rows whose nodes are cut off from each other.
+    fn draw_partitions(&self, svg: &mut SvgBuilder) {
         let canvas = self.canvas;
-        let kind = TextStyle::new(12.0, Colour::Bad).bold();
-        for (place, pair) in self.logs.rows.windows(2).enumerate() {
-            let [one, other] = [0, 1].map(|it| Site::Control(pair[it].node.id));
-            if !canvas.frame.view.cuts.iter().any(|cut| [(one, other), (other, one)].contains(cut)) {
+        let style = TextStyle::new(12.0, Colour::Bad).bold();
+        for (row_index, pair) in self.logs.rows.windows(2).enumerate() {
+            let [upper, lower] = [0, 1].map(|it| Site::Control(pair[it].node.id));
+            if !canvas.frame.view.cuts.iter().any(|cut| [(upper, lower), (lower, upper)].contains(cut)) {
                 continue;
             }
-            let row = self.row(place);
+            let row = self.row(row_index);
             let text = canvas.translate(Text::LogsCut);
             let mut end = canvas.area.width;
             if end >= 900.0 && row.height > 70.0 {
-                pen.text(end, row.bottom() + 4.0, kind.end(), text);
-                end -= text_width(kind, text) + 8.0;
+                svg.text(end, row.bottom() + 4.0, style.end(), text);
+                end -= text_width(style, text) + 8.0;
             }
-            pen.line([0.0, row.bottom(), end, row.bottom()], Style::line(Colour::Bad, 2.0).dash("9 6"));
+            svg.line([0.0, row.bottom(), end, row.bottom()], Style::line(Colour::Bad, 2.0).dash("9 6"));
         }
     }
 
-    /// Snapshots and copies on their way; appends too where no stream of commands makes them a flicker.
-    fn transfers(&self, pen: &mut SvgBuilder) {
+    /// Draws the snapshots and repair copies in flight. Appends are drawn only in runs without a workload, because they would otherwise flicker.
+    fn transfers(&self, svg: &mut SvgBuilder) {
         let view = &self.canvas.frame.view;
         for message in view.messages.iter().filter(|message| !message.lost) {
             let (Site::Control(from), Site::Control(to)) = (message.from, message.to) else { continue };
@@ -141,12 +141,12 @@ impl Table<'_> {
                 _ => continue,
             };
             let Some(x) = index.map(|index| self.x_after(index.saturating_sub(1))) else { continue };
-            let done = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
+            let progress = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
             let [start, end] = [from, to].map(|id| self.row(id.index()).middle().1);
-            let y = start + (end - start) * done.clamp(0.05, 1.0);
-            pen.line([x, start, x, y], Style::line(colour, 2.0));
-            pen.circle(x, y, 9.0, Style::fill(colour).edge(Colour::Stage, 1.5));
-            pen.head((x, start), (x, y + 5.0 * (end - start).signum()), Colour::OnTerm);
+            let y = start + (end - start) * progress.clamp(0.05, 1.0);
+            svg.line([x, start, x, y], Style::line(colour, 2.0));
+            svg.circle(x, y, 9.0, Style::fill(colour).edge(Colour::Stage, 1.5));
+            svg.head((x, start), (x, y + 5.0 * (end - start).signum()), Colour::OnTerm);
         }
     }
 }

@@ -9,7 +9,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 
-fn under(control: &str) -> String {
+/*>>scenario_with_control*/ fn under(control: &str) -> String {
     format!(
         "version: 1
 control: {control}
@@ -20,32 +20,32 @@ script: [{{at: 500ms, lying_disk: {{node: n1, writes: 4}}}}, {{at: 1s, crash: n1
     )
 }
 
-fn at(key: &str, millis: u64) -> Frame {
+/*>>frame_at*/ fn at(key: &str, millis: u64) -> Frame {
     let mut player = check::player(key);
     player.seek(Time(millis * 1_000));
     player.frame()
 }
 
-fn said(frame: &Frame) -> String {
+/*>>caption_text*/ fn said(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
-/// The indices at which the disk of a node is drawn so.
-fn on_disk(frame: &Frame, node: usize, is: fn(Cell) -> bool) -> Vec<u64> {
+/// Returns the log indexes at which the disk cell of `node` satisfies `predicate`.
+fn on_disk(frame: &Frame, node: usize, predicate: fn(Cell) -> bool) -> Vec<u64> {
     let session = frame.session();
     let logs = Logs::of(frame, &session);
-    (1..=logs.last_index).filter(|index| Cell::at(&logs.rows[node], Store::Disk, *index).is_some_and(is)).collect()
+    (1..=logs.last_index).filter(|index| Cell::at(&logs.rows[node], Store::Disk, *index).is_some_and(predicate)).collect()
 }
 
 #[test]
-fn the_picture_is_sound_under_every_protocol_with_a_log() {
+fn picture_is_legible_under_every_protocol_with_a_log() {
     let controls =
         ["multi_paxos", "zab", "vr", "primary_backup", "{raft: {nodes: 1}}", "{raft: {nodes: 9, sync: 5ms}}"];
     check::assert_is_sound(PictureKind::Logs, &controls.map(under).each_ref().map(String::as_str));
 }
 
 #[test]
-fn cells_and_commit_marks_are_those_of_the_view() {
+fn cells_and_commit_marks_match_the_view() {
     for key in ["log-repair", "snapshot"] {
         check::for_each_frame(&mut check::player(key), 7, |frame| {
             let session = frame.session();
@@ -54,7 +54,7 @@ fn cells_and_commit_marks_are_those_of_the_view() {
             let columns = columns::of(&logs, 9);
             assert!(columns.len() <= 9);
             assert!(columns[0].0 == 1);
-            assert!(columns.windows(2).all(|two| two[0].1 + 1 == two[1].0));
+            assert!(columns.windows(2).all(|pair| pair[0].1 + 1 == pair[1].0));
             for row in logs.rows.iter().filter(|row| !row.is_down()) {
                 for entry in &row.node.log {
                     assert_eq!(Cell::at(row, Store::Memory, entry.index.0), Some(Cell::InMemory(entry.term)));
@@ -70,7 +70,7 @@ fn cells_and_commit_marks_are_those_of_the_view() {
 }
 
 #[test]
-fn what_a_lying_disk_has_only_cached_is_what_the_new_leader_lacks() {
+fn new_leader_lacks_the_entries_that_its_disk_only_cached() {
     let lost: Vec<_> = (112..=175).collect();
     assert_eq!(on_disk(&at("lying-disk", 5_999), 1, |cell| matches!(cell, Cell::Cached(_))), lost);
     assert_eq!(on_disk(&at("lying-disk", 6_050), 1, |cell| cell == Cell::Forgotten), lost);
@@ -101,12 +101,12 @@ fn the_knob_changes_what_happens() {
         ("snapshot", 18, 9_100, "n3 has restarted"),
     ] {
         let scenario = builtin::scenario(key).unwrap();
-        let turned = knob(&scenario, Lang::En).unwrap().choices[choice].apply_to(&scenario).unwrap();
-        let mut player = Player::new(turned).unwrap();
+        let changed = knob(&scenario, Lang::En).unwrap().choices[choice].apply_to(&scenario).unwrap();
+        let mut player = Player::new(changed).unwrap();
         player.seek(Time(millis * 1_000));
-        let turned = said(&player.frame());
-        let own = said(&at(key, millis));
-        assert!(turned.starts_with(caption), "{key}: {turned} | {own}");
-        assert!(!own.starts_with(caption), "{key}: {turned} | {own}");
+        let changed = said(&player.frame());
+        let original = said(&at(key, millis));
+        assert!(changed.starts_with(caption), "{key}: {changed} | {original}");
+        assert!(!original.starts_with(caption), "{key}: {changed} | {original}");
     }
 }
