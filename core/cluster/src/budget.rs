@@ -5,7 +5,7 @@ use super::pod::{Phase, Pod};
 use super::sentence::{Phrase, Sentence, listed};
 use switchyard_algorithms::kube::{self, Selector};
 
-/// A number of pods, or a percentage of those that are expected.
+/// An absolute number of pods, or a percentage of the expected number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum IntOrPercent {
     Pods(u32),
@@ -13,18 +13,18 @@ pub(super) enum IntOrPercent {
 }
 
 impl IntOrPercent {
-    pub fn resolve_ceil(self, of: usize) -> usize {
-        self.resolve(of, 99)
+    pub fn resolve_ceil(self, total: usize) -> usize {
+        self.resolve(total, 99)
     }
 
-    pub fn resolve_floor(self, of: usize) -> usize {
-        self.resolve(of, 0)
+    pub fn resolve_floor(self, total: usize) -> usize {
+        self.resolve(total, 0)
     }
 
-    fn resolve(self, all: usize, rounding: u64) -> usize {
+    fn resolve(self, total: usize, rounding: u64) -> usize {
         let pods = match self {
             Self::Pods(pods) => u64::from(pods),
-            Self::Percent(percent) => (u64::from(percent) * all as u64 + rounding) / 100,
+            Self::Percent(percent) => (u64::from(percent) * total as u64 + rounding) / 100,
         };
         pods.min(i32::MAX as u64) as usize
     }
@@ -43,23 +43,23 @@ pub(super) struct Budget {
     pub name: String,
     pub selector: Option<Selector>,
     pub rule: Rule,
-    /// `unhealthyPodEvictionPolicy: AlwaysAllow`.
+    /// Whether the budget has `unhealthyPodEvictionPolicy: AlwaysAllow`.
     pub allows_unready: bool,
-    /// The replicas of the workloads whose pods it selects. Pods without a controller do not count.
+    /// Total replicas of the workloads whose pods the budget selects. Pods without a controller do not count.
     pub expected_pods: usize,
-    /// A workload that it selects and that has no scale subresource: a Job or a DaemonSet.
+    /// The name of a selected workload that has no scale subresource: a Job or a DaemonSet.
     pub unscalable_workload: Option<String>,
-    /// Its pods that are ready.
+    /// Number of selected pods that are ready.
     pub healthy_pods: i64,
-    /// `disruptionsAllowed` of its status, and the cluster's words for it.
+    /// The `disruptionsAllowed` value in the budget's status, and a message that quotes the status.
     pub reported_status: Option<(i64, String)>,
-    /// By how many evictions the status is below what the files explain.
+    /// Number of evictions that the counts from the input files would allow but the reported status does not.
     pub withheld_evictions: i64,
 }
 
 impl Budget {
-    /// False when the controller expects no pods or fails to count them. Then it allows nothing.
-    fn is_counted(&self) -> bool {
+    /// Returns whether the disruption controller can evaluate the budget. If the controller expects no pods or fails to count them, the budget allows no disruption.
+    /*>>is_computable*/ fn is_counted(&self) -> bool {
         match self.rule {
             Rule::Neither => false,
             Rule::MinAvailable(IntOrPercent::Pods(_)) => true,
@@ -67,8 +67,8 @@ impl Budget {
         }
     }
 
-    /// How many pods have to stay ready. Percentages are rounded up under both rules.
-    fn desired(&self) -> i64 {
+    /// Returns the number of pods that must stay ready. Percentages are rounded up under both rules.
+    /*>>desired_healthy*/ fn desired(&self) -> i64 {
         match self.rule {
             Rule::MinAvailable(count) if self.is_counted() => count.resolve_ceil(self.expected_pods) as i64,
             Rule::MaxUnavailable(count) if self.is_counted() => {
@@ -78,42 +78,42 @@ impl Budget {
         }
     }
 
-    fn allowed(&self) -> i64 {
+    /*>>disruptions_allowed*/ fn allowed(&self) -> i64 {
         if self.is_counted() { (self.healthy_pods - self.desired() - self.withheld_evictions).max(0) } else { 0 }
     }
 
-    /// Allows no more than the status does, once the pods are counted.
+    /// Caps the allowed disruptions at the value in the reported status. Call this after the pods are counted.
     pub fn apply_status(&mut self) {
         self.withheld_evictions =
             self.reported_status.as_ref().map_or(0, |(allowed, _)| (self.allowed() - allowed).max(0));
     }
 
     fn refusal(&self, pod: &Pod) -> Sentence {
-        let said = Phrase::BudgetBlocks.with(&[&self.name, &self.desired(), &self.healthy_pods]);
+        let sentence = Phrase::BudgetBlocks.with(&[&self.name, &self.desired(), &self.healthy_pods]);
         match (self.rule, &self.reported_status) {
-            (Rule::Neither, _) => said.with_detail(Detail::NoRule, &[&self.name]),
+            (Rule::Neither, _) => sentence.with_detail(Detail::NoRule, &[&self.name]),
             _ if !self.is_counted() => {
-                said.with_detail(Detail::NoScale, &[&self.name, self.unscalable_workload.as_ref().unwrap_or(&pod.name)])
+                sentence.with_detail(Detail::NoScale, &[&self.name, self.unscalable_workload.as_ref().unwrap_or(&pod.name)])
             }
-            (_, Some((_, words))) if self.withheld_evictions > 0 && self.healthy_pods > self.desired() => {
-                said.with_detail(Detail::ClusterSays, &[words])
+            (_, Some((_, message))) if self.withheld_evictions > 0 && self.healthy_pods > self.desired() => {
+                sentence.with_detail(Detail::ClusterSays, &[message])
             }
-            _ => said,
+            _ => sentence,
         }
     }
 
-    /// What preemption knows of it.
+    /// Converts the budget to the form that the scheduler's preemption uses.
     pub fn for_scheduler(&self) -> kube::Budget {
         kube::Budget { namespace: self.namespace.clone(), selector: self.selector.clone(), allowed: self.allowed() }
     }
 }
 
-/// Whether the eviction API lets a pod go.
+/// Returns whether the eviction API would evict `pod`.
 pub(super) fn allows_eviction(budgets: &[Budget], pod: &Pod) -> bool {
     match (pod.phase, &pod.budgets[..]) {
         (Phase::Pending | Phase::Terminating, _) | (_, []) => true,
-        (phase, [one]) => {
-            let budget = &budgets[*one];
+        (phase, [index]) => {
+            let budget = &budgets[*index];
             let is_met = budget.desired() > 0 && budget.healthy_pods >= budget.desired();
             budget.allowed() > 0 || phase == Phase::Unready && (budget.allows_unready || is_met)
         }
@@ -121,11 +121,11 @@ pub(super) fn allows_eviction(budgets: &[Budget], pod: &Pod) -> bool {
     }
 }
 
-/// Why it does not.
+/// Returns the reason why the eviction API refuses to evict `pod`.
 pub(super) fn refusal(budgets: &[Budget], pod: &Pod) -> Sentence {
-    let own: Vec<&Budget> = pod.budgets.iter().map(|budget| &budgets[*budget]).collect();
-    match own[..] {
-        [one] => one.refusal(pod),
-        _ => Phrase::BudgetsOverlap.with(&[&listed(&own.iter().map(|it| it.name.as_str()).collect::<Vec<_>>())]),
+    let matching: Vec<&Budget> = pod.budgets.iter().map(|budget| &budgets[*budget]).collect();
+    match matching[..] {
+        [budget] => budget.refusal(pod),
+        _ => Phrase::BudgetsOverlap.with(&[&listed(&matching.iter().map(|budget| budget.name.as_str()).collect::<Vec<_>>())]),
     }
 }

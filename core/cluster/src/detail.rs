@@ -1,14 +1,13 @@
-//! Details: additions to a sentence beyond its phrase.
+//! Optional details that extend or reword a [`Sentence`].
 //!
-//! The phrases are a closed set, which scripts and translations match. A detail adds to a phrase or words it more exactly. It
-//! stands in the sentence's values behind those of the phrase: its key, such as `+claim_missing`, and then its own values.
+//! Phrases are a closed set, which scripts and translations match on. A detail extends a phrase or makes it more precise. Each detail is stored in `Sentence::values` after the phrase's values: first its key, such as `+claim_missing`, and then the detail's values.
 
 use super::sentence::{Sentence, fill};
 use std::fmt;
 
 macro_rules! details {
     ($($key:ident: $english:literal;)*) => {
-        /// Something that a sentence can say beyond its phrase. In its template `{0}` is what was said before it.
+        /// An addition to a sentence's phrase. In a detail's template, `{0}` is the text of the sentence so far.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[non_exhaustive]
         pub enum Detail { $(#[doc = $english] $key,)* }
@@ -17,7 +16,7 @@ macro_rules! details {
             /// Every detail.
             pub const ALL: &'static [Self] = &[$(Self::$key,)*];
 
-            /// Its template in English, for [`fill`].
+            /// Returns the detail's English template, for use with [`fill`].
             pub fn english(self) -> &'static str {
                 [$($english,)*][self as usize]
             }
@@ -30,7 +29,7 @@ macro_rules! details {
 }
 
 details! {
-    // What the answer cannot vouch for.
+    // Limits of the analysis.
     ClusterSays: "The cluster says \"{1}\". These files do not show why.";
     Unchecked: "Not checked: {1}. Apart from that: {0}";
     AttachLimits: "Limits on attached volumes (CSINode) and storage capacity (CSIStorageCapacity) are not read.";
@@ -48,7 +47,7 @@ details! {
     VolumeNotBound: "{0} It names the volume {1}, which is missing or not bound to it.";
     ClassMissing: "{0} Its StorageClass {1} does not exist.";
     ClaimTies: "Its claim {1} ties it to {2} {2|node|nodes}.";
-    // What is in the way on one node.
+    // Obstacles on a single node.
     Nearest: "{0} No single change was found that helps; {1} comes nearest.";
     Cordoned: "{0} {1} is cordoned.";
     Tainted: "{0} {1} has the taint {2}.";
@@ -81,45 +80,45 @@ details! {
     // Disruption budgets.
     NoRule: "The disruption budget {1} has neither minAvailable nor maxUnavailable, so it allows no eviction.";
     NoScale: "The disruption budget {1} allows no eviction: it needs a replica count, and {2} has none. Only an integer minAvailable works there.";
-    // What follows from a change.
+    // Consequences of a change.
     Settled: "The last step ends after {1}.";
     Outages: "{0} {1} {1|workload has|workloads have} an outage.";
     Returns: "{0} The drained nodes are not empty: {1} came back.";
 }
 
 impl Detail {
-    /// `+claim_missing`.
+    /// Returns the key that marks this detail in `Sentence::values`, such as `+claim_missing`.
     fn key(self) -> String {
         let mut key = String::from("+");
-        for letter in self.name().chars() {
-            key.extend((letter.is_ascii_uppercase() && key.len() > 1).then_some('_'));
-            key.push(letter.to_ascii_lowercase());
+        for ch in self.name().chars() {
+            key.extend((ch.is_ascii_uppercase() && key.len() > 1).then_some('_'));
+            key.push(ch.to_ascii_lowercase());
         }
         key
     }
 
-    fn of(value: &str) -> Option<Self> {
+    /*>>from_key*/ fn of(value: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|detail| value.starts_with('+') && detail.key() == value)
     }
 
-    fn append_to(said: String, template: &str, values: &[String]) -> String {
-        fill(template, &[&[said], values].concat())
+    fn append_to(text: String, template: &str, values: &[String]) -> String {
+        fill(template, &[&[text], values].concat())
     }
 }
 
 impl Sentence {
-    /// Its details in their order, each with its values.
+    /// Returns the sentence's details in order, each with its values.
     pub fn details(&self) -> impl Iterator<Item = (Detail, &[String])> {
         let parts = self.values.chunk_by(|_, next| Detail::of(next).is_none());
         parts.filter_map(|part| Some((Detail::of(&part[0])?, &part[1..])))
     }
 
-    /// The sentence in another language, from what its phrase says there and the templates of details.
+    /// Renders the sentence in another language. `phrase` is the translated text of the phrase, and `template` returns the translated template of each detail.
     pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
-        self.details().fold(phrase, |said, (detail, values)| Detail::append_to(said, template(detail), values))
+        self.details().fold(phrase, |text, (detail, values)| Detail::append_to(text, template(detail), values))
     }
 
-    /// True when it depends on something that the files lack or that is not simulated, which it names.
+    /// Returns whether the sentence depends on something that is missing from the input files or is not simulated. If so, the sentence names it.
     pub fn is_unchecked(&self) -> bool {
         self.details().any(|(detail, _)| detail == Detail::Unchecked)
     }
@@ -132,7 +131,7 @@ impl Sentence {
         self
     }
 
-    /// The sentence with what was not checked for it, if there is any.
+    /// Adds a detail that lists the `unchecked` items, if there are any.
     pub(super) fn with_unchecked(self, unchecked: &[&str]) -> Self {
         if unchecked.is_empty() {
             return self;

@@ -14,62 +14,63 @@ use serde::{Deserialize, Serialize};
 use switchyard_algorithms::kube::{Cluster, NodeId, PodId, Scheduler, TemplateId, WhenUnsatisfiable};
 use switchyard_base::order;
 
-/// Where counting stops: for pods that do not depend on each other, and for those that are placed one by one.
+/// Maximum count for pods whose placements do not affect each other.
 const INDEPENDENT_MAX: usize = 1_000_000;
+/// Maximum count for pods that constrain each other and must be scheduled one at a time.
 const DEPENDENT_MAX: usize = 10_000;
 
-/// How many more of a pod fit.
+/// A report on how many more replicas of a pod fit in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fits {
     /// The pod, as `namespace/name`.
     pub pod: String,
-    /// What it requests: `2 cpu`, `4Gi memory`.
+    /// The pod's resource requests, such as `2 cpu` and `4Gi memory`.
     pub requests: Vec<String>,
-    /// How many more fit, within the quotas and without preemption.
+    /// Number of additional replicas that fit within the quotas and without preemption.
     pub count: usize,
-    /// How many the nodes have room for.
+    /// Number of additional replicas that the nodes have capacity for, ignoring quotas.
     pub room: usize,
-    /// The count in words.
+    /// A sentence that states the count.
     pub summary: Sentence,
-    /// Why the next does not fit; `None` when counting stopped before.
+    /// The reason why the next replica does not fit, or `None` if counting stopped at its limit first.
     pub limit: Option<Sentence>,
-    /// How many each node has room for, the most first.
+    /// Number of additional replicas that fit on each node, in descending order.
     pub nodes: Vec<Group>,
-    /// What is free then, and of no use to this pod.
+    /// Resources that remain free once the nodes are full, but that this pod cannot use.
     pub stranded: Vec<Stranded>,
 }
 
-/// A resource that would do for one more pod, on nodes that lack another.
+/// A free resource that would suffice for one more pod, on nodes that lack another resource.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stranded {
-    /// What is free.
+    /// The name of the free resource.
     pub resource: String,
-    /// What the nodes lack.
+    /// The name of the resource that the nodes lack.
     pub lacking: String,
-    /// How much is free, in millicores, bytes or pieces.
+    /// The free amount, in millicores, bytes or units.
     pub free: i64,
-    /// The nodes.
+    /// The names of the affected nodes.
     pub nodes: Vec<String>,
-    /// The same in words.
+    /// A sentence that describes the stranded resource.
     pub summary: Sentence,
 }
 
 impl Snapshot {
-    /// How many more fit of the first pod or workload of a manifest.
+    /// Counts how many more replicas of the first pod or workload in `manifest` fit.
     ///
     /// # Errors
-    /// What is wrong with the manifest.
+    /// Returns an error if the manifest is invalid or describes no pod.
     pub fn fits(&self, manifest: &File) -> Result<Fits, Refusal> {
         let (snapshot, pod) = self.admit(manifest)?;
         Ok(snapshot.with_nominated_bound(&pod).fill(&[&pod]))
     }
 
-    /// How many more fit of a workload or a pod of the cluster.
+    /// Counts how many more replicas of the existing workload or pod `name` fit.
     ///
     /// # Errors
-    /// When the name means none, or several.
+    /// Returns an error if `name` matches no workload or pod, or is ambiguous.
     pub fn fits_like(&self, name: &str) -> Result<Fits, Refusal> {
-        if let Ok(Workload { next_pod, later_pods, .. }) = self.find_workload(name).map(|place| &self.workloads[place])
+        if let Ok(Workload { next_pod, later_pods, .. }) = self.find_workload(name).map(|index| &self.workloads[index])
         {
             return Ok(self
                 .with_nominated_bound(next_pod)
@@ -79,11 +80,11 @@ impl Snapshot {
         Ok(self.with_nominated_bound(&pod).fill(&[&pod]))
     }
 
-    /// Places one each of some pods, until one gets no node, and of the last as many as fit.
+    /// Schedules each of `pods` once, stopping if one gets no node. The last pod is repeated as often as it fits.
     fn fill(&self, pods: &[&Pod]) -> Fits {
         let mut scheduler = self.scheduler.clone();
-        let (last, first) = pods.split_last().expect("there is a pod to ask about");
-        let stuck = first.iter().find(|pod| pod.hold_reason.is_some() || !place_one(&mut scheduler, pod.template));
+        let (last, leading) = pods.split_last().expect("there is a pod to ask about");
+        let stuck = leading.iter().find(|pod| pod.hold_reason.is_some() || !place_one(&mut scheduler, pod.template));
         let pod = *stuck.unwrap_or(last);
         if stuck.is_none() && pod.hold_reason.is_none() {
             place_all(&mut scheduler, pod.template);
@@ -94,21 +95,21 @@ impl Snapshot {
         let nodes = cluster.nodes().map(|(id, node)| Group { name: node.name.clone(), count: added(id) });
         let mut nodes: Vec<Group> = nodes.filter(|node| node.count > 0).collect();
         order::sort_by_key(&mut nodes, |node| (!(node.count as u64), 0));
-        let room: usize = nodes.iter().map(|node| node.count).sum();
-        let (count, summary, limit) = self.limit(cluster, pod, &groups, (room, nodes.len()));
+        let capacity: usize = nodes.iter().map(|node| node.count).sum();
+        let (count, summary, limit) = self.limit(cluster, pod, &groups, (capacity, nodes.len()));
         let summary = summary.with_unchecked(
             &pod.unchecked(count + self.replicas(pod).count()).filter(|_| count > 0).collect::<Vec<_>>(),
         );
         let requests = cluster
             .requests(pod.template)
             .filter(|(name, _)| is_physical(name))
-            .map(|(name, asked)| format_with_resource(name, asked))
+            .map(|(name, requested)| format_with_resource(name, requested))
             .collect();
         Fits {
             pod: pod.name.clone(),
             requests,
             count,
-            room,
+            room: capacity,
             summary,
             limit,
             nodes,
@@ -116,28 +117,28 @@ impl Snapshot {
         }
     }
 
-    /// How many of the pods that were placed on so many nodes count, in a number and in words, and why the next does not.
+    /// Applies quotas to the `capacity` pods that were placed on `node_count` nodes. Returns the resulting count, a summary, and the reason why the next pod does not fit.
     fn limit(
         &self,
-        full: &Cluster,
+        filled_cluster: &Cluster,
         pod: &Pod,
         groups: &[Alike],
-        (room, nodes): (usize, usize),
+        (capacity, node_count): (usize, usize),
     ) -> (usize, Sentence, Option<Sentence>) {
-        if let Some((quota, left)) =
-            quota::tightest_quota(&self.quotas, &pod.quota_charge).filter(|(_, left)| *left < room as i64)
+        if let Some((quota, remaining)) =
+            quota::tightest_quota(&self.quotas, &pod.quota_charge).filter(|(_, remaining)| *remaining < capacity as i64)
         {
             let mut spent = [quota.clone()];
-            quota::charge(&mut spent, &pod.quota_charge, left);
-            return (left as usize, Phrase::FitByQuota.with(&[&left, &room]), Some(quota::refusal(&spent[0], pod)));
+            quota::charge(&mut spent, &pod.quota_charge, remaining);
+            return (remaining as usize, Phrase::FitByQuota.with(&[&remaining, &capacity]), Some(quota::refusal(&spent[0], pod)));
         }
-        if pod.hold_reason.is_none() && groups.iter().any(|it| it.verdict.rejections.is_empty()) {
-            return (room, Phrase::FitAtLeast.with(&[&room]), None);
+        if pod.hold_reason.is_none() && groups.iter().any(|group| group.verdict.rejections.is_empty()) {
+            return (capacity, Phrase::FitAtLeast.with(&[&capacity]), None);
         }
-        let name = |id: PodId| &*self.pods.get(id.0 as usize).filter(|it| it.bound_id.is_some()).unwrap_or(pod).name;
+        let name = |id: PodId| &*self.pods.get(id.0 as usize).filter(|candidate| candidate.bound_id.is_some()).unwrap_or(pod).name;
         let limit =
-            pod.hold_reason.clone().unwrap_or_else(|| Obstacles { cluster: full, pod, pod_name: &name }.cause(groups));
-        (room, if room == 0 { Phrase::FitNone } else { Phrase::Fit }.with(&[&room, &nodes]), Some(limit))
+            pod.hold_reason.clone().unwrap_or_else(|| Obstacles { cluster: filled_cluster, pod, pod_name: &name }.cause(groups));
+        (capacity, if capacity == 0 { Phrase::FitNone } else { Phrase::Fit }.with(&[&capacity, &node_count]), Some(limit))
     }
 }
 
@@ -147,18 +148,18 @@ fn place_one(scheduler: &mut Scheduler, template: TemplateId) -> bool {
 
 fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     let pod = scheduler.cluster().pod_template(template);
-    let is_spread = pod.spread.iter().any(|it| it.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+    let is_spread = pod.spread.iter().any(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
     if is_spread || !pod.affinity.is_empty() || !pod.anti_affinity.is_empty() {
         return scheduler.fill(template, DEPENDENT_MAX);
     }
     // A pod on one node changes nothing for the others, so every order of placing ends with each node full.
     let cluster = scheduler.cluster();
-    let places: Vec<NodeId> = scheduler
+    let slots: Vec<NodeId> = scheduler
         .feasible_nodes(template)
         .flat_map(|id| std::iter::repeat_n(id, node::pod_capacity(cluster, id, template)))
         .take(INDEPENDENT_MAX)
         .collect();
-    for node in places {
+    for node in slots {
         scheduler.bind(template, node, 0).expect("the node has room for it");
     }
 }
@@ -172,8 +173,8 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
             .filter(|name| is_physical(name) && ![CPU, MEMORY].contains(name)),
     );
     let full: Vec<&Verdict> =
-        verdicts.iter().filter(|it| it.fails_only(|gate| gate == Gate::Pods || gate.resource().is_some())).collect();
-    let one = |resource: &str, lacking: &str| {
+        verdicts.iter().filter(|verdict| verdict.fails_only(|gate| gate == Gate::Pods || gate.resource().is_some())).collect();
+    let find_stranded = |resource: &str, lacking: &str| {
         let is_stranded = |verdict: &&&Verdict| {
             verdict.first_failure().is_some_and(|(gate, _)| gate.resource().unwrap_or("pods") == lacking)
                 && verdict.fails_only(|gate| gate.resource() != Some(resource))
@@ -191,7 +192,7 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
             summary,
         })
     };
-    let lacks: std::collections::BTreeSet<&str> =
-        full.iter().filter_map(|it| Some(it.first_failure()?.0.resource().unwrap_or("pods"))).collect();
-    resources.iter().flat_map(|resource| lacks.iter().filter_map(|lacking| one(resource, lacking))).collect()
+    let lacking_resources: std::collections::BTreeSet<&str> =
+        full.iter().filter_map(|verdict| Some(verdict.first_failure()?.0.resource().unwrap_or("pods"))).collect();
+    resources.iter().flat_map(|resource| lacking_resources.iter().filter_map(|lacking| find_stranded(resource, lacking))).collect()
 }

@@ -1,4 +1,4 @@
-//! The scheduler's filters in their order, here called gates, and the sentence about the nodes that pass the most.
+//! The scheduler's filters (called gates here), and the explanation of an unschedulable pod, which is based on the nodes that pass the most filters.
 
 use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
 use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, format_with_resource};
@@ -8,7 +8,7 @@ use std::rc::Rc;
 use switchyard_algorithms::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
 use switchyard_base::order::{self, Gather as _};
 
-/// In the scheduler's order, but that a volume comes with what else confines a pod to some nodes.
+/// A scheduler filter. Variants follow the scheduler's order, except that `Volume` is next to the other filters that restrict a pod to particular nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gate<'a> {
     Cordon,
@@ -25,7 +25,7 @@ pub(super) enum Gate<'a> {
 }
 
 impl<'a> Gate<'a> {
-    pub fn of(rejection: &'a Rejection) -> Self {
+    /*>>from_rejection*/ pub fn of(rejection: &'a Rejection) -> Self {
         match &rejection.reason {
             Reason::Unschedulable => Self::Cordon,
             Reason::Untolerated { key, .. } if key == UNSCHEDULABLE => Self::Cordon,
@@ -40,7 +40,7 @@ impl<'a> Gate<'a> {
         }
     }
 
-    pub fn of_resource(resource: &'a str) -> Self {
+    /*>>from_resource*/ pub fn of_resource(resource: &'a str) -> Self {
         match resource {
             CPU => Self::Cpu,
             MEMORY => Self::Memory,
@@ -60,14 +60,14 @@ impl<'a> Gate<'a> {
     }
 }
 
-/// A node, and all that keeps a pod from it.
+/// A node, with all the reasons why it rejects a pod.
 pub(super) struct Verdict {
     pub node: NodeId,
     pub rejections: Rc<[Rejection]>,
 }
 
 impl Verdict {
-    /// One for each node of the groups, in the order of the nodes.
+    /// Returns a verdict for each node in `groups`, sorted by node ID.
     pub fn all(groups: &[Alike]) -> Vec<Self> {
         let mut verdicts = Vec::new();
         for Alike { verdict, nodes } in groups {
@@ -77,26 +77,26 @@ impl Verdict {
         verdicts
     }
 
-    /// The first gate that the node does not pass.
+    /// Returns the first gate that the node fails, with the reason.
     pub fn first_failure(&self) -> Option<(Gate<'_>, &Reason)> {
-        self.rejections.iter().map(|it| (Gate::of(it), &it.reason)).min_by_key(|(gate, _)| *gate)
+        self.rejections.iter().map(|rejection| (Gate::of(rejection), &rejection.reason)).min_by_key(|(gate, _)| *gate)
     }
 
-    /// True when the node is ruled out, and by such gates alone.
-    pub fn fails_only(&self, gates: impl Fn(Gate) -> bool) -> bool {
-        !self.rejections.is_empty() && self.rejections.iter().all(|it| gates(Gate::of(it)))
+    /// Returns whether the node fails at least one gate, and only gates that satisfy `predicate`.
+    pub fn fails_only(&self, predicate: impl Fn(Gate) -> bool) -> bool {
+        !self.rejections.is_empty() && self.rejections.iter().all(|rejection| predicate(Gate::of(rejection)))
     }
 }
 
-/// Nodes that share their rejections, so that a sentence reads those once. A node that lacks a resource is alone.
-pub(super) struct Alike {
-    /// That of the first node.
+/// A group of nodes with identical rejections, which therefore need to be examined only once. A node that lacks a resource forms a group by itself.
+/*>>RejectionGroup*/ pub(super) struct Alike {
+    /// The verdict for the group's first node.
     pub verdict: Verdict,
     nodes: Vec<NodeId>,
 }
 
 impl Alike {
-    /// In the order of their first nodes.
+    /// Groups all nodes by their rejections of `template`. Groups are ordered by their first node.
     pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
         let groups = scheduler.filter_grouped(template).into_iter();
         groups
@@ -108,7 +108,7 @@ impl Alike {
     }
 
     pub fn passes(&self, gate: Gate) -> bool {
-        self.verdict.rejections.iter().all(|it| Gate::of(it) != gate)
+        self.verdict.rejections.iter().all(|rejection| Gate::of(rejection) != gate)
     }
 }
 
@@ -116,28 +116,28 @@ pub(super) fn node_count<'a>(groups: impl Iterator<Item = &'a Alike>) -> usize {
     groups.map(|group| group.nodes.len()).sum()
 }
 
-/// What is free of the resource that is lacking.
+/// Returns the free amount of the insufficient resource, or 0 for any other kind of `reason`.
 pub(super) fn free_amount(reason: &Reason) -> i64 {
     if let Reason::Insufficient { free, .. } = reason { (*free).max(0) } else { 0 }
 }
 
-/// Why a pod has no node, in one sentence. The last gate that any node reaches decides what is said.
+/// Explains in one sentence why a pod has no node. The sentence is about the last gate that any node reaches.
 pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[Alike]) -> Sentence {
-    let stops: Vec<_> = groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
-    let Some(gate) = stops.iter().map(|(_, (gate, _))| *gate).max().filter(|_| stops.len() == groups.len()) else {
-        return Phrase::FitsNow.with(&[&node_count(groups.iter().filter(|it| it.verdict.rejections.is_empty()))]);
+    let failures: Vec<_> = groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
+    let Some(gate) = failures.iter().map(|(_, (gate, _))| *gate).max().filter(|_| failures.len() == groups.len()) else {
+        return Phrase::FitsNow.with(&[&node_count(groups.iter().filter(|group| group.verdict.rejections.is_empty()))]);
     };
-    let last: Vec<(&Alike, &Reason)> =
-        stops.iter().filter(|(_, stop)| stop.0 == gate).map(|(group, stop)| (*group, stop.1)).collect();
-    let count = node_count(last.iter().map(|(group, _)| *group));
+    let furthest: Vec<(&Alike, &Reason)> =
+        failures.iter().filter(|(_, failure)| failure.0 == gate).map(|(group, failure)| (*group, failure.1)).collect();
+    let count = node_count(furthest.iter().map(|(group, _)| *group));
     let rank = |reason: &Reason| if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free_amount(reason) };
-    let (best, reason) = *last.iter().rev().max_by_key(|(_, reason)| rank(reason)).expect("a node stops at the gate");
+    let (best, reason) = *furthest.iter().rev().max_by_key(|(_, reason)| rank(reason)).expect("a node stops at the gate");
     match reason {
         _ if gate == Gate::Cordon => Phrase::AllCordoned.with(&[]),
         Reason::Untolerated { .. } | Reason::Unschedulable => {
-            let keys = last
+            let keys = furthest
                 .iter()
-                .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
+                .filter_map(|(_, reason)| if let Reason::Untolerated { key, .. } = reason { Some(key.as_str()) } else { None });
             Phrase::AllTainted.with(&[&join_distinct(keys)])
         }
         Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => confinement_sentence(groups, gate),
@@ -146,31 +146,31 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[Alike]) -> Sen
             Phrase::PortTaken.with(&[&count, &&resource[PORT_PREFIX.len()..]])
         }
         Reason::TooManyPods { .. } => Phrase::NodesFull.with(&[&count]),
-        Reason::Insufficient { resource, asked, .. } => {
+        Reason::Insufficient { resource, asked: requested, .. } => {
             let size = |id: NodeId| node::allocatable(node::get(cluster, id), resource);
-            let allowed = stops.iter().filter(|(_, stop)| stop.0 > Gate::Volume);
+            let allowed = failures.iter().filter(|(_, failure)| failure.0 > Gate::Volume);
             let largest = allowed.clone().map(|(group, _)| size(group.verdict.node)).max().unwrap_or(0);
-            if largest < *asked {
+            if largest < *requested {
                 return Phrase::LargerThanNodes
-                    .with(&[&format_with_resource(resource, *asked), &amount(resource, largest)]);
+                    .with(&[&format_with_resource(resource, *requested), &amount(resource, largest)]);
             }
-            let phrase = if allowed.count() == last.len() { Phrase::NoRoom } else { Phrase::NoRoomTogether };
+            let phrase = if allowed.count() == furthest.len() { Phrase::NoRoom } else { Phrase::NoRoomTogether };
             phrase.with(&[
-                &format_with_resource(resource, *asked),
+                &format_with_resource(resource, *requested),
                 &count,
                 &amount(resource, free_amount(reason)),
                 &node::get(cluster, best.verdict.node).name,
             ])
         }
         Reason::NoTopology { key } => Phrase::NoTopology.with(&[&count, key]),
-        Reason::Skew { key, max_skew, .. } => skew_sentence(cluster, groups, &last, (key, *max_skew)),
+        Reason::Skew { key, max_skew, .. } => skew_sentence(cluster, groups, &furthest, (key, *max_skew)),
         Reason::NotMet { key, .. } => Phrase::NoCompanion.with(&[&count, &topology_noun(key)]),
         Reason::Refused { key, .. } => Phrase::AvoidsOthers.with(&[&count, &topology_noun(key)]),
         Reason::RefusedByOthers { key, .. } => Phrase::AvoidedByOthers.with(&[&count, &topology_noun(key)]),
     }
 }
 
-/// Labels or a volume leave no node: either none matches, or those that match were ruled out before.
+/// Explains why the label or volume filter leaves no node: either no node matches, or the matching nodes failed an earlier filter.
 fn confinement_sentence(groups: &[Alike], gate: Gate) -> Sentence {
     let matching = || groups.iter().filter(|group| group.passes(gate));
     let count = node_count(matching());
@@ -181,9 +181,9 @@ fn confinement_sentence(groups: &[Alike], gate: Gate) -> Sentence {
         _ if count == 0 => Phrase::NoNodeMatches.with(&[]),
         _ if matching().all(is_cordoned) => Phrase::MatchesCordoned.with(&[&count]),
         _ => {
-            let stops = matching().filter_map(|group| group.verdict.first_failure());
-            let keys = stops
-                .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
+            let failures = matching().filter_map(|group| group.verdict.first_failure());
+            let keys = failures
+                .filter_map(|(_, reason)| if let Reason::Untolerated { key, .. } = reason { Some(key.as_str()) } else { None });
             Phrase::MatchesTainted.with(&[&count, &join_distinct(keys)])
         }
     }
@@ -192,25 +192,25 @@ fn confinement_sentence(groups: &[Alike], gate: Gate) -> Sentence {
 fn skew_sentence(
     cluster: &Cluster,
     groups: &[Alike],
-    last: &[(&Alike, &Reason)],
+    furthest: &[(&Alike, &Reason)],
     (key, max_skew): (&str, u32),
 ) -> Sentence {
-    let even = groups.iter().filter(|group| group.passes(Gate::Spread) && group.passes(Gate::Labels));
-    let wanted = join_distinct(cluster.domain_values(key, even.flat_map(|group| &group.nodes).copied()));
-    let count = node_count(last.iter().map(|(group, _)| *group));
-    let by_this = |(_, reason): &(&Alike, &Reason)| matches!(reason, Reason::Skew { key: own, .. } if own == key);
-    if key == HOSTNAME || wanted.is_empty() || !last.iter().all(by_this) {
+    let within_skew = groups.iter().filter(|group| group.passes(Gate::Spread) && group.passes(Gate::Labels));
+    let allowed_domains = join_distinct(cluster.domain_values(key, within_skew.flat_map(|group| &group.nodes).copied()));
+    let count = node_count(furthest.iter().map(|(group, _)| *group));
+    let fails_on_key = |(_, reason): &(&Alike, &Reason)| matches!(reason, Reason::Skew { key: skew_key, .. } if skew_key == key);
+    if key == HOSTNAME || allowed_domains.is_empty() || !furthest.iter().all(fails_on_key) {
         return Phrase::Skewed.with(&[&count, &topology_noun(key), &max_skew]);
     }
     Phrase::WrongDomain.with(&[
         &count,
         &topology_noun(key),
-        &join_distinct(cluster.domain_values(key, last.iter().map(|(group, _)| group.verdict.node))),
-        &wanted,
+        &join_distinct(cluster.domain_values(key, furthest.iter().map(|(group, _)| group.verdict.node))),
+        &allowed_domains,
     ])
 }
 
-/// What the domains of a topology are called.
+/// Returns the noun for one domain of the topology `key`, such as `node` or `zone`.
 pub(super) fn topology_noun(key: &str) -> &str {
     if key == HOSTNAME { "node" } else { short_key(key) }
 }

@@ -1,5 +1,4 @@
-//! A Kubernetes cluster as `kubectl get -o yaml` prints it, and answers about it: why a pod is pending, what follows from a
-//! drain or an outage, how many more pods fit, which nodes a repacking frees.
+//! Analysis of a Kubernetes cluster from the output of `kubectl get -o yaml`: why a pod is pending, what a drain or an outage would cause, how many more pods fit, and which nodes a repacking would free.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_cluster as cluster; }
@@ -11,12 +10,9 @@
 //! # Ok::<(), switchyard::cluster::Refusal>(())
 //! ```
 //!
-//! Every placement is decided by [`switchyard_algorithms::kube`]. A [`Snapshot`] never changes: each question works on a copy of its
-//! scheduler. Answers are plain data with [`Sentence`]s, which the command line prints and the page says in its language.
-//! The manual lists what is read and what is simplified.
+//! Every placement is decided by [`switchyard_algorithms::kube`]. A [`Snapshot`] is immutable: each query works on a copy of its scheduler. Results are plain data containing [`Sentence`]s, which the command line prints and the web page translates. The manual lists which fields are read and what is simplified.
 //!
-//! It must not know the world.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! This crate must not depend on the simulator (`switchyard-world`). Programs use it through the `switchyard` crate, whose documentation gives an overview; this crate alone makes no compatibility promise.
 
 mod sentence;
 mod detail;
@@ -51,7 +47,7 @@ pub use snapshot::{Refusal, Snapshot};
 pub use what_if::{Change, Move, Setback, SetbackKind, WhatIf};
 pub use why::{Bar, Explanation, Row, Zone};
 
-// The released name.
+// Alias kept for compatibility with earlier releases.
 pub use self::Explanation as Why;
 
 /// A made-up cluster of twelve nodes in three zones, with pods that are pending.

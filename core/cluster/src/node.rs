@@ -8,7 +8,7 @@ pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE, node_name_term
 
 pub(super) const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 pub(super) const REGIONS: [&str; 2] = ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];
-/// The labels by which providers name a node's pool. Without one, the nodes of a type count as a pool.
+/// The labels in which providers store a node's pool. The last entry is a fallback that treats nodes of one instance type as a pool.
 pub(super) const POOLS: [&str; 8] = [
     "karpenter.sh/nodepool",
     "cloud.google.com/gke-nodepool",
@@ -33,12 +33,12 @@ pub(super) fn is_control_plane(node: &Node) -> bool {
     CONTROL_PLANE.iter().any(|key| node.labels.contains_key(*key))
 }
 
-/// True for the taints by which Kubernetes reports a node's condition: tolerating one cures nothing.
+/// Returns whether Kubernetes uses `taint` to report a node condition. Tolerating such a taint does not fix the problem.
 pub(super) fn is_condition(taint: &Taint) -> bool {
     taint.key.starts_with("node.kubernetes.io/")
 }
 
-/// A label without its prefix: `zone` of `topology.kubernetes.io/zone`.
+/// Strips the prefix from a label key: `topology.kubernetes.io/zone` becomes `zone`.
 pub(super) fn short_key(key: &str) -> &str {
     key.rsplit('/').next().unwrap_or(key)
 }
@@ -47,22 +47,22 @@ pub(super) fn taint(key: &str, effect: Effect) -> Taint {
     Taint { key: key.to_owned(), value: String::new(), effect }
 }
 
-/// The taints that keep a pod from a node.
+/// Returns the taints that keep `pod` off `node`.
 pub(super) fn untolerated<'a>(node: &'a Node, pod: &'a PodTemplate) -> impl Iterator<Item = &'a Taint> {
     let hard = node.taints.iter().filter(|taint| taint.effect != Effect::PreferNoSchedule);
-    hard.filter(|taint| !pod.tolerations.iter().any(|own| own.tolerates(taint)))
+    hard.filter(|taint| !pod.tolerations.iter().any(|toleration| toleration.tolerates(taint)))
 }
 
-/// As `kubectl taint` takes it: `gpu=true:NoSchedule`.
+/// Formats a taint in the syntax of `kubectl taint`, such as `gpu=true:NoSchedule`.
 pub(super) fn taint_text(Taint { key, value, effect }: &Taint) -> String {
-    let effect = Effect::ALL.iter().find(|(_, known)| known == effect).map_or("", |(name, _)| name);
+    let effect = Effect::ALL.iter().find(|(_, candidate)| candidate == effect).map_or("", |(name, _)| name);
     format!("{key}{}{value}:{effect}", if value.is_empty() { "" } else { "=" })
 }
 
-/// Terms in the syntax of selectors, with `|` between those of which one has to be met.
+/// Formats `terms` in selector syntax, with `|` between the alternatives.
 pub(super) fn format_terms(terms: &[NodeTerm]) -> String {
-    let one = |term: &NodeTerm| format!("{},{}", term.labels, term.fields).trim_matches(',').to_owned();
-    terms.iter().map(one).collect::<Vec<_>>().join(" | ")
+    let format_term = |term: &NodeTerm| format!("{},{}", term.labels, term.fields).trim_matches(',').to_owned();
+    terms.iter().map(format_term).collect::<Vec<_>>().join(" | ")
 }
 
 pub(super) fn get(cluster: &Cluster, id: NodeId) -> &Node {
@@ -77,21 +77,21 @@ pub(super) fn free(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
     (allocatable(get(cluster, id), resource) - cluster.requested(id, resource)).max(0)
 }
 
-/// For how many pods of a template a node has room.
+/// Returns how many more pods of `template` fit on the node.
 pub(super) fn pod_capacity(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize {
     let slots = (get(cluster, id).pods_max.unwrap_or(u32::MAX) as usize).saturating_sub(cluster.pods_on(id).len());
-    cluster.requests(template).map(|(name, asked)| free(cluster, id, name) / asked).fold(slots as i64, i64::min)
+    cluster.requests(template).map(|(name, requested)| free(cluster, id, name) / requested).fold(slots as i64, i64::min)
         as usize
 }
 
-/// A new and healthy node of the same kind, in the same zone.
-pub(super) fn twin(model: &Node) -> Node {
-    let mut twin = Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
-    twin.taints.retain(|taint| !is_condition(taint));
-    // Drivers of local volumes have labels of their own for the node's name.
-    let own = twin.labels.iter_mut().filter(|(key, value)| *key == HOSTNAME || **value == model.name);
-    own.for_each(|(_, value)| value.clone_from(&twin.name));
-    twin
+/// Returns a new, healthy node of the same kind and in the same zone as `model`.
+/*>>healthy_copy*/ pub(super) fn twin(model: &Node) -> Node {
+    let mut copy = Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
+    copy.taints.retain(|taint| !is_condition(taint));
+    // Local volume drivers store the node's name under their own label keys.
+    let name_labels = copy.labels.iter_mut().filter(|(key, value)| *key == HOSTNAME || **value == model.name);
+    name_labels.for_each(|(_, value)| value.clone_from(&copy.name));
+    copy
 }
 
 /// Changes the taints or the cordon of a node.
@@ -101,7 +101,7 @@ pub(super) fn edit(scheduler: &mut Scheduler, id: NodeId, change: fn(&mut Node))
     scheduler.update_node(id, node).expect("its name and its amounts are the same");
 }
 
-/// The node controller mirrors a cordon in a taint, which spread constraints may honour.
+/// Cordons `node`. Like the node controller, this also adds a taint, which spread constraints may honour.
 pub(super) fn cordon(node: &mut Node) {
     uncordon(node);
     node.unschedulable = true;

@@ -8,18 +8,18 @@ use super::resource::{PORT_PREFIX, VOLUME, format_with_resource};
 use super::sentence::{Phrase, Sentence};
 use switchyard_algorithms::kube::{Cluster, NodeId, PodId, PodTemplate, PodTerm, Reason, Rejection};
 
-/// A pod without a node, among the pods that have one.
+/// The context needed to describe why an unscheduled pod gets no node.
 pub(super) struct Obstacles<'a> {
     pub cluster: &'a Cluster,
     pub pod: &'a Pod,
-    /// The name of a bound pod.
+    /// A function that returns the name of a bound pod.
     pub pod_name: &'a dyn Fn(PodId) -> &'a str,
 }
 
 impl Obstacles<'_> {
-    /// Why the pod has no node, with the names that the sentence about all nodes leaves out, from one of them.
+    /// Explains why the pod has no node: a summary of all nodes, followed by the specific obstacles on one example node.
     pub fn cause(&self, groups: &[Alike]) -> Sentence {
-        let mut said = gate::unschedulable_sentence(self.cluster, groups);
+        let mut sentence = gate::unschedulable_sentence(self.cluster, groups);
         let farthest = groups
             .iter()
             .rev()
@@ -27,47 +27,47 @@ impl Obstacles<'_> {
             .max_by_key(|verdict| verdict.first_failure().map(|(gate, _)| gate));
         let Some((last, (gate, reason))) = farthest.and_then(|verdict| Some((verdict, verdict.first_failure()?)))
         else {
-            return said;
+            return sentence;
         };
         let passing = || groups.iter().filter(|group| group.passes(gate));
-        if let Some(mount) = self.mount(reason).filter(|_| said.phrase == Phrase::VolumeConfines) {
-            said = said.with_detail(Detail::ClaimTies, &[&mount.claim, &gate::node_count(passing())]);
-            said = self.describe(said, last.node, reason);
+        if let Some(mount) = self.mount(reason).filter(|_| sentence.phrase == Phrase::VolumeConfines) {
+            sentence = sentence.with_detail(Detail::ClaimTies, &[&mount.claim, &gate::node_count(passing())]);
+            sentence = self.describe(sentence, last.node, reason);
         }
         let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
         let example = passing().next().filter(|_| is_confined).map_or(last, |group| &group.verdict);
-        match said.phrase {
-            Phrase::FitsNow | Phrase::AllCordoned => said,
-            _ if is_confined => self.describe_all(said, example, &|own| own <= gate),
-            _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => self.describe(said, last.node, reason),
-            _ => said,
+        match sentence.phrase {
+            Phrase::FitsNow | Phrase::AllCordoned => sentence,
+            _ if is_confined => self.describe_all(sentence, example, &|failed_gate| failed_gate <= gate),
+            _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => self.describe(sentence, last.node, reason),
+            _ => sentence,
         }
     }
 
-    /// Adds the node with the fewest obstacles, and all of them. A volume is the hardest to move, and room the easiest to make.
-    pub fn with_nearest_node(&self, said: Sentence, verdicts: &[Verdict]) -> Sentence {
-        let distance = |it: &&Verdict| {
-            let is_out_of_reach = it.rejections.iter().any(|it| Gate::of(it) == Gate::Volume);
-            (is_out_of_reach, it.rejections.len(), it.first_failure().is_some_and(|(gate, _)| gate <= Gate::Volume))
+    /// Appends the node with the fewest obstacles, and lists all of them. Nodes that cannot reach a volume rank last, because volumes are hardest to move, while capacity is easiest to free.
+    pub fn with_nearest_node(&self, sentence: Sentence, verdicts: &[Verdict]) -> Sentence {
+        let distance = |verdict: &&Verdict| {
+            let is_out_of_reach = verdict.rejections.iter().any(|rejection| Gate::of(rejection) == Gate::Volume);
+            (is_out_of_reach, verdict.rejections.len(), verdict.first_failure().is_some_and(|(gate, _)| gate <= Gate::Volume))
         };
-        let Some(nearest) = verdicts.iter().min_by_key(distance) else { return said };
-        let said = said.with_detail(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
-        self.describe_all(said, nearest, &|_| true)
+        let Some(nearest) = verdicts.iter().min_by_key(distance) else { return sentence };
+        let sentence = sentence.with_detail(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
+        self.describe_all(sentence, nearest, &|_| true)
     }
 
-    fn describe_all(&self, said: Sentence, verdict: &Verdict, gates: &dyn Fn(Gate) -> bool) -> Sentence {
-        let rejections = verdict.rejections.iter().filter(|it| gates(Gate::of(it)));
-        rejections.fold(said, |said, Rejection { reason, .. }| self.describe(said, verdict.node, reason))
+    fn describe_all(&self, sentence: Sentence, verdict: &Verdict, include_gate: &dyn Fn(Gate) -> bool) -> Sentence {
+        let rejections = verdict.rejections.iter().filter(|rejection| include_gate(Gate::of(rejection)));
+        rejections.fold(sentence, |sentence, Rejection { reason, .. }| self.describe(sentence, verdict.node, reason))
     }
 
-    fn describe(&self, said: Sentence, id: NodeId, reason: &Reason) -> Sentence {
+    fn describe(&self, sentence: Sentence, id: NodeId, reason: &Reason) -> Sentence {
         let node = node::get(self.cluster, id);
         let pod = self.template();
-        let (detail, what) = match reason {
-            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => return said,
+        let (detail, obstacle) = match reason {
+            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => return sentence,
             Reason::Unschedulable => (Detail::Cordoned, String::new()),
             Reason::Untolerated { .. } => {
-                let taints = node::untolerated(node, pod).filter(|it| it.key != UNSCHEDULABLE || !node.unschedulable);
+                let taints = node::untolerated(node, pod).filter(|taint| taint.key != UNSCHEDULABLE || !node.unschedulable);
                 (Detail::Tainted, taints.map(node::taint_text).collect::<Vec<_>>().join(", "))
             }
             Reason::OtherLabel { .. } => {
@@ -81,14 +81,14 @@ impl Obstacles<'_> {
             Reason::TooManyPods { .. } => (Detail::Full, String::new()),
             Reason::Insufficient { resource, .. } if resource.starts_with(PORT_PREFIX) => {
                 let holds = |other: &PodTemplate| other.overhead.contains_key(resource);
-                let holders = self.names(&|other, on| on == id && holds(other));
-                return said.with_detail(Detail::PortHeld, &[&node.name, &&resource[PORT_PREFIX.len()..], &holders]);
+                let holders = self.names(&|other, node_id| node_id == id && holds(other));
+                return sentence.with_detail(Detail::PortHeld, &[&node.name, &&resource[PORT_PREFIX.len()..], &holders]);
             }
-            Reason::Insufficient { resource, asked, .. } if !resource.starts_with(VOLUME) => {
-                (Detail::Short, format_with_resource(resource, asked - gate::free_amount(reason)))
+            Reason::Insufficient { resource, asked: requested, .. } if !resource.starts_with(VOLUME) => {
+                (Detail::Short, format_with_resource(resource, requested - gate::free_amount(reason)))
             }
             Reason::Insufficient { .. } | Reason::OtherNode { .. } => {
-                return self.describe_claim(said, &node.name, reason);
+                return self.describe_claim(sentence, &node.name, reason);
             }
             Reason::Skew { key, .. } => (Detail::Uneven, topology_noun(key).to_owned()),
             Reason::NotMet { .. } => {
@@ -96,40 +96,40 @@ impl Obstacles<'_> {
                 (Detail::Unaccompanied, selectors.collect::<Vec<_>>().join(","))
             }
             Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } => {
-                return self.describe_conflicting_pods(said, id, key);
+                return self.describe_conflicting_pods(sentence, id, key);
             }
         };
-        if what.is_empty() {
-            said.with_detail(detail, &[&node.name])
+        if obstacle.is_empty() {
+            sentence.with_detail(detail, &[&node.name])
         } else {
-            said.with_detail(detail, &[&node.name, &what])
+            sentence.with_detail(detail, &[&node.name, &obstacle])
         }
     }
 
-    fn describe_claim(&self, said: Sentence, node: &str, reason: &Reason) -> Sentence {
-        let Some(Mount { claim, binding, .. }) = self.mount(reason) else { return said };
+    fn describe_claim(&self, sentence: Sentence, node: &str, reason: &Reason) -> Sentence {
+        let Some(Mount { claim, binding, .. }) = self.mount(reason) else { return sentence };
         match binding {
-            ClaimBinding::Volume { name, terms } => said.with_detail(Detail::OutOfReach, &[&node, claim, name, terms]),
-            ClaimBinding::Class(class) => said.with_detail(Detail::NoVolume, &[&node, claim, class]),
-            ClaimBinding::Node(selected) => said.with_detail(Detail::NodeSelected, &[claim, selected]),
+            ClaimBinding::Volume { name, terms } => sentence.with_detail(Detail::OutOfReach, &[&node, claim, name, terms]),
+            ClaimBinding::Class(class) => sentence.with_detail(Detail::NoVolume, &[&node, claim, class]),
+            ClaimBinding::Node(selected) => sentence.with_detail(Detail::NodeSelected, &[claim, selected]),
         }
     }
 
-    /// The pods in a node's domain between which and the pod there is an anti-affinity.
-    fn describe_conflicting_pods(&self, said: Sentence, id: NodeId, key: &str) -> Sentence {
+    /// Appends the pods in the node's topology domain that have an anti-affinity with this pod, in either direction.
+    fn describe_conflicting_pods(&self, sentence: Sentence, id: NodeId, key: &str) -> Sentence {
         let cluster = self.cluster;
         let pod = self.template();
         let domain = |id| node::get(cluster, id).labels.get(key);
-        let avoids = |own: &PodTemplate, other: &PodTemplate| {
-            own.anti_affinity.iter().any(|term: &PodTerm| term.topology_key == key && term.covers(cluster, own, other))
+        let avoids = |subject: &PodTemplate, other: &PodTemplate| {
+            subject.anti_affinity.iter().any(|term: &PodTerm| term.topology_key == key && term.covers(cluster, subject, other))
         };
-        let rivals = self.names(&|other, on| domain(on) == domain(id) && (avoids(pod, other) || avoids(other, pod)));
+        let conflicting_pods = self.names(&|other, node_id| domain(node_id) == domain(id) && (avoids(pod, other) || avoids(other, pod)));
         if key != VOLUME {
-            return said.with_detail(Detail::Collides, &[&node::get(cluster, id).name, &rivals]);
+            return sentence.with_detail(Detail::Collides, &[&node::get(cluster, id).name, &conflicting_pods]);
         }
-        said.with_detail(
+        sentence.with_detail(
             Detail::ClaimInUse,
-            &[&join_distinct(pod.labels.keys().filter_map(|it| it.strip_prefix(VOLUME))), &rivals],
+            &[&join_distinct(pod.labels.keys().filter_map(|label| label.strip_prefix(VOLUME))), &conflicting_pods],
         )
     }
 
@@ -146,7 +146,7 @@ impl Obstacles<'_> {
         self.pod.facts.mounts.iter().find(|mount| mount.resource.as_ref() == resource)
     }
 
-    fn names(&self, is_match: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
+    /*>>matching_pod_names*/ fn names(&self, is_match: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
         let pods =
             self.cluster.pods().filter(|(_, bound)| is_match(self.cluster.pod_template(bound.template), bound.node));
         join_distinct(pods.map(|(id, _)| short_key((self.pod_name)(id))))

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{Node, Quantities};
 
-/// A cluster in figures and names.
+/// A summary of a cluster's nodes, workloads and resource usage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Overview {
     /// The nodes, each with the number of its pods.
@@ -20,47 +20,47 @@ pub struct Overview {
     pub pools: Vec<Group>,
     /// The workloads that can be scaled, each with its replicas.
     pub workloads: Vec<Group>,
-    /// How many pods are on nodes.
+    /// Number of pods that are bound to nodes.
     pub pods: usize,
     /// The pods that wait for a node.
     pub pending: Vec<Pending>,
-    /// The resources of which something is requested.
+    /// Usage of each resource that at least one bound pod requests.
     pub usage: Vec<Usage>,
-    /// What the files lack, and what of them is not used.
+    /// Notes on data that is missing from the input files or is ignored.
     pub notes: Vec<Sentence>,
 }
 
-/// A name and a number.
+/// A named count, such as a zone and its number of nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Group {
-    /// The name.
+    /// The name of the node, zone, pool or workload.
     pub name: String,
-    /// The number.
+    /// Number of pods, nodes or replicas in the group.
     pub count: usize,
 }
 
-/// Pending pods that the scheduler cannot tell apart.
+/// A group of pending pods that are equivalent for the scheduler.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pending {
-    /// The first of them.
+    /// The name of the group's first pod.
     pub pod: String,
-    /// The others.
+    /// The names of the group's other pods.
     pub alike: Vec<String>,
 }
 
-/// One resource over all nodes, in millicores, bytes or pieces.
+/// Totals of one resource over all nodes, in millicores, bytes or units.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Usage {
-    /// Its name.
+    /// The name of the resource.
     pub resource: String,
-    /// What the nodes have for pods.
+    /// The total amount that the nodes can allocate to pods.
     pub allocatable: i64,
-    /// What their pods request.
+    /// The total amount that bound pods request.
     pub requested: i64,
 }
 
 impl Snapshot {
-    /// The cluster in figures and names.
+    /// Returns a summary of the cluster's nodes, workloads and resource usage.
     pub fn overview(&self) -> Overview {
         let cluster = self.cluster();
         let scalable = self.workloads.iter().filter(|workload| workload.next_pod.controller != Controller::Daemon);
@@ -81,19 +81,19 @@ impl Snapshot {
         }
     }
 
-    pub(super) fn groups(&self, of: fn(&Node) -> Option<&str>) -> Vec<Group> {
+    pub(super) fn groups(&self, group_name: fn(&Node) -> Option<&str>) -> Vec<Group> {
         let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
-        self.cluster().nodes().filter_map(|(_, node)| of(node)).for_each(|name| *counts.entry(name).or_default() += 1);
+        self.cluster().nodes().filter_map(|(_, node)| group_name(node)).for_each(|name| *counts.entry(name).or_default() += 1);
         counts.into_iter().map(|(name, count)| Group { name: name.to_owned(), count: count as usize }).collect()
     }
 
     fn pending_groups(&self) -> Vec<Pending> {
         let mut groups = Vec::<Pending>::new();
-        let mut places = BTreeMap::new();
+        let mut group_indices = BTreeMap::new();
         for pod in self.pods.iter().filter(|pod| pod.is_unscheduled()) {
-            let place =
-                *places.entry((pod.template, pod.hold_reason.as_ref().map(|hold| &hold.text))).or_insert(groups.len());
-            match groups.get_mut(place) {
+            let index =
+                *group_indices.entry((pod.template, pod.hold_reason.as_ref().map(|hold| &hold.text))).or_insert(groups.len());
+            match groups.get_mut(index) {
                 Some(group) => group.alike.push(pod.name.clone()),
                 None => groups.push(Pending { pod: pod.name.clone(), alike: Vec::new() }),
             }

@@ -1,4 +1,4 @@
-//! Pods and the workloads that own them, beyond what the scheduler knows of them.
+//! Pods and the workloads that own them, with the data that the scheduler does not track.
 
 use super::budget::IntOrPercent;
 use super::quota::QuotaCharge;
@@ -7,22 +7,22 @@ use std::sync::Arc;
 use switchyard_algorithms::kube::{NodeId, PodId, TemplateId};
 pub(super) use switchyard_import::kubernetes::object::{PER_POD_LABELS, REVISION_LABEL};
 
-/// What becomes of a pod that is deleted.
+/// The kind of a pod's controller, which determines what happens when the pod is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Controller {
-    /// Nothing replaces it.
+    /// No controller: the pod is not replaced.
     None,
     /// A replacement is created at once: ReplicaSets, Jobs, and controllers that are not known.
     Replicated,
-    /// A replacement is created when it is gone: StatefulSets.
+    /// A replacement is created once the old pod is gone: StatefulSets.
     Stateful,
-    /// It belongs to its node: DaemonSets and static pods.
+    /// The pod is tied to its node: DaemonSets and static pods.
     Daemon,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
-    /// Its containers have not started, with a node or without.
+    /// The pod's containers have not started. The pod may or may not have a node.
     Pending,
     Unready,
     Ready,
@@ -31,50 +31,50 @@ pub(super) enum Phase {
 
 #[derive(Clone, Debug)]
 pub(super) struct Pod {
-    /// `namespace/name`.
+    /// The pod's name, as `namespace/name`.
     pub name: String,
     pub workload: Option<usize>,
     pub controller: Controller,
-    /// Its number in a StatefulSet.
+    /// The pod's ordinal in its StatefulSet.
     pub ordinal: Option<u32>,
     pub template: TemplateId,
     pub bound_id: Option<PodId>,
-    /// The node on which it has preempted others, and which keeps room for it.
+    /// The node on which this pod has preempted others, and which reserves capacity for it.
     pub nominated_node: Option<NodeId>,
     pub phase: Phase,
-    /// In seconds since 1970.
+    /// The creation time, in seconds since the Unix epoch.
     pub created: Option<i64>,
-    /// From being bound to being ready, in seconds.
+    /// Seconds from binding to readiness.
     pub startup_seconds: u32,
-    /// From being deleted to being gone, in seconds.
+    /// Seconds from the deletion request until the pod is gone.
     pub grace_seconds: u32,
-    /// For how many seconds it tolerates an unreachable node; `None` for ever.
+    /// Seconds for which the pod tolerates an unreachable node. `None` means indefinitely.
     pub toleration_seconds: Option<u32>,
-    /// Whether it has an `emptyDir` on disk or a `hostPath`.
+    /// Whether the pod has a disk-backed `emptyDir` or a `hostPath` volume.
     pub has_local_data: bool,
-    /// What its annotations tell node autoscalers.
+    /// Whether node autoscalers may evict the pod, if an annotation specifies it.
     pub safe_to_evict: Option<bool>,
     pub quota_charge: Arc<QuotaCharge>,
     pub facts: Arc<PodFacts>,
-    /// The disruption budgets that select it.
+    /// Indices of the disruption budgets that select the pod.
     pub budgets: Vec<usize>,
-    /// What keeps it from the scheduler's filters.
+    /// The reason why the pod is held back before it reaches the scheduler's filters.
     pub hold_reason: Option<Sentence>,
-    /// What the cluster itself said of it.
+    /// The message that the real cluster reported for the pod.
     pub message: Option<String>,
-    /// What admission makes of the pod that is created in its place; `None` for a pod that is itself new.
+    /// The pod that would replace this one, after admission. `None` if this pod is itself new.
     pub replacement: Option<Arc<Self>>,
 }
 
-/// What answers name of a pod.
+/// Details of a pod that explanations mention by name.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PodFacts {
-    /// The names of its template's containers, and then of its init containers.
+    /// The names of the template's containers, followed by those of its init containers.
     pub containers: Vec<String>,
     pub mounts: Vec<Mount>,
-    /// The fields and objects that may keep it from running, and that the files lack or that are not simulated.
+    /// Fields and objects that may keep the pod from running, but are missing from the input files or are not simulated.
     pub unchecked: Vec<String>,
-    /// Those that are checked for one such pod, and not for several that share them.
+    /// Objects that are checked for a single pod, but not when several pods share them.
     pub unchecked_if_shared: Vec<String>,
 }
 
@@ -83,21 +83,21 @@ pub(super) struct PodFacts {
 pub(super) struct Mount {
     pub claim: String,
     pub binding: ClaimBinding,
-    /// The resource that stands for it; `None` when the template's node name does.
+    /// The synthetic resource that models the claim, or `None` if the template's node name models it.
     pub resource: Option<String>,
 }
 
 #[derive(Clone, Debug)]
 pub(super) enum ClaimBinding {
-    /// Its volume, and the nodes that reach it, in words.
+    /// The claim's volume, with the formatted terms that select the nodes that can reach it.
     Volume { name: String, terms: String },
-    /// The class of which it has yet to get a volume.
+    /// The storage class from which the claim still has to get a volume.
     Class(String),
-    /// The node for which its volume is being provisioned.
+    /// The node for which the claim's volume is being provisioned.
     Node(String),
 }
 
-/// The sentence to which a detail adds why a pod is not created. To scripts, admission is one more gate.
+/// Returns the base sentence for a pod that is not created; the caller adds the reason as a detail. In machine-readable output, admission appears as a scheduling gate.
 pub(super) fn not_created() -> Sentence {
     Phrase::Gated.with(&[&"admission"])
 }
@@ -111,7 +111,7 @@ impl Pod {
         self.bound_id.is_none() && self.phase == Phase::Pending
     }
 
-    /// The pod that is created in its place.
+    /// Returns the pod that is created to replace this one.
     pub fn replacement_pod(&self) -> Self {
         let next = self.replacement.as_deref().unwrap_or(self).clone();
         let Self { workload, ordinal, startup_seconds, .. } = *self;
@@ -126,44 +126,44 @@ impl Pod {
         }
     }
 
-    /// What was not checked for it, as one of so many such pods.
-    pub fn unchecked(&self, pods: usize) -> impl Iterator<Item = &str> {
-        let unshared = self.facts.unchecked_if_shared.iter().filter(move |_| pods > 1);
-        self.facts.unchecked.iter().chain(unshared).map(String::as_str)
+    /// Returns the fields and objects that were not checked for this pod when `sharer_count` pods share its claims.
+    pub fn unchecked(&self, sharer_count: usize) -> impl Iterator<Item = &str> {
+        let if_shared = self.facts.unchecked_if_shared.iter().filter(move |_| sharer_count > 1);
+        self.facts.unchecked.iter().chain(if_shared).map(String::as_str)
     }
 }
 
-/// How a workload's pods take on a changed template.
+/// The strategy by which a workload rolls out a changed pod template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum UpdateStrategy {
-    /// A Deployment's way. `Recreate` has no surge, and all may be unavailable.
+    /// A Deployment's rolling update. `Recreate` is modelled as no surge, with all pods allowed to be unavailable.
     Rolling { surge: IntOrPercent, unavailable: IntOrPercent },
-    /// A StatefulSet's.
+    /// A StatefulSet's update, one ordinal at a time.
     ByOrdinal,
-    /// A DaemonSet's.
+    /// A DaemonSet's update, node by node.
     ByNode,
-    /// Only new pods have it.
+    /// No rollout: only newly created pods use the changed template.
     None,
 }
 
 /// A Deployment, a StatefulSet or another owner of pods. ReplicaSets count as their Deployments.
 #[derive(Clone, Debug)]
 pub(super) struct Workload {
-    /// `namespace/kind/name`, the kind in small letters.
+    /// The workload's name, as `namespace/kind/name` with the kind in lower case.
     pub name: String,
-    /// How many pods it wants; how many it has where the files do not say.
+    /// The desired number of pods, or the current number if the input files do not specify one.
     pub replicas: u32,
-    /// Its next pod.
+    /// The pod that the workload would create next.
     pub next_pod: Pod,
-    /// The pods that follow it in a StatefulSet while ordinals have claims from earlier pods, and then one with new claims.
+    /// The StatefulSet pods that follow `next_pod`: one per ordinal that has claims left by an earlier pod, and then one with new claims.
     pub later_pods: Vec<Pod>,
     pub update_strategy: UpdateStrategy,
-    /// True for `OrderedReady`: a pod is created when those of all lower ordinals are ready.
+    /// Whether the policy is `OrderedReady`: a pod is created only when all pods with lower ordinals are ready.
     pub is_ordered: bool,
 }
 
 impl Workload {
-    /// The pods that it creates one after the other, without end.
+    /// Returns an endless iterator over the pods that the workload would create, in order.
     pub fn future_pods(&self) -> impl Iterator<Item = &Pod> {
         [&self.next_pod]
             .into_iter()
@@ -171,7 +171,7 @@ impl Workload {
             .chain(std::iter::repeat(self.later_pods.last().unwrap_or(&self.next_pod)))
     }
 
-    /// With how many pods one of its pods shares its claims, itself included.
+    /// Returns the number of the workload's pods that share one set of claims.
     pub fn sharer_count(&self) -> usize {
         if self.next_pod.controller == Controller::Stateful { 1 } else { self.replicas as usize }
     }

@@ -1,4 +1,4 @@
-//! The reader of dumps. Objects refer to each other across files, so all are parsed first and then read kind by kind.
+//! Reading of cluster dumps. Objects refer to each other across files, so all files are parsed first and the objects are then read kind by kind.
 
 mod admission;
 mod assemble;
@@ -27,9 +27,9 @@ use switchyard_import::kubernetes::source;
 use switchyard_import::{self as import, ForeignFile, Incoming};
 use switchyard_scenario::{ScenarioError, repair_yaml};
 
-/// The most bytes of all files together, unpacked.
+/// Maximum total size of all input files after decompression, in bytes.
 pub const DUMP_LIMIT: usize = 1_000_000_000;
-/// Texts from this length on are pruned before they are parsed.
+/// Minimum text length, in bytes, at which unused fields are pruned before parsing.
 const PRUNE_BYTES_MIN: usize = 200_000;
 /// An ordinal that has no claims yet, for the pods of a StatefulSet in a manifest.
 const NEW_ORDINAL: u32 = 1_000_000;
@@ -55,20 +55,19 @@ pub(super) const KINDS: [(&str, &str); 17] = [
     ("RuntimeClass", "node.k8s.io"),
 ];
 
-/// A file of objects in YAML or JSON, packed by gzip or not.
+/// A YAML or JSON file of Kubernetes objects, optionally gzip-compressed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
-    /// What errors call it.
+    /// The file name to show in error messages.
     pub name: String,
-    /// Its content.
+    /// The contents of the file.
     pub bytes: Vec<u8>,
 }
 
-/// Whether a file begins like the objects of a running cluster: with a node, with pods on nodes, or with a
-/// `resourceVersion`, which manifests lack. Of a packed file the first 128 kB are enough.
+/// Returns whether `head`, the start of a file, looks like a dump of a running cluster: it begins with a node, has pods on nodes, or has a `resourceVersion`, which manifests lack. The first 128 kB of a compressed file are enough.
 pub fn is_dump(head: &[u8]) -> bool {
     let head = Incoming::new(head).and_then(|file| file.bytes(0)).unwrap_or_default();
-    // Without the other bytes, UTF-16 reads like ASCII.
+    // Dropping the non-printable bytes makes UTF-16 text look like ASCII.
     let head: String =
         head.into_iter().filter(|byte| byte.is_ascii_graphic() && *byte != b'"').map(char::from).collect();
     let has = |word| head.contains(word);
@@ -77,7 +76,7 @@ pub fn is_dump(head: &[u8]) -> bool {
         .is_some_and(|kind| kind.starts_with("Node") || has("resourceVersion:") || has("kind:Node") && has("nodeName:"))
 }
 
-/// Whether a file in a folder is one to read, by its name.
+/// Returns whether a file found in a folder should be read, judging by its extension.
 pub fn is_manifest_name(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     [".yaml", ".yml", ".json"].iter().any(|ending| name.trim_end_matches(".gz").ends_with(ending))
@@ -90,7 +89,7 @@ pub(super) struct Item<'a> {
 }
 
 impl Item<'_> {
-    /// Reads the object; an error gets its file and its place.
+    /// Runs `reader` on the object, and adds the file name and position to any error.
     fn read<T>(&self, reader: impl FnOnce(&Object) -> Result<T, ReadError>) -> Result<T, Refusal> {
         reader(&self.object)
             .map_err(|error| refusal(self.file, &self.object.locate(error.or_at(self.object.node.mark)).into()))
@@ -98,15 +97,15 @@ impl Item<'_> {
 }
 
 impl Snapshot {
-    /// Reads a cluster. Of an object that stands in the files twice, the later counts.
+    /// Reads a cluster from `files`. If an object appears twice, the later one wins.
     ///
     /// # Errors
-    /// What is wrong with a file, at its place; or that the files have no nodes.
+    /// Returns an error if a file is invalid, with the position of the problem, or if the files contain no nodes.
     pub fn read(files: &[File]) -> Result<Self, Refusal> {
         if let [file] = files {
             refuse_foreign(file)?;
         }
-        // A folder may hold other programs' files beside a dump, so among several files a kind only explains a failure.
+        // A folder may contain other programs' files next to a dump. With several files, a foreign format is therefore reported only for a file that failed to load.
         with_items(files, &mut assemble::snapshot).or_else(|error| {
             if let Refusal::File { name, .. } = &error {
                 files.iter().filter(|file| file.name == *name).try_for_each(refuse_foreign)?;
@@ -115,22 +114,21 @@ impl Snapshot {
         })
     }
 
-    /// The first pod that a manifest describes, as this cluster would admit it, and a snapshot that knows it. The manifest
-    /// may bring the claims and classes that the pod names.
+    /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in which the pod's template is registered, and the pod. The manifest may include the claims and classes that the pod refers to.
     pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), Refusal> {
         refuse_foreign(manifest)?;
         let mut snapshot = self.clone();
         let pod = with_items(std::slice::from_ref(manifest), &mut |items| {
             items.iter().try_for_each(|item| item.read(|object| snapshot.admission.add_object(object)))?;
-            let mut described = |object: &Object| {
+            let mut admit_object = |object: &Object| {
                 let ordinal = (object.kind == "StatefulSet").then_some(NEW_ORDINAL);
                 let Some(mut spec) = Owner::of(object)?.next_spec(None, ordinal) else { return Ok(None) };
-                // The node of a pod that kubectl printed was the scheduler's choice.
+                // In a pod printed by kubectl, the node name was chosen by the scheduler and is not a constraint.
                 spec.pod.node_name.take_if(|_| spec.pod.was_admitted);
                 snapshot.admit_new(&spec).map(Some)
             };
             for item in items {
-                if let Some(pod) = item.read(&mut described)? {
+                if let Some(pod) = item.read(&mut admit_object)? {
                     return Ok(pod);
                 }
             }
@@ -141,8 +139,8 @@ impl Snapshot {
     }
 }
 
-/// Calls `then` with the objects of the known kinds, each once. They borrow from texts that live only here.
-pub(super) fn with_items<T>(files: &[File], then: &mut dyn FnMut(&[Item]) -> Result<T, Refusal>) -> Result<T, Refusal> {
+/// Calls `callback` with the deduplicated objects of the supported kinds. The objects borrow from texts that live only for this call.
+pub(super) fn with_items<T>(files: &[File], callback: &mut dyn FnMut(&[Item]) -> Result<T, Refusal>) -> Result<T, Refusal> {
     let texts = decode_files(files)?;
     let pruned: Vec<_> =
         texts.iter().map(|text| (text.len() >= PRUNE_BYTES_MIN).then(|| prune::yaml(text)).flatten()).collect();
@@ -150,7 +148,7 @@ pub(super) fn with_items<T>(files: &[File], then: &mut dyn FnMut(&[Item]) -> Res
     for ((file, text), pruned) in files.iter().zip(&texts).zip(&pruned) {
         trees.push(parse(text, pruned.as_deref()).map_err(|error| refusal(&file.name, &error))?);
     }
-    then(&items(files, &trees)?)
+    callback(&items(files, &trees)?)
 }
 
 fn refuse_foreign(file: &File) -> Result<(), Refusal> {
@@ -160,16 +158,16 @@ fn refuse_foreign(file: &File) -> Result<(), Refusal> {
 
 fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
     let mut texts = Vec::new();
-    let mut left = DUMP_LIMIT;
+    let mut remaining_bytes = DUMP_LIMIT;
     for File { name, bytes } in files {
         let too_large = || Phrase::TooLarge.with(&[&(DUMP_LIMIT / 1_000_000)]);
         let text = if bytes.starts_with(b"\x1f\x8b") {
-            let bytes = Incoming::new(&bytes[..]).and_then(|file| file.bytes(left + 1));
+            let bytes = Incoming::new(&bytes[..]).and_then(|file| file.bytes(remaining_bytes + 1));
             let bytes = bytes.map_err(|error| refusal(name, &ScenarioError::without_position(error.to_string())))?;
-            left = left.checked_sub(bytes.len()).ok_or_else(too_large)?;
+            remaining_bytes = remaining_bytes.checked_sub(bytes.len()).ok_or_else(too_large)?;
             import::decode_text(&bytes).map(|text| Cow::Owned(text.into_owned()))
         } else {
-            left = left.checked_sub(bytes.len()).ok_or_else(too_large)?;
+            remaining_bytes = remaining_bytes.checked_sub(bytes.len()).ok_or_else(too_large)?;
             import::decode_text(bytes)
         };
         let text = text.map_err(|error| refusal(name, &error))?;
@@ -178,23 +176,23 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
     Ok(texts)
 }
 
-/// Pruning can break an unusual text, such as one with an anchor in a part that is dropped: then the whole is parsed.
+/// Parses `pruned`, falling back to the full `text`. Pruning can break unusual input, such as an anchor defined in a dropped field.
 fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, ScenarioError> {
-    let whole = || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
+    let parse_unpruned = || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
     match pruned {
-        Some(pruned) => yaml::block_documents(pruned).or_else(|| yaml::documents(pruned).ok()).map_or_else(whole, Ok),
-        None if text.len() >= PRUNE_BYTES_MIN => prune::json(text).map_or_else(whole, Ok),
-        // Only the parser of YAML knows lines, and only that of JSON takes documents without `---` between them.
-        None => whole().or_else(|error| prune::json(text).ok_or(error)),
+        Some(pruned) => yaml::block_documents(pruned).or_else(|| yaml::documents(pruned).ok()).map_or_else(parse_unpruned, Ok),
+        None if text.len() >= PRUNE_BYTES_MIN => prune::json(text).map_or_else(parse_unpruned, Ok),
+        // Only the YAML parser reports line numbers, and only the JSON parser accepts documents without `---` between them.
+        None => parse_unpruned().or_else(|error| prune::json(text).ok_or(error)),
     }
 }
 
 fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'a>>, Refusal> {
     let mut items = Vec::new();
-    let mut places = BTreeMap::new();
+    let mut index_by_key = BTreeMap::new();
     for (file, documents) in files.iter().zip(trees) {
         for object in object::objects(documents).map_err(|error| refusal(&file.name, &error.into()))? {
-            // Operators have kinds of the same names in groups of their own.
+            // Operators define kinds with the same names in their own API groups.
             if !KINDS
                 .iter()
                 .any(|(kind, group)| *kind == object.kind && (object.group.is_empty() || *group == object.group))
@@ -202,8 +200,8 @@ fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'
                 continue;
             }
             let item = Item { file: &file.name, object };
-            match *places.entry(item.read(|object| object.key())?).or_insert(items.len()) {
-                place if place < items.len() => items[place] = item,
+            match *index_by_key.entry(item.read(|object| object.key())?).or_insert(items.len()) {
+                index if index < items.len() => items[index] = item,
                 _ => items.push(item),
             }
         }

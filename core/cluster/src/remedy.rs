@@ -1,5 +1,4 @@
-//! The smallest changes that let a pending pod run. The rejections suggest each, and the scheduler confirms it on a copy of
-//! the cluster: a change of the pod through the whole [`Rollout`] that it causes.
+//! The smallest changes that let a pending pod run. Each remedy is derived from the nodes' rejections and confirmed by the scheduler on a copy of the cluster. A change to the pod's template is tested by simulating the whole [`Rollout`] that it causes.
 
 mod new_node;
 
@@ -17,36 +16,38 @@ use serde::{Deserialize, Serialize};
 use switchyard_algorithms::kube::{Container, NodeId, PodTemplate, Quantities, Reason, Scheduler, Taint, Toleration};
 use switchyard_base::order::Gather as _;
 
-/// The most candidates that are tried for one remedy.
+/// Maximum number of candidates to try for one remedy.
 const TRIALS_MAX: usize = 12;
-/// The highest priority that a class of users can have.
+/// The highest priority that a user-defined PriorityClass can have.
 const PRIORITY_MAX: i32 = 1_000_000_000;
+/// The smallest fraction of a request that a remedy may suggest, in thousandths.
+const REQUEST_PERMILLE_MIN: i64 = 100;
 
 /// A change that lets a pod run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remedy {
-    /// What to do.
+    /// The suggested change.
     pub change: Sentence,
-    /// What else it touches.
+    /// The side effects of the change.
     pub effect: Sentence,
-    /// Where the pod then goes; `None` for a new node.
+    /// The node on which the pod would then run, or `None` for a new node.
     pub node: Option<String>,
 }
 
-/// In the order of what they touch: the pod alone, one node, the rules of its workload, other pods, the bill.
+/// Returns the remedies for `pod`, ordered by what they affect: the pod alone, one node, the workload's constraints, other pods, and finally cost.
 pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<Remedy> {
     let trial = Trial { snapshot, pod, template: snapshot.cluster().pod_template(pod.template), verdicts };
     let mut remedies = vec![trial.request_less(), trial.uncordon(), trial.tolerate()];
-    // A daemon is of use on its own node only.
-    let is_free = pod.controller != Controller::Daemon;
-    if is_free {
+    // A daemon pod is only useful on its own node.
+    let can_move = pod.controller != Controller::Daemon;
+    if can_move {
         remedies.extend([trial.drop_selector(), trial.allow_skew(), trial.relax_affinity()]);
     }
-    remedies.extend([trial.preempt(), is_free.then(|| trial.add_node()).flatten()]);
+    remedies.extend([trial.preempt(), can_move.then(|| trial.add_node()).flatten()]);
     remedies.into_iter().flatten().collect()
 }
 
-/// `None` when another line of a quota would refuse the pod as well.
+/// Returns the remedy of raising `quota`, or `None` if another quota limit would also refuse the pod.
 pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str) -> Option<Remedy> {
     let needed = quota.used.saturating_add(quota.requested_by(&pod.quota_charge)?);
     let others: Vec<Quota> = quotas.iter().filter(|other| !std::ptr::eq(*other, quota)).cloned().collect();
@@ -57,7 +58,7 @@ pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str
     })
 }
 
-/// The preemption that is under way, if the pod fits on its nominated node once the victims are gone.
+/// Returns the remedy of waiting for a preemption in progress, if the pod fits on its nominated node once the victims are gone.
 pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
     let (node, victims) = snapshot.victims(pod)?;
     let mut scheduler = snapshot.scheduler.clone();
@@ -65,8 +66,8 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
         scheduler.unbind(victim.bound_id?);
     }
     scheduler.feasible_nodes(pod.template).find(|id| *id == node)?;
-    let highest = victims.iter().map(|it| snapshot.cluster().pod_template(it.template).priority).max()?;
-    let names = join_distinct(victims.iter().map(|it| node::short_key(&it.name)));
+    let highest = victims.iter().map(|victim| snapshot.cluster().pod_template(victim.template).priority).max()?;
+    let names = join_distinct(victims.iter().map(|victim| node::short_key(&victim.name)));
     Some(Remedy {
         change: Phrase::Preempt.with(&[&names, &highest]).with_detail(Detail::ByItself, &[&names]),
         effect: Phrase::StopsPods.with(&[&victims.len()]),
@@ -74,8 +75,8 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
     })
 }
 
-/// An amount that is needed: [`amount`] rounds bytes down.
-fn at_least(resource: &str, value: i64) -> String {
+/// Formats a required amount, rounding bytes up. [`amount`] would round them down.
+/*>>format_rounded_up*/ fn at_least(resource: &str, value: i64) -> String {
     if is_bytes(resource) && (value % (256 * MEBIBYTE) != 0 || value >= 1 << 40) {
         format!("{}Mi", value.unsigned_abs().div_ceil(MEBIBYTE as u64))
     } else {
@@ -83,6 +84,7 @@ fn at_least(resource: &str, value: i64) -> String {
     }
 }
 
+/// The context for trying out remedies for one pending pod.
 struct Trial<'a> {
     snapshot: &'a Snapshot,
     pod: &'a Pod,
@@ -91,36 +93,36 @@ struct Trial<'a> {
 }
 
 impl<'a> Trial<'a> {
-    /// The remedy, if more pods run once a change of the template is rolled out.
+    /// Returns the remedy if more pods run after the template change `edit` is rolled out.
     fn confirm(&self, edit: &dyn Fn(&mut PodTemplate), change: Sentence, effect: Sentence) -> Option<Remedy> {
         let (change, effect, node) = Rollout::new(self.snapshot, self.pod, edit).describe(change, effect)?;
         Some(Remedy { change, effect, node: Some(self.snapshot.node(node).name.clone()) })
     }
 
     fn failing_only(&self, gate: Gate<'static>) -> impl Iterator<Item = &'a Verdict> + use<'a> {
-        self.verdicts.iter().filter(move |verdict| verdict.fails_only(|own| own == gate))
+        self.verdicts.iter().filter(move |verdict| verdict.fails_only(|failed_gate| failed_gate == gate))
     }
 
     fn request_less(&self) -> Option<Remedy> {
         let lacking = |verdict: &'a Verdict| {
-            verdict.rejections.iter().filter_map(|it| match &it.reason {
-                Reason::Insufficient { resource, asked, .. } => Some((resource, *asked, gate::free_amount(&it.reason))),
+            verdict.rejections.iter().filter_map(|rejection| match &rejection.reason {
+                Reason::Insufficient { resource, asked: requested, .. } => Some((resource, *requested, gate::free_amount(&rejection.reason))),
                 _ => None,
             })
         };
-        let permille = |verdict| lacking(verdict).map(|(_, asked, free)| free * 1_000 / asked).min().unwrap_or(0);
-        let near = self.verdicts.iter().rev().filter(|verdict| verdict.fails_only(|gate| gate.resource().is_some()));
-        // With less than a tenth of its request it would be another pod.
-        let best = near.max_by_key(|verdict| permille(verdict)).filter(|verdict| permille(verdict) >= 100)?;
+        let permille = |verdict| lacking(verdict).map(|(_, requested, free)| free * 1_000 / requested).min().unwrap_or(0);
+        let short_of_resources = self.verdicts.iter().rev().filter(|verdict| verdict.fails_only(|gate| gate.resource().is_some()));
+        // Cutting a request to less than a tenth is not a realistic remedy.
+        let best = short_of_resources.max_by_key(|verdict| permille(verdict)).filter(|verdict| permille(verdict) >= REQUEST_PERMILLE_MIN)?;
         // A manifest states requests without the overhead.
         let overhead = |name: &str| self.template.overhead.get(name).copied().unwrap_or(0);
         let requests = self.snapshot.cluster().requests(self.pod.template).filter(|(name, _)| is_physical(name));
-        let mut requests: Quantities = requests.map(|(name, asked)| (name.to_owned(), asked - overhead(name))).gather();
+        let mut requests: Quantities = requests.map(|(name, requested)| (name.to_owned(), requested - overhead(name))).gather();
         let (mut new, mut old) = (Vec::new(), Vec::new());
-        for (name, asked, free) in lacking(best) {
-            requests.insert(name.clone(), Some(free - overhead(name)).filter(|left| *left > 0)?);
+        for (name, requested, free) in lacking(best) {
+            requests.insert(name.clone(), Some(free - overhead(name)).filter(|available| *available > 0)?);
             new.push(format_with_resource(name, free - overhead(name)));
-            old.push(format_with_resource(name, asked - overhead(name)));
+            old.push(format_with_resource(name, requested - overhead(name)));
         }
         let edit = |pod: &mut PodTemplate| {
             pod.containers = vec![Container { requests: requests.clone(), ..Container::default() }];
@@ -129,29 +131,29 @@ impl<'a> Trial<'a> {
         let change = Phrase::RequestLess.with(&[&new.join(", "), &old.join(", ")]);
         let remedy = self.confirm(&edit, change, Phrase::TouchesNothing.with(&[]))?;
         Some(Remedy {
-            effect: lacking(best).fold(remedy.effect, |said, (name, ..)| self.itemize(said, name)),
+            effect: lacking(best).fold(remedy.effect, |sentence, (name, ..)| self.itemize(sentence, name)),
             ..remedy
         })
     }
 
-    /// Adds which containers request a resource, if there are several, and its overhead.
-    fn itemize(&self, mut said: Sentence, resource: &str) -> Sentence {
+    /// Appends to `sentence` each container's request for `resource`, if there are several, and the pod's overhead.
+    fn itemize(&self, mut sentence: Sentence, resource: &str) -> Sentence {
         let containers = self.template.containers.iter().chain(&self.template.init_containers);
-        let share = |(it, name): (&Container, &String)| {
-            Some(format!("{name} {}", format_with_resource(resource, *it.requests.get(resource)?)))
+        let share = |(container, name): (&Container, &String)| {
+            Some(format!("{name} {}", format_with_resource(resource, *container.requests.get(resource)?)))
         };
         let shares: Vec<String> = containers.zip(&self.pod.facts.containers).filter_map(share).collect();
         if shares.len() > 1 {
-            said = said.with_detail(Detail::Shares, &[&shares.join(", ").trim()]);
+            sentence = sentence.with_detail(Detail::Shares, &[&shares.join(", ").trim()]);
         }
         match self.template.overhead.get(resource) {
-            Some(overhead) => said.with_detail(Detail::BesidesOverhead, &[&format_with_resource(resource, *overhead)]),
-            None => said,
+            Some(overhead) => sentence.with_detail(Detail::BesidesOverhead, &[&format_with_resource(resource, *overhead)]),
+            None => sentence,
         }
     }
 
     fn uncordon(&self) -> Option<Remedy> {
-        let cordoned = self.failing_only(Gate::Cordon).filter(|it| self.snapshot.node(it.node).unschedulable);
+        let cordoned = self.failing_only(Gate::Cordon).filter(|verdict| self.snapshot.node(verdict.node).unschedulable);
         cordoned.take(TRIALS_MAX).find_map(|verdict| {
             let mut scheduler = self.snapshot.scheduler.clone();
             node::edit(&mut scheduler, verdict.node, node::uncordon);
@@ -168,7 +170,7 @@ impl<'a> Trial<'a> {
         let (_, taints) =
             healthy.min_by_key(|(id, taints)| (node::is_control_plane(self.snapshot.node(*id)), taints.len()))?;
         let toleration =
-            |it: &&Taint| Toleration { key: it.key.clone(), value: it.value.clone(), ..Toleration::default() };
+            |taint: &&Taint| Toleration { key: taint.key.clone(), value: taint.value.clone(), ..Toleration::default() };
         let change = Phrase::Tolerate.with(&[&join_distinct(taints.iter().map(|taint| taint.key.as_str()))]);
         let edit = |pod: &mut PodTemplate| pod.tolerations.extend(taints.iter().map(toleration));
         self.confirm(&edit, change, Phrase::TakesReservedRoom.with(&[]))
@@ -178,10 +180,10 @@ impl<'a> Trial<'a> {
         self.failing_only(Gate::Labels).next()?;
         let template = self.template;
         let effect = || Phrase::OtherNodes.with(&[]);
-        let one = template.node_selector.iter().take(TRIALS_MAX).find_map(|(key, value)| {
+        let selector_remedy = template.node_selector.iter().take(TRIALS_MAX).find_map(|(key, value)| {
             self.confirm(&|pod| drop(pod.node_selector.remove(key)), Phrase::DropSelector.with(&[key, value]), effect())
         });
-        one.or_else(|| {
+        selector_remedy.or_else(|| {
             template.node_affinity.required.as_ref()?;
             self.confirm(&|pod| pod.node_affinity.required = None, Phrase::DropNodeAffinity.with(&[]), effect())
         })
@@ -189,32 +191,31 @@ impl<'a> Trial<'a> {
 
     fn allow_skew(&self) -> Option<Remedy> {
         let skews = self.failing_only(Gate::Spread).filter_map(|verdict| match &verdict.rejections[0].reason {
-            Reason::Skew { key, count, own, least, .. } => Some((count + own - least, key, count + own, *least)),
+            Reason::Skew { key, count, own: self_match, least: min_count, .. } => Some((count + self_match - min_count, key, count + self_match, *min_count)),
             _ => None,
         });
-        let (skew, key, most, least) = skews.min()?;
+        let (skew, key, max_count, min_count) = skews.min()?;
         let edit = |pod: &mut PodTemplate| {
-            let constraints = pod.spread.iter_mut().filter(|it| it.topology_key == *key);
-            constraints.for_each(|it| it.max_skew = it.max_skew.max(skew as u32));
+            let constraints = pod.spread.iter_mut().filter(|constraint| constraint.topology_key == *key);
+            constraints.for_each(|constraint| constraint.max_skew = constraint.max_skew.max(skew as u32));
         };
         let key = topology_noun(key);
-        self.confirm(&edit, Phrase::AllowSkew.with(&[&key, &skew]), Phrase::LessEven.with(&[&key, &most, &least]))
+        self.confirm(&edit, Phrase::AllowSkew.with(&[&key, &skew]), Phrase::LessEven.with(&[&key, &max_count, &min_count]))
     }
 
     fn relax_affinity(&self) -> Option<Remedy> {
         self.failing_only(Gate::Affinity).next()?;
-        let apart = self.template.affinity.first().and_then(|_| {
+        let affinity_remedy = self.template.affinity.first().and_then(|_| {
             self.confirm(&|pod| pod.affinity.clear(), Phrase::DropAffinity.with(&[]), Phrase::FartherApart.with(&[]))
         });
-        apart.or_else(|| {
+        affinity_remedy.or_else(|| {
             self.template.anti_affinity.first()?;
             let edit = |pod: &mut PodTemplate| pod.anti_affinity.retain(|term| term.topology_key == VOLUME);
             self.confirm(&edit, Phrase::DropAntiAffinity.with(&[]), Phrase::FailTogether.with(&[]))
         })
     }
 
-    /// A scheduler in which the other replicas have the highest priority too: a pod that preempted its sibling would leave
-    /// the sibling pending.
+    /// Returns a scheduler in which the pod's sibling replicas have the highest priority too. Preempting a sibling would only leave that sibling pending.
     fn with_raised_siblings(&self) -> Option<Scheduler> {
         let mut scheduler = self.snapshot.scheduler.clone();
         for id in self.snapshot.replicas(self.pod).filter_map(|sibling| sibling.bound_id) {
@@ -227,24 +228,24 @@ impl<'a> Trial<'a> {
         Some(scheduler)
     }
 
-    /// Preemption chooses the victims of the lowest priority, so one trial at the highest priority finds the least that does.
+    /// Returns the remedy of preempting other pods. Preemption chooses the lowest-priority victims, so a single trial at the highest priority reveals the lowest priority that suffices.
     fn preempt(&self) -> Option<Remedy> {
         let snapshot = self.snapshot;
-        let own = self.template.priority;
+        let current_priority = self.template.priority;
         let budgets: Vec<_> = snapshot.budgets.iter().map(Budget::for_scheduler).collect();
         let attempt = |mut scheduler: Scheduler, priority| {
             let template = scheduler.template(PodTemplate { never_preempts: false, priority, ..self.template.clone() });
             scheduler.preempt(template.ok()?, &budgets)
         };
-        let found =
-            attempt(snapshot.scheduler.clone(), own).or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
-        let victims: Vec<&Pod> = found.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
+        let preemption =
+            attempt(snapshot.scheduler.clone(), current_priority).or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
+        let victims: Vec<&Pod> = preemption.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
         let highest = victims.iter().map(|pod| snapshot.cluster().pod_template(pod.template).priority).max()?;
         let names = join_distinct(victims.iter().map(|pod| node::short_key(&pod.name)));
-        let effect = if found.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
+        let effect = if preemption.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
         let effect = effect.with(&[&victims.len()]);
-        let node = Some(snapshot.node(found.node).name.clone());
-        if highest >= own {
+        let node = Some(snapshot.node(preemption.node).name.clone());
+        if highest >= current_priority {
             let edit = |pod: &mut PodTemplate| {
                 pod.priority = highest + 1;
                 pod.never_preempts = false;

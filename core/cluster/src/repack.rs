@@ -17,42 +17,42 @@ use serde::{Deserialize, Serialize};
 use switchyard_algorithms::kube::{NodeId, Plugin, Profile, Scheduler, Strategy};
 use switchyard_base::order;
 
-/// What a repacking frees.
+/// The result of repacking: the nodes that can be emptied and those that cannot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Repack {
-    /// The result in words.
+    /// A sentence that summarises the result.
     pub summary: Sentence,
     /// The nodes that become empty, in the order of their moves.
     pub freed: Vec<Freed>,
-    /// The nodes that were tried and stay.
+    /// The nodes that were tried but could not be emptied.
     pub kept: Vec<Kept>,
 }
 
 /// A node that becomes empty.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Freed {
-    /// Its name.
+    /// The name of the node.
     pub node: String,
-    /// The moves that empty it.
+    /// The pod moves that empty the node.
     pub moves: Vec<Move>,
 }
 
 /// A node that cannot be emptied.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Kept {
-    /// Its name.
+    /// The name of the node.
     pub node: String,
-    /// The pod that holds it, if one does.
+    /// The pod that prevents the node from being emptied, if a pod is the cause.
     pub pod: Option<String>,
-    /// Why.
+    /// The reason why the node cannot be emptied.
     pub cause: Sentence,
 }
 
-/// Why a node stays, and the pod that holds it if one does.
+/// The pod that prevents a node from being emptied, if any, and the reason.
 type Blocker<'a> = (Option<&'a Pod>, Sentence);
 
 impl Snapshot {
-    /// Which nodes can be emptied within the disruption budgets, and by which moves.
+    /// Finds the nodes that can be emptied within the disruption budgets, and the moves that empty them.
     pub fn repack(&self) -> Repack {
         let weights = vec![(Plugin::NodeResourcesFit, 1)];
         let profile = Profile { strategy: Strategy::MostAllocated, weights, ..self.scheduler.profile().clone() };
@@ -66,7 +66,8 @@ impl Snapshot {
         let mut kept = Vec::new();
         let mut has_received = vec![false; nodes.len()];
         let mut now = 0;
-        let mut sizes = [0_i64; 2];
+        let mut freed_cpu = 0_i64;
+let mut freed_memory = 0_i64;
         for id in nodes {
             if has_received[id.0 as usize] {
                 continue;
@@ -87,8 +88,8 @@ impl Snapshot {
                         Move { pod: pod.name.clone(), from, to, down, bound, ready: now, note: None }
                     };
                     freed.push(Freed { node: node.name.clone(), moves: placed.into_iter().map(step).collect() });
-                    sizes = [(0, CPU), (1, MEMORY)]
-                        .map(|(at, name)| sizes[at].saturating_add(node::allocatable(node, name)));
+                    freed_cpu = freed_cpu.saturating_add(node::allocatable(node, CPU));
+freed_memory = freed_memory.saturating_add(node::allocatable(node, MEMORY));
                 }
             }
         }
@@ -101,8 +102,8 @@ impl Snapshot {
         let summary = phrase.with(&[
             &freed.len(),
             &has_received.len(),
-            &format_with_resource(CPU, sizes[0]),
-            &format_with_resource(MEMORY, sizes[1]),
+            &format_with_resource(CPU, freed_cpu),
+            &format_with_resource(MEMORY, freed_memory),
             &moves,
             &span(now),
         ]);
@@ -111,13 +112,13 @@ impl Snapshot {
             .flat_map(|id| self.movable_pods(id))
             .filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
         let unchecked: Vec<&str> =
-            moved.flat_map(|(next, place)| next.unchecked(self.workloads[place].sharer_count())).collect();
+            moved.flat_map(|(replacement, index)| replacement.unchecked(self.workloads[index].sharer_count())).collect();
         Repack { summary: summary.with_unchecked(&unchecked), freed, kept }
     }
 
-    /// The larger of the shares of a node's cpu and memory, in millionths.
-    fn dominant_share(&self, id: NodeId, of: impl Fn(&str) -> i64) -> u64 {
-        let share = |resource| of(resource) as f64 / node::allocatable(self.node(id), resource).max(1) as f64;
+    /// Returns the larger of the fractions of the node's CPU and memory that `amount_of` represents, in millionths.
+    fn dominant_share(&self, id: NodeId, amount_of: impl Fn(&str) -> i64) -> u64 {
+        let share = |resource| amount_of(resource) as f64 / node::allocatable(self.node(id), resource).max(1) as f64;
         (share(CPU).max(share(MEMORY)).min(1e6) * 1e6) as u64
     }
 
@@ -125,7 +126,7 @@ impl Snapshot {
         self.pods_on(id).filter(|pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating)
     }
 
-    /// What holds a node for the cluster autoscaler holds it here.
+    /// Checks whether the node may be drained, using the cluster autoscaler's rules.
     fn check_drainable(&self, id: NodeId) -> Result<(), Blocker<'_>> {
         if node::is_control_plane(self.node(id)) {
             return Err((None, Phrase::ControlPlane.with(&[])));
@@ -145,41 +146,41 @@ impl Snapshot {
         })
     }
 
-    /// Why the pod that follows an evicted one is not created, or not tried.
+    /// Returns the reason why the replacement of an evicted `pod` would not be created or not reach the scheduler.
     fn refusal_of_replacement(&self, pod: &Pod) -> Option<Sentence> {
-        let next = pod.replacement_pod();
-        let mut quotas: Vec<_> = self.quotas.iter().filter(|it| it.namespace == pod.namespace()).cloned().collect();
+        let replacement = pod.replacement_pod();
+        let mut quotas: Vec<_> = self.quotas.iter().filter(|quota| quota.namespace == pod.namespace()).cloned().collect();
         quota::charge(&mut quotas, &pod.quota_charge, -1);
-        quota::first_refusal(&quotas, &next).or(next.hold_reason)
+        quota::first_refusal(&quotas, &replacement).or(replacement.hold_reason)
     }
 
     /// Moves all pods of a node and leaves it cordoned, or changes nothing.
     fn drain(&self, scheduler: &mut Scheduler, id: NodeId) -> Result<Vec<(&Pod, NodeId)>, Blocker<'_>> {
-        let mut movers: Vec<&Pod> = self.movable_pods(id).collect();
-        order::sort_by_key(&mut movers, |pod| {
-            let asked = |resource: &str| {
-                self.cluster().requests(pod.template).find(|(name, _)| *name == resource).map_or(0, |it| it.1)
+        let mut pods_to_move: Vec<&Pod> = self.movable_pods(id).collect();
+        order::sort_by_key(&mut pods_to_move, |pod| {
+            let requested = |resource: &str| {
+                self.cluster().requests(pod.template).find(|(name, _)| *name == resource).map_or(0, |request| request.1)
             };
-            (!self.dominant_share(id, asked), 0)
+            (!self.dominant_share(id, requested), 0)
         });
         node::edit(scheduler, id, node::cordon);
         let mut placed = Vec::new();
         let mut ids = Vec::new();
-        for pod in &movers {
+        for pod in &pods_to_move {
             scheduler.unbind(pod.bound_id.expect("it is on the node"));
-            let next = pod.replacement_pod().template;
+            let replacement = pod.replacement_pod().template;
             // A pod that tolerates every taint is not kept from the node by its cordon.
-            let Some(to) = scheduler.schedule(next).node.filter(|to| *to != id) else {
+            let Some(to) = scheduler.schedule(replacement).node.filter(|to| *to != id) else {
                 for moved in ids {
                     scheduler.unbind(moved);
                 }
-                for pod in &movers[..=placed.len()] {
+                for pod in &pods_to_move[..=placed.len()] {
                     scheduler.bind(pod.template, id, 0).expect("it was there");
                 }
                 scheduler.update_node(id, self.node(id).clone()).expect("it was so");
                 return Err((Some(pod), Phrase::FitsNowhereElse.with(&[])));
             };
-            ids.push(scheduler.bind(next, to, 0).expect("the node has room for it"));
+            ids.push(scheduler.bind(replacement, to, 0).expect("the node has room for it"));
             placed.push((*pod, to));
         }
         node::edit(scheduler, id, |node| node.pods_max = Some(0));

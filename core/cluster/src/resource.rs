@@ -1,7 +1,6 @@
 //! Resources and their amounts.
 //!
-//! The scheduler's filters for host ports and for the zones of volumes are expressed as resources: every node has
-//! each port, and the nodes that reach a volume have plenty of it. Their names have a blank, which no real resource has.
+//! The scheduler's filters for host ports and volume zones are modelled as synthetic resources: every node has each port, and nodes that can reach a volume have an effectively unlimited amount of it. Synthetic resource names contain a space, which no real resource name does.
 
 pub use switchyard_import::kubernetes::resource::amount;
 pub(super) use switchyard_import::kubernetes::resource::{format_with_resource, is_bytes};
@@ -9,13 +8,13 @@ pub(super) use switchyard_import::kubernetes::spec::PORT_PREFIX;
 
 pub(super) const CPU: &str = "cpu";
 pub(super) const MEMORY: &str = "memory";
-/// What the names of the topologies of volumes begin with.
+/// The name prefix of the synthetic resources that model volume topologies.
 pub(super) const VOLUME: &str = "volume ";
-/// How much a node has of a volume that it reaches.
+/// The amount of a volume's synthetic resource on a node that can reach the volume.
 pub(super) const UNLIMITED: i64 = 1 << 40;
 pub(super) const MEBIBYTE: i64 = 1 << 20;
 
-/// False for ports and volumes.
+/// Returns whether `resource` is real, rather than a synthetic resource for a port or a volume.
 pub(super) fn is_physical(resource: &str) -> bool {
     !resource.contains(' ')
 }

@@ -1,7 +1,6 @@
-//! A change of a workload's template, tried through the rollout that it causes.
+//! Simulation of the rollout caused by a change to a workload's pod template.
 //!
-//! The old pods hold their room and keep their constraints until the controller may delete them, so a change that lets one
-//! pod run can stall. Time is left out: a pod with a node is ready, and a deleted one is gone.
+//! Old pods keep their resources and constraints until the controller may delete them, so a change that lets one pod run can still stall. Time is not modelled: a bound pod is ready at once, and a deleted pod is gone at once.
 
 use super::budget::Budget;
 use super::detail::Detail;
@@ -11,7 +10,7 @@ use super::sentence::{Phrase, Sentence};
 use super::snapshot::Snapshot;
 use switchyard_algorithms::kube::{NodeId, PodId, PodTemplate, Scheduler, TemplateId};
 
-/// The most replicas of a rollout that is tried.
+/// Maximum number of replicas for which a rollout is simulated.
 const REPLICAS_MAX: usize = 200;
 
 /// A change of the template of a pending pod.
@@ -19,14 +18,14 @@ pub(super) struct Rollout<'a> {
     snapshot: &'a Snapshot,
     pod: &'a Pod,
     change: &'a dyn Fn(&mut PodTemplate),
-    /// The other pods of its workload.
+    /// The other pods of the pending pod's workload.
     siblings: Vec<&'a Pod>,
-    /// How many of them have nodes.
-    before: usize,
+    /// Number of `siblings` that are bound before the rollout.
+    /*>>bound_before*/ before: usize,
     replicas: usize,
 }
 
-/// A rollout under way.
+/// The state of a rollout in progress.
 struct State<'a> {
     rollout: &'a Rollout<'a>,
     scheduler: Scheduler,
@@ -34,23 +33,22 @@ struct State<'a> {
     old: Vec<(&'a Pod, Option<PodId>)>,
     /// The node of each new pod.
     new: Vec<NodeId>,
-    /// How many pods of other workloads were preempted.
+    /// Number of preempted pods that belong to other workloads.
     victims: usize,
 }
 
 impl<'a> Rollout<'a> {
     pub fn new(snapshot: &'a Snapshot, pod: &'a Pod, change: &'a dyn Fn(&mut PodTemplate)) -> Self {
         let siblings: Vec<&Pod> = snapshot.replicas(pod).filter(|other| other.name != pod.name).collect();
-        let before = siblings.iter().filter(|it| it.bound_id.is_some()).count();
-        let wanted = pod.workload.map_or(1, |place| snapshot.workloads[place].replicas as usize);
-        Self { snapshot, pod, change, siblings, before, replicas: wanted.max(before + 1) }
+        let bound_before = siblings.iter().filter(|sibling| sibling.bound_id.is_some()).count();
+        let desired = pod.workload.map_or(1, |index| snapshot.workloads[index].replicas as usize);
+        Self { snapshot, pod, change, siblings, before: bound_before, replicas: desired.max(bound_before + 1) }
     }
 
-    /// The words of a remedy with what else it takes and touches, and the first new pod's node; `None` when no more pods run
-    /// after it than before.
+    /// Simulates the rollout. Returns `change` extended by any further steps needed, `effect` extended by the side effects, and the first new pod's node. Returns `None` if the number of running pods does not increase.
     pub fn describe(&self, change: Sentence, effect: Sentence) -> Option<(Sentence, Sentence, NodeId)> {
         let update =
-            self.pod.workload.map_or(UpdateStrategy::None, |place| self.snapshot.workloads[place].update_strategy);
+            self.pod.workload.map_or(UpdateStrategy::None, |index| self.snapshot.workloads[index].update_strategy);
         let (state, change) = match update {
             _ if self.replicas > REPLICAS_MAX => (self.alone()?, change.with_detail(Detail::Untried, &[])),
             UpdateStrategy::Rolling { surge, unavailable } => {
@@ -81,32 +79,31 @@ impl<'a> Rollout<'a> {
         Some((change, effect, *state.new.first()?))
     }
 
-    /// With the Deployment's own bounds, or else with the least `maxUnavailable` that is found to do.
+    /// Simulates a Deployment's rollout with its configured limits, or else with the smallest `maxUnavailable` that is found to work.
     fn deployment(&self, change: Sentence, surge: usize, unavailable: usize) -> Option<(State<'_>, Sentence)> {
-        let all = self.replicas;
+        let replicas = self.replicas;
         let unavailable = unavailable.max(usize::from(surge == 0));
-        let own = self.rolling(surge, unavailable);
-        if own.new.len() == all {
-            return Some((own, change));
+        let configured = self.rolling(surge, unavailable);
+        if configured.new.len() == replicas {
+            return Some((configured, change));
         }
-        let boldest = self.rolling(surge, all);
-        if boldest.new.len() == all {
-            let bounds = std::iter::successors(Some(unavailable + 1), |it| Some(it + 1 + it / 4));
-            let mut tried = bounds.take_while(|it| *it < all).map(|it| (self.rolling(surge, it), it));
-            let (state, bound) = tried.find(|(state, _)| state.new.len() == all).unwrap_or((boldest, all));
+        let unrestricted = self.rolling(surge, replicas);
+        if unrestricted.new.len() == replicas {
+            let bounds = std::iter::successors(Some(unavailable + 1), |bound| Some(bound + 1 + bound / 4));
+            let mut tried = bounds.take_while(|bound| *bound < replicas).map(|bound| (self.rolling(surge, bound), bound));
+            let (state, bound) = tried.find(|(state, _)| state.new.len() == replicas).unwrap_or((unrestricted, replicas));
             return Some((state, change.with_detail(Detail::WithUnavailable, &[&bound])));
         }
-        let (state, change) = if own.running() > self.before {
-            (own, change)
+        let (state, change) = if configured.running() > self.before {
+            (configured, change)
         } else {
-            (boldest, change.with_detail(Detail::WithUnavailable, &[&all]))
+            (unrestricted, change.with_detail(Detail::WithUnavailable, &[&replicas]))
         };
         let running = state.running();
-        (running > self.before).then(|| (state, change.with_detail(Detail::Partly, &[&running, &all])))
+        (running > self.before).then(|| (state, change.with_detail(Detail::Partly, &[&running, &replicas])))
     }
 
-    /// The Deployment controller's two rules, until neither changes anything: at most `surge` pods too many, and no old pod
-    /// goes unless enough old pods and ready new ones are left. Old pods that are not ready go first, and then the newest.
+    /// Applies the Deployment controller's two rules until nothing changes: there are at most `surge` extra pods, and an old pod is deleted only if enough old pods and ready new pods remain. Unready old pods are deleted first, then the newest.
     fn rolling(&self, surge: usize, unavailable: usize) -> State<'_> {
         let mut state = self.begin();
         if !self.snapshot.is_uncreated(self.pod) {
@@ -114,12 +111,12 @@ impl<'a> Rollout<'a> {
         }
         loop {
             let before = (state.new.len(), state.old.len());
-            let wanted = self.replicas.min((self.replicas + surge).saturating_sub(state.old.len()));
-            while state.new.len() < wanted && state.start(self.pod) {}
+            let desired = self.replicas.min((self.replicas + surge).saturating_sub(state.old.len()));
+            while state.new.len() < desired && state.start(self.pod) {}
             while state.old.len() + state.new.len() > self.replicas.saturating_sub(unavailable) {
                 let rank = |(pod, id): &(&Pod, Option<PodId>)| (id.is_none(), pod.phase != Phase::Ready, pod.created);
-                let Some(place) = (0..state.old.len()).max_by_key(|place| rank(&state.old[*place])) else { break };
-                state.stop(place);
+                let Some(index) = (0..state.old.len()).max_by_key(|index| rank(&state.old[*index])) else { break };
+                state.stop(index);
             }
             if before == (state.new.len(), state.old.len()) {
                 return state;
@@ -127,19 +124,19 @@ impl<'a> Rollout<'a> {
         }
     }
 
-    /// The pending pod first, and then each other from the highest ordinal down.
+    /// Replaces the pending pod first, and then the other pods from the highest ordinal down.
     fn by_ordinal(&self) -> Option<State<'_>> {
         let mut state = self.alone()?;
         state.old.retain(|(_, id)| id.is_some());
-        while let Some(place) = (0..state.old.len()).max_by_key(|place| state.old[*place].0.ordinal) {
-            let pod = state.stop(place);
+        while let Some(index) = (0..state.old.len()).max_by_key(|index| state.old[*index].0.ordinal) {
+            let pod = state.stop(index);
             state.start(pod).then_some(())?;
         }
         Some(state)
     }
 
-    /// Only the pending pod is created anew.
-    fn alone(&self) -> Option<State<'_>> {
+    /// Recreates only the pending pod.
+    /*>>replace_pending_only*/ fn alone(&self) -> Option<State<'_>> {
         let mut state = self.begin();
         state.release(self.pod);
         (state.start(self.pod) && state.running() > self.before).then_some(state)
@@ -151,7 +148,7 @@ impl<'a> Rollout<'a> {
         while !state.old.is_empty() {
             state.stop(0);
         }
-        let mut pods = [self.pod].into_iter().chain(self.siblings.iter().copied().filter(|it| it.bound_id.is_some()));
+        let mut pods = [self.pod].into_iter().chain(self.siblings.iter().copied().filter(|sibling| sibling.bound_id.is_some()));
         pods.all(|pod| state.start(pod)).then_some(state)
     }
 
@@ -168,43 +165,43 @@ impl<'a> State<'a> {
         self.new.len() + self.old.iter().filter(|(_, id)| id.is_some()).count()
     }
 
-    /// Creates a changed pod in the place of one; false when it gets no node.
-    fn start(&mut self, like: &Pod) -> bool {
-        let mut pod = self.scheduler.cluster().pod_template(like.template).clone();
+    /// Creates a pod with the changed template to replace `original`. Returns whether it gets a node.
+    fn start(&mut self, original: &Pod) -> bool {
+        let mut pod = self.scheduler.cluster().pod_template(original.template).clone();
         let priority = pod.priority;
         (self.rollout.change)(&mut pod);
         pod.labels.entry(REVISION_LABEL.to_owned()).and_modify(|revision| revision.push('+'));
         let is_raised = pod.priority > priority;
-        let is_refused = quota::refusing_quota(&self.quotas, &like.quota_charge).is_some();
+        let is_refused = quota::refusing_quota(&self.quotas, &original.quota_charge).is_some();
         let Some(template) = self.scheduler.template(pod).ok().filter(|_| !is_refused) else { return false };
         let free = self.scheduler.schedule(template).node;
         let Some(node) = free.or_else(|| is_raised.then(|| self.preempt(template))?) else { return false };
-        quota::charge(&mut self.quotas, &like.quota_charge, 1);
+        quota::charge(&mut self.quotas, &original.quota_charge, 1);
         self.new.push(node);
         self.scheduler.bind(template, node, self.rollout.snapshot.now).is_ok()
     }
 
     fn preempt(&mut self, template: TemplateId) -> Option<NodeId> {
         let budgets: Vec<_> = self.rollout.snapshot.budgets.iter().map(Budget::for_scheduler).collect();
-        let found = self.scheduler.preempt(template, &budgets)?;
-        for victim in found.victims {
+        let preemption = self.scheduler.preempt(template, &budgets)?;
+        for victim in preemption.victims {
             self.scheduler.unbind(victim);
             match self.old.iter_mut().find(|(_, id)| *id == Some(victim)) {
                 Some((_, id)) => *id = None,
                 None => self.victims += 1,
             }
         }
-        Some(found.node)
+        Some(preemption.node)
     }
 
-    fn stop(&mut self, place: usize) -> &'a Pod {
-        let (pod, id) = self.old.remove(place);
+    fn stop(&mut self, index: usize) -> &'a Pod {
+        let (pod, id) = self.old.remove(index);
         id.and_then(|id| self.scheduler.unbind(id));
         self.release(pod);
         pod
     }
 
-    fn release(&mut self, pod: &Pod) {
+    /*>>release_quota*/ fn release(&mut self, pod: &Pod) {
         if !self.rollout.snapshot.is_uncreated(pod) {
             quota::charge(&mut self.quotas, &pod.quota_charge, -1);
         }

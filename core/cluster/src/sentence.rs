@@ -1,16 +1,16 @@
-//! Sentences of answers: a phrase and its values, so that a translation can use the same values.
+//! Translatable messages. Each is a phrase (a message template) plus its values, so that a translation can reuse the values.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A phrase with its values.
+/// A translatable message: a phrase with the values for its placeholders.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sentence {
-    /// What is said.
+    /// The message template.
     pub phrase: Phrase,
-    /// Names and amounts, and behind them its [details](Self::details).
+    /// The names and amounts for the phrase's placeholders, followed by the encoded [details](Self::details).
     pub values: Vec<String>,
-    /// Both together, in English.
+    /// The complete message in English.
     pub text: String,
 }
 
@@ -27,12 +27,12 @@ impl Phrase {
     }
 }
 
-/// A template with values: `{0}` is the first value, and `{0|node|nodes}` the word that goes with it as a count.
+/// Substitutes `values` into `template`. `{0}` is the first value, and `{0|node|nodes}` selects the singular or plural by that value.
 pub fn fill(template: &str, values: &[String]) -> String {
     switchyard_text::fill_template(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-/// The first three of some names, and how many follow.
+/// Joins the first three `names` with commas, followed by the number of omitted names.
 pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
     match names.split_at_checked(3) {
         Some((first, rest)) if !rest.is_empty() => format!("{} +{}", first.join(", "), rest.len()),
@@ -40,20 +40,20 @@ pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
     }
 }
 
-/// Seconds in the two largest units that they need.
+/// Formats a duration in its two largest units, such as `2 min 30 s`.
 pub fn span(seconds: u64) -> String {
-    let (large, unit, small, next) = match seconds {
+    let (major, major_unit, minor, minor_unit) = match seconds {
         0..120 => (seconds, "s", 0, ""),
         120..3_600 => (seconds / 60, "min", seconds % 60, "s"),
         3_600..172_800 => (seconds / 3_600, "h", seconds / 60 % 60, "min"),
         _ => (seconds / 86_400, "d", seconds / 3_600 % 24, "h"),
     };
-    if small == 0 { format!("{large} {unit}") } else { format!("{large} {unit} {small} {next}") }
+    if minor == 0 { format!("{major} {major_unit}") } else { format!("{major} {major_unit} {minor} {minor_unit}") }
 }
 
 macro_rules! phrases {
     ($($key:ident: $english:literal;)*) => {
-        /// Something that an answer can say.
+        /// A message template for the results of cluster queries.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(rename_all = "snake_case")]
         pub enum Phrase { $(#[doc = $english] $key,)* }
@@ -62,7 +62,7 @@ macro_rules! phrases {
             /// Every phrase.
             pub const ALL: &'static [Self] = &[$(Self::$key,)*];
 
-            /// Its template in English, for [`fill`].
+            /// Returns the phrase's English template, for use with [`fill`].
             pub fn english(self) -> &'static str {
                 [$($english,)*][self as usize]
             }
@@ -71,7 +71,7 @@ macro_rules! phrases {
 }
 
 phrases! {
-    // Files and questions that are refused.
+    // Errors in input files and queries.
     NoNodes: "the files have no nodes: add what `kubectl get nodes -o yaml` prints";
     TooLarge: "the files have more than {0} MB";
     TooManyNodes: "the files have more than {0} nodes";
@@ -90,7 +90,7 @@ phrases! {
     UnknownClaims: "The volumes of {0} {0|claim|claims} are not in the files, so their pods may go to any zone.";
     ScopedQuotas: "{0} {0|quota|quotas} with scopes {0|is|are} not applied.";
     NoBudgets: "The files have no disruption budgets, so every eviction is allowed.";
-    // Why a pod has no node.
+    // Reasons why a pod has no node.
     PendingFor: "Pending for at least {0}.";
     Replicas: "{0} has {1} of {2} {2|replica|replicas} on nodes.";
     Bound: "It is not pending: it is on {0}.";
@@ -120,7 +120,7 @@ phrases! {
     NoCompanion: "It fits on {0} {0|node|nodes}, but its pod affinity matches no pod in the same {1}.";
     AvoidsOthers: "It fits on {0} {0|node|nodes}, but would share a {1} with a pod that its anti-affinity avoids.";
     AvoidedByOthers: "It fits on {0} {0|node|nodes}, but would share a {1} with a pod whose anti-affinity keeps it away.";
-    // The rows of the funnel.
+    // Row titles for the table of scheduler filters.
     RowCordon: "Not cordoned";
     RowTaints: "Taints tolerated";
     RowLabels: "Labels match";
@@ -157,7 +157,7 @@ phrases! {
     NodeNeeds: "it needs {0}, DaemonSets included";
     RaiseQuota: "Raise {0} of the quota {1} to {2}";
     OneMorePod: "admits one more such pod";
-    // What follows from a change.
+    // Consequences of a change.
     PodsMove: "{0} {0|pod moves|pods move}.";
     PodsStart: "{0} new {0|pod starts|pods start}.";
     PodsBlocked: "{0} {0|eviction is|evictions are} blocked.";
@@ -176,7 +176,7 @@ phrases! {
     LosesLocalData: "leaves its local data behind";
     DownFor: "{0} has no ready pod for {1}.";
     DownForGood: "{0} is left without a ready pod.";
-    // How many more fit.
+    // Remaining capacity.
     Fit: "{0} more {0|fits|fit}, on {1} {1|node|nodes}.";
     FitNone: "No more fit.";
     FitAtLeast: "At least {0} more fit: counting stops there.";

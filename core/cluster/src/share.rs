@@ -1,7 +1,6 @@
-//! Sharing of a cluster: a Kubernetes List in JSON with only the fields that answers depend on, and its link.
+//! Export of a cluster for sharing, as a link or as a Kubernetes List in JSON that has only the fields that the analysis uses.
 //!
-//! Anonymous names are numbers in the order of appearance, not hashes, which a list of likely names would undo. Equal words
-//! get equal names wherever they stand, so selectors select what they did.
+//! Anonymised names are numbered in order of appearance. Hashes are not used, because a dictionary of likely names could reverse them. Equal names get equal aliases everywhere, so selectors still match the same objects.
 
 use super::node::{CONTROL_PLANE, POOLS, REGIONS, ZONES};
 use super::pod::PER_POD_LABELS;
@@ -22,9 +21,9 @@ use switchyard_base::yaml::{Node, Value};
 use switchyard_import::kubernetes::value::{at, list_at, text_at};
 use switchyard_import::tree::{entries, text};
 
-/// What the fragment of a cluster's link begins with. Base64url of the list, packed by zlib, follows.
+/// The prefix of the URL fragment in a cluster link. The zlib-compressed list follows in base64url.
 pub const LINK_PREFIX: &str = "k1.";
-/// The most bytes that a link unpacks to.
+/// Maximum decompressed size of a link, in bytes.
 const UNPACKED_LIMIT: usize = 64_000_000;
 
 /// Words that have a meaning to Kubernetes, besides kinds and the labels of zones and pools.
@@ -78,31 +77,31 @@ const KNOWN_WORDS: &[&str] = &[
     "node.kubernetes.io/network-unavailable",
     "node.kubernetes.io/out-of-service",
 ];
-/// Numbers of up to so many digits stay, for `Gt` and `Lt`. Longer ones are accounts and projects.
+/// Maximum length of a number that is not anonymised, so that `Gt` and `Lt` selectors still work. Longer numbers are account and project IDs.
 const DIGITS_MAX: usize = 7;
 
-/// What becomes of names in what is shared.
+/// The treatment of names in a shared cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Names {
-    /// They stay.
+    /// Names are left unchanged.
     Kept,
     /// Names, labels, taints and images are numbered, and messages are left out.
     Anonymous,
 }
 
-/// The cluster of some files as one text that gives the same answers.
+/// Exports the cluster in `files` as a single JSON text that gives the same query results.
 ///
 /// # Errors
-/// What is wrong with a file.
+/// Returns an error if a file is invalid.
 pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
     with_items(files, &mut |items| {
         let aliases = (names == Names::Anonymous).then(|| Aliases::of(items));
         let mut writer = Writer { out: r#"{"apiVersion":"v1","kind":"List","items":["#.to_owned(), aliases };
-        // Nodes first: a dump is known by them.
+        // Nodes come first, because `is_dump` recognises a dump by them.
         let (nodes, others): (Vec<_>, Vec<_>) = items.iter().partition(|item| item.object.kind == "Node");
         for Item { object, .. } in nodes.into_iter().chain(others) {
             writer.separate();
-            // The items of a NodeList or a PodList do not say their kind.
+            // The items of a NodeList or a PodList have no `kind` field.
             writer.out += &format!("\n{{\"kind\":\"{}\"", object.kind);
             writer.fields(object.node, OBJECT, &["kind", "apiVersion", "items"]);
         }
@@ -110,19 +109,19 @@ pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
     })
 }
 
-/// The fragment of a link to what [`shared`] wrote; `None` when that is too large for a link.
+/// Encodes the output of [`shared`] as a URL fragment. Returns `None` if it is too large for a link.
 pub fn to_link(list: &str) -> Option<String> {
     let packed = (list.len() <= UNPACKED_LIMIT).then(|| compress_to_vec_zlib(list.as_bytes(), 6))?;
     Some(format!("{LINK_PREFIX}{}", URL_SAFE_NO_PAD.encode(packed))).filter(|link| link.len() <= LINK_LIMIT)
 }
 
-/// The file in a link, or in its fragment.
+/// Decodes the cluster file from a link or from its fragment.
 ///
 /// # Errors
-/// When the link was cut or changed, or is too large.
+/// Returns an error if the link is truncated, corrupted or too large.
 pub fn from_link(link: &str) -> Result<File, Refusal> {
     let payload =
-        link.trim().rsplit('#').next().filter(|it| it.len() <= LINK_LIMIT).and_then(|it| it.strip_prefix(LINK_PREFIX));
+        link.trim().rsplit('#').next().filter(|fragment| fragment.len() <= LINK_LIMIT).and_then(|fragment| fragment.strip_prefix(LINK_PREFIX));
     let packed = payload.and_then(|payload| URL_SAFE_NO_PAD.decode(payload).ok());
     let bytes = packed.and_then(|packed| decompress_to_vec_zlib_with_limit(&packed, UNPACKED_LIMIT).ok());
     Ok(File { name: "cluster.json".to_owned(), bytes: bytes.ok_or_else(|| Phrase::BrokenLink.with(&[]))? })
@@ -130,23 +129,23 @@ pub fn from_link(link: &str) -> Result<File, Refusal> {
 
 struct Aliases {
     by_name: BTreeMap<String, String>,
-    /// How many names each stem has.
+    /// Number of aliases generated so far for each stem, such as `node`.
     counts: BTreeMap<String, i64>,
 }
 
 impl Aliases {
-    /// Names what answers mention after what it is: `node-3`, `zone-1`, `deployment-12`.
-    fn of(items: &[Item]) -> Self {
-        let known = KNOWN_WORDS
+    /// Creates descriptive aliases for the names that appear in results, such as `node-3`, `zone-1` and `deployment-12`.
+    /*>>from_items*/ fn of(items: &[Item]) -> Self {
+        let preserved = KNOWN_WORDS
             .iter()
             .copied()
             .chain(KINDS.map(|(kind, _)| kind))
             .chain(ZONES)
             .chain(POOLS)
             .chain(CONTROL_PLANE);
-        let known = known.chain(REGIONS).chain(PER_POD_LABELS);
+        let preserved = preserved.chain(REGIONS).chain(PER_POD_LABELS);
         let mut aliases =
-            Self { by_name: known.map(|word| (word.to_owned(), word.to_owned())).gather(), counts: BTreeMap::new() };
+            Self { by_name: preserved.map(|word| (word.to_owned(), word.to_owned())).gather(), counts: BTreeMap::new() };
         let label = |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
         for item in items {
             // A Deployment is found by the name of its ReplicaSet.
@@ -171,37 +170,37 @@ impl Aliases {
         aliases
     }
 
-    /// Controllers name pods by their ordinals, and claims after their pods.
+    /// Creates aliases that preserve how controllers derive names: pods are named by their ordinals, and claims after their pods.
     fn keep_derived_names(&mut self, items: &[Item]) {
-        let names = |kind: &'static str| items.iter().filter(move |it| it.object.kind == kind).map(|it| &it.object);
+        let objects_of_kind = |kind: &'static str| items.iter().filter(move |item| item.object.kind == kind).map(|item| &item.object);
         let mut stems: Vec<(String, String)> = Vec::new();
-        for set in names("StatefulSet") {
+        for set in objects_of_kind("StatefulSet") {
             let name = set.name().unwrap_or_default();
             let templates = list_at(set.node, &["spec", "volumeClaimTemplates"]);
-            for claim in templates.iter().filter_map(|it| text_at(it, &["metadata", "name"])) {
+            for claim in templates.iter().filter_map(|template| text_at(template, &["metadata", "name"])) {
                 let alias = format!("{}-{}", self.name(claim, "claim"), self.name(&name, "statefulset"));
                 stems.push((format!("{claim}-{name}"), alias));
             }
         }
-        for object in names("PersistentVolumeClaim").chain(names("Pod")) {
+        for object in objects_of_kind("PersistentVolumeClaim").chain(objects_of_kind("Pod")) {
             let name = object.name().unwrap_or_default();
             let set = object.owner().ok().flatten().filter(|owner| owner.kind == "StatefulSet" && object.kind == "Pod");
-            if let Some((stem, ordinal)) = name.rsplit_once('-').filter(|(_, it)| it.parse::<u32>().is_ok()) {
-                let claim = || stems.iter().find(|(known, _)| known == stem).map(|(_, alias)| alias.clone());
+            if let Some((stem, ordinal)) = name.rsplit_once('-').filter(|(_, suffix)| suffix.parse::<u32>().is_ok()) {
+                let claim = || stems.iter().find(|(original, _)| original == stem).map(|(_, alias)| alias.clone());
                 if let Some(alias) = set.map(|set| self.name(&set.name, "statefulset")).or_else(claim) {
                     self.by_name.entry(name.clone()).or_insert(format!("{alias}-{ordinal}"));
                 }
             }
             let ephemeral =
-                list_at(object.node, &["spec", "volumes"]).iter().filter(|it| it.get("ephemeral").is_some());
-            for volume in ephemeral.filter_map(|it| text_at(it, &["name"])) {
+                list_at(object.node, &["spec", "volumes"]).iter().filter(|volume| volume.get("ephemeral").is_some());
+            for volume in ephemeral.filter_map(|volume| text_at(volume, &["name"])) {
                 let alias = format!("{}-{}", self.name(&name, "pod"), self.name(volume, "name"));
                 self.by_name.entry(format!("{name}-{volume}")).or_insert(alias);
             }
         }
     }
 
-    fn name(&mut self, word: &str, stem: &str) -> String {
+    /*>>alias*/ fn name(&mut self, word: &str, stem: &str) -> String {
         // The label of a volume may list several zones.
         if word.contains("__") {
             return word.split("__").map(|part| self.name(part, stem)).collect::<Vec<_>>().join("__");
@@ -254,7 +253,7 @@ impl Writer {
         }
     }
 
-    /// Writes the fields of a map that is open, and closes it.
+    /// Writes the fields of a JSON object whose opening brace is already written, and then the closing brace.
     fn fields(&mut self, map: &Node, shape: Shape, except: &[&str]) {
         let pairs = entries(map).unwrap_or_default();
         for pair in pairs.iter().filter(|pair| !except.contains(&&*pair.key)) {
@@ -276,7 +275,7 @@ impl Writer {
         self.out.push('}');
     }
 
-    fn name(&mut self, word: &str, stem: &str) -> String {
+    /*>>alias*/ fn name(&mut self, word: &str, stem: &str) -> String {
         self.aliases.as_mut().map_or_else(|| word.to_owned(), |aliases| aliases.name(word, stem))
     }
 

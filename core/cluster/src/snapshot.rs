@@ -1,4 +1,4 @@
-//! A cluster at one moment, and the names by which questions refer to its parts.
+//! The state of a cluster at one point in time, and lookup of its pods, workloads and nodes by name.
 
 use super::budget::Budget;
 use super::node;
@@ -12,11 +12,11 @@ use std::fmt;
 use switchyard_algorithms::kube::{Cluster, Node, NodeId, PodId, Scheduler, TemplateId};
 use switchyard_base::hint::{cut, hint};
 
-/// A cluster at one moment.
+/// The state of a Kubernetes cluster at one point in time.
 #[derive(Clone, Debug)]
 pub struct Snapshot {
     pub(super) scheduler: Scheduler,
-    /// Invariant: the bound pods come first, each at the place of its [`PodId`].
+    /// All pods. Invariant: bound pods come first, each at the index given by its [`PodId`].
     pub(super) pods: Vec<Pod>,
     pub(super) workloads: Vec<Workload>,
     pub(super) budgets: Vec<Budget>,
@@ -24,22 +24,22 @@ pub struct Snapshot {
     pub(super) admission: Admission,
     /// Nodes whose annotations keep autoscalers from removing them.
     pub(super) protected_nodes: Vec<NodeId>,
-    /// The latest moment that the files mention, in seconds since 1970.
+    /// The latest timestamp in the input files, in seconds since the Unix epoch.
     pub(super) now: i64,
     pub(super) notes: Vec<Sentence>,
 }
 
-/// Why there is no answer.
+/// An error from reading or querying a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Refusal {
     /// A file cannot be read.
     File {
-        /// Its name.
+        /// The name of the file.
         name: String,
-        /// What is wrong, and where.
+        /// A description of the problem and its position.
         problem: String,
     },
-    /// The question does not fit the cluster.
+    /// The query cannot be answered for this cluster.
     Question(Sentence),
 }
 
@@ -49,7 +49,7 @@ impl fmt::Display for Refusal {
             Self::File { name, problem } => format!("{name}: {problem}"),
             Self::Question(sentence) => sentence.text.clone(),
         };
-        // Names come from files, and a terminal obeys control characters.
+        // Names come from input files, and a terminal would interpret control characters in them.
         f.write_str(&text.replace(char::is_control, "\u{fffd}"))
     }
 }
@@ -63,22 +63,22 @@ impl From<Sentence> for Refusal {
 }
 
 impl Snapshot {
-    /// The scheduler with the nodes as they are and the pods where they are.
+    /// Returns the scheduler, which holds the cluster's nodes and bound pods.
     pub fn scheduler(&self) -> &Scheduler {
         &self.scheduler
     }
 
-    /// The bound pods by their names, `namespace/name`.
+    /// Returns the name (`namespace/name`) and ID of each bound pod.
     pub fn bound(&self) -> impl Iterator<Item = (&str, PodId)> {
         self.pods.iter().filter_map(|pod| Some((pod.name.as_str(), pod.bound_id?)))
     }
 
-    /// The pods that wait for a node by their names, each as [`Self::scheduler`] knows it.
+    /// Returns the name of each pod that waits for a node, with its template ID in [`Self::scheduler`].
     pub fn pending(&self) -> impl Iterator<Item = (&str, TemplateId)> {
         self.pods.iter().filter(|pod| pod.is_unscheduled()).map(|pod| (pod.name.as_str(), pod.template))
     }
 
-    /// What the files lack, and what of them is not used.
+    /// Returns notes on data that is missing from the input files or is ignored.
     pub fn notes(&self) -> &[Sentence] {
         &self.notes
     }
@@ -99,48 +99,47 @@ impl Snapshot {
         self.cluster().pods_on(node).iter().map(|pod| &self.pods[pod.0 as usize])
     }
 
-    /// True for the next pod of a workload, which goes by the workload's name.
+    /// Returns whether `pod` is a workload's next pod, which does not exist yet and is named after the workload.
     pub(super) fn is_uncreated(&self, pod: &Pod) -> bool {
         pod.workload.is_some_and(|workload| self.workloads[workload].name == pod.name)
     }
 
-    /// The pods of a pod's workload that exist and are not being deleted.
+    /// Returns the existing pods of `pod`'s workload that are not being deleted.
     pub(super) fn replicas(&self, pod: &Pod) -> impl Iterator<Item = &Pod> + use<'_> {
         let workload = pod.workload;
-        let same = self.pods.iter().filter(move |other| workload.is_some() && other.workload == workload);
-        same.filter(|other| other.phase != Phase::Terminating && !self.is_uncreated(other))
+        let siblings = self.pods.iter().filter(move |other| workload.is_some() && other.workload == workload);
+        siblings.filter(|other| other.phase != Phase::Terminating && !self.is_uncreated(other))
     }
 
-    /// The cluster as the scheduler sees it for a pod: other pods of at least its priority are on the nodes that they are
-    /// nominated for.
+    /// Returns the cluster as the scheduler sees it when scheduling `pod`: other pods of equal or higher priority are bound to their nominated nodes.
     pub(super) fn with_nominated_bound(&self, pod: &Pod) -> Cow<'_, Self> {
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
-        let mut seen = Cow::Borrowed(self);
+        let mut view = Cow::Borrowed(self);
         let mut bound = self.bound().count();
-        for (place, other) in self.pods.iter().enumerate().skip(bound) {
+        for (index, other) in self.pods.iter().enumerate().skip(bound) {
             if let Some(node) =
                 other.nominated_node.filter(|_| other.name != pod.name && priority(other) >= priority(pod))
-                && let Ok(id) = seen.to_mut().scheduler.bind(other.template, node, self.now)
+                && let Ok(id) = view.to_mut().scheduler.bind(other.template, node, self.now)
             {
-                let pods = &mut seen.to_mut().pods;
-                pods[place].bound_id = Some(id);
-                pods.swap(place, bound);
+                let pods = &mut view.to_mut().pods;
+                pods[index].bound_id = Some(id);
+                pods.swap(index, bound);
                 bound += 1;
             }
         }
-        seen
+        view
     }
 
-    /// The pod of this name. A workload's name means its pending pod, or else its next one.
+    /// Finds a pod by name. A workload's name resolves to its pending pod, or else to its next pod.
     pub(super) fn find_pod(&self, name: &str) -> Result<&Pod, Sentence> {
         let names: Vec<&str> = self.pods.iter().map(|pod| pod.name.as_str()).collect();
         let no_pod = match find(&names, name.strip_prefix("pod/").unwrap_or(name), Phrase::NoPod) {
-            Ok(place) => return Ok(&self.pods[place]),
-            Err(why) if why.phrase == Phrase::Ambiguous => return Err(why),
-            Err(why) => why,
+            Ok(index) => return Ok(&self.pods[index]),
+            Err(error) if error.phrase == Phrase::Ambiguous => return Err(error),
+            Err(error) => error,
         };
         let workload =
-            self.find_workload(name).map_err(|why| if why.phrase == Phrase::Ambiguous { why } else { no_pod })?;
+            self.find_workload(name).map_err(|error| if error.phrase == Phrase::Ambiguous { error } else { no_pod })?;
         let pending = self.pods.iter().find(|pod| pod.workload == Some(workload) && pod.is_unscheduled());
         Ok(pending.unwrap_or(&self.workloads[workload].next_pod))
     }
@@ -153,47 +152,47 @@ impl Snapshot {
         )
     }
 
-    /// The nodes that names, `zone=NAME`, `pool=NAME` or `LABEL=VALUE` mean; commas join several of these.
+    /// Finds the nodes that match `targets`, a comma-separated list of node names, `zone=NAME`, `pool=NAME` or `LABEL=VALUE`.
     pub(super) fn find_nodes(&self, targets: &str) -> Result<Vec<NodeId>, Sentence> {
-        let means = |target: &str, node: &Node| match target.split_once('=') {
-            Some((key, value)) if node.labels.get(key).is_some_and(|own| own == value) => true,
+        let matches_target = |target: &str, node: &Node| match target.split_once('=') {
+            Some((key, value)) if node.labels.get(key).is_some_and(|label| label == value) => true,
             Some(("zone", zone)) => node::zone(node) == Some(zone),
             Some(("pool", pool)) => node::pool(node) == Some(pool),
             _ => node.name == target.strip_prefix("node/").unwrap_or(target),
         };
         let targets = || targets.split(',').map(str::trim);
         let nodes = || self.cluster().nodes();
-        if let Some(unknown) = targets().find(|target| !nodes().any(|(_, node)| means(target, node))) {
+        if let Some(unknown) = targets().find(|target| !nodes().any(|(_, node)| matches_target(target, node))) {
             return Err(not_found(
                 &nodes().map(|(_, node)| node.name.as_str()).collect::<Vec<_>>(),
                 unknown,
                 Phrase::NoNode,
             ));
         }
-        Ok(nodes().filter(|(_, node)| targets().any(|target| means(target, node))).map(|(id, _)| id).collect())
+        Ok(nodes().filter(|(_, node)| targets().any(|target| matches_target(target, node))).map(|(id, _)| id).collect())
     }
 }
 
-/// The place of the one name that is meant: namespace and kind may be left out.
-fn find(names: &[&str], asked: &str, none: Phrase) -> Result<usize, Sentence> {
-    if let Some(place) = names.iter().position(|name| *name == asked) {
-        return Ok(place);
+/// Returns the index of the only name that matches `query`, in which the namespace and the kind may be omitted.
+fn find(names: &[&str], query: &str, not_found_phrase: Phrase) -> Result<usize, Sentence> {
+    if let Some(index) = names.iter().position(|name| *name == query) {
+        return Ok(index);
     }
     let is_match = |name: &str| {
-        let mut own = name.rsplit('/');
-        let mut asked = asked.rsplit('/');
-        own.next() == asked.next() && asked.all(|part| own.any(|own| own == part))
+        let mut name_parts = name.rsplit('/');
+        let mut query_parts = query.rsplit('/');
+        name_parts.next() == query_parts.next() && query_parts.all(|part| name_parts.any(|name_part| name_part == part))
     };
-    match &(0..names.len()).filter(|place| is_match(names[*place])).collect::<Vec<_>>()[..] {
-        [] => Err(not_found(names, asked, none)),
-        [one] => Ok(*one),
-        many => {
-            Err(Phrase::Ambiguous.with(&[&asked, &listed(&many.iter().map(|place| names[*place]).collect::<Vec<_>>())]))
+    match &(0..names.len()).filter(|index| is_match(names[*index])).collect::<Vec<_>>()[..] {
+        [] => Err(not_found(names, query, not_found_phrase)),
+        [index] => Ok(*index),
+        indices => {
+            Err(Phrase::Ambiguous.with(&[&query, &listed(&indices.iter().map(|index| names[*index]).collect::<Vec<_>>())]))
         }
     }
 }
 
-fn not_found(names: &[&str], asked: &str, none: Phrase) -> Sentence {
+fn not_found(names: &[&str], query: &str, not_found_phrase: Phrase) -> Sentence {
     let names: Vec<&str> = names.iter().map(|name| node::short_key(name)).collect();
-    none.with(&[&cut(asked, 100), &hint(asked, &names)])
+    not_found_phrase.with(&[&cut(query, 100), &hint(query, &names)])
 }

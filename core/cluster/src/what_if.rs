@@ -1,5 +1,4 @@
-//! What-if analysis of a drain, an outage, an upgrade or a change of replicas: which pods move where, which do not, and how
-//! long it takes. [`run`] plays the controllers and the scheduler; [`queue`] keeps the pods that wait for a node.
+//! What-if analysis of a drain, an outage, an upgrade or a change of replicas: which pods move where, which do not, and how long it takes. [`run`] simulates the controllers and the scheduler; [`queue`] holds the pods that wait for a node.
 
 mod queue;
 mod run;
@@ -11,10 +10,10 @@ use super::snapshot::{Refusal, Snapshot};
 use run::{Caveats, Run};
 use serde::{Deserialize, Serialize};
 
-/// The most pods that a change of replicas adds.
+/// Maximum number of pods that scaling may add.
 const ADDED_MAX: u32 = 10_000;
 
-/// Something that happens to a cluster. Nodes are given by name, or as `zone=NAME`, `pool=NAME` or `LABEL=VALUE`.
+/// A hypothetical change to a cluster. Nodes are specified by name, or as `zone=NAME`, `pool=NAME` or `LABEL=VALUE`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Change {
     /// The nodes are cordoned together, and their pods are evicted within the disruption budgets.
@@ -23,74 +22,74 @@ pub enum Change {
     Lose(String),
     /// One node after the other is drained, restarted and uncordoned.
     Upgrade(String),
-    /// A workload gets so many replicas; twice its own for `None`.
+    /// The named workload is scaled to this number of replicas, or doubled if it is `None`.
     Scale(String, Option<u32>),
 }
 
-/// What follows from a change. Times are seconds after it.
+/// The simulated consequences of a [`Change`]. Times are in seconds after the change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIf {
-    /// The result in words.
+    /// Sentences that summarise the result.
     pub summary: Vec<Sentence>,
-    /// When the last thing happens.
+    /// The time at which the last step ends.
     pub seconds: u64,
-    /// The pods that get a node, in that order.
+    /// The pods that get a node, in the order of scheduling.
     pub moves: Vec<Move>,
-    /// What does not end well.
+    /// The pods that end up blocked, pending or lost, grouped by cause.
     pub setbacks: Vec<Setback>,
     /// The workloads that are without a ready pod for a while.
     pub outages: Vec<Sentence>,
-    /// The number of ready pods before the change, and from each moment on at which it changes.
+    /// The number of ready pods over time, as `(time, count)`: the initial count, then one entry for each time it changes.
     pub ready: Vec<(u64, usize)>,
 }
 
-/// A pod that gets a node. A replacement goes by the name of the pod that it replaces.
+/// The placement of a pod on a node. A replacement pod is listed under the name of the pod that it replaces.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Move {
     /// The pod, as `namespace/name`.
     pub pod: String,
-    /// Where it was; `None` for a pod that had no node.
+    /// The previous node, or `None` if the pod had none.
     pub from: Option<String>,
-    /// Where it goes.
+    /// The new node.
     pub to: String,
-    /// When it stops serving there.
+    /// The time at which the pod stops serving on the previous node.
     pub down: u64,
-    /// When it begins to start here.
+    /// The time at which the pod begins to start on the new node.
     pub bound: u64,
-    /// When it is ready.
+    /// The time at which the pod becomes ready.
     pub ready: u64,
-    /// What is special about it.
+    /// A remark on the move, such as a wait for a disruption budget.
     pub note: Option<Sentence>,
 }
 
-/// How a change fails a pod.
+/// The kind of problem that a change causes for a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SetbackKind {
-    /// Its eviction is refused.
+    /// The pod's eviction is refused.
     Blocked,
-    /// It gets no node.
+    /// The pod gets no node.
     Pending,
-    /// Nothing replaces it.
+    /// The pod is not replaced.
     Lost,
 }
 
-/// Pods that a change fails for the same cause.
+/// A group of pods that are blocked, pending or lost for the same reason.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setback {
-    /// How.
+    /// The kind of problem.
     pub kind: SetbackKind,
-    /// Which.
+    /// The names of the affected pods.
     pub pods: Vec<String>,
-    /// Why.
+    /// The cause of the problem.
     pub cause: Sentence,
 }
 
 impl Snapshot {
-    /// What follows from a change.
+    /// Simulates `change` and returns its consequences.
     ///
     /// # Errors
-    /// When it names nodes or a workload that the cluster does not have, or too many replicas.
+    /// Returns an error if `change` names unknown nodes or an unknown workload, scales a DaemonSet, or adds too many replicas.
     pub fn what_if(&self, change: &Change) -> Result<WhatIf, Refusal> {
         let mut run = Run::new(self);
         let mut progress = None;
@@ -104,17 +103,17 @@ impl Snapshot {
                     nodes.get(done).map(|id| Phrase::UpgradeStops.with(&[&self.node(*id).name, &done, &nodes.len()]));
             }
             Change::Scale(name, replicas) => {
-                let place = self.find_workload(name)?;
-                let workload = &self.workloads[place];
+                let index = self.find_workload(name)?;
+                let workload = &self.workloads[index];
                 if workload.next_pod.controller == Controller::Daemon {
                     return Err(Phrase::DaemonHasNoReplicas.with(&[&workload.name]).into());
                 }
-                let own = run.replicas(place);
+                let existing = run.replicas(index);
                 let replicas = replicas.unwrap_or(workload.replicas.saturating_mul(2)) as usize;
-                if replicas > own.len() + ADDED_MAX as usize {
+                if replicas > existing.len() + ADDED_MAX as usize {
                     return Err(Phrase::TooManyReplicas.with(&[&ADDED_MAX]).into());
                 }
-                run.scale(workload, &own, replicas);
+                run.scale(workload, &existing, replicas);
             }
         }
         let (mut result, caveats) = run.finish();
@@ -124,8 +123,8 @@ impl Snapshot {
 }
 
 fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
-    let failed = |kind| result.setbacks.iter().filter(|it| it.kind == kind).map(|it| it.pods.len()).sum::<usize>();
-    let moved = result.moves.iter().filter(|it| it.from.is_some()).count();
+    let failed = |kind| result.setbacks.iter().filter(|setback| setback.kind == kind).map(|setback| setback.pods.len()).sum::<usize>();
+    let moved = result.moves.iter().filter(|pod_move| pod_move.from.is_some()).count();
     let counts = [
         (Phrase::PodsMove, moved),
         (Phrase::PodsStart, result.moves.len() - moved),
@@ -133,28 +132,28 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
         (Phrase::PodsPending, failed(SetbackKind::Pending)),
         (Phrase::PodsLost, failed(SetbackKind::Lost)),
     ];
-    let mut said: Vec<Sentence> =
+    let mut sentences: Vec<Sentence> =
         counts.iter().filter(|(_, count)| *count > 0).map(|(phrase, count)| phrase.with(&[count])).collect();
-    if said.is_empty() {
-        said.push(Phrase::NothingMoves.with(&[]));
+    if sentences.is_empty() {
+        sentences.push(Phrase::NothingMoves.with(&[]));
     }
     if result.setbacks.is_empty() && result.seconds > 0 {
-        said.push(conclusion(result, caveats));
+        sentences.push(conclusion(result, caveats));
     }
-    said
+    sentences
 }
 
-/// All is well only if no workload was down, no pod came back to a drained node, and nothing was left unchecked.
+/// Returns the summary's closing sentence. It reports full success only if no workload was down, no pod returned to a drained node, and nothing was left unchecked.
 fn conclusion(result: &WhatIf, Caveats { unchecked, returned_pods }: &Caveats) -> Sentence {
-    let mut said = Phrase::WellAfter.with(&[&span(result.seconds)]);
+    let mut sentence = Phrase::WellAfter.with(&[&span(result.seconds)]);
     if !(result.outages.is_empty() && unchecked.is_empty() && returned_pods.is_empty()) {
-        said = said.with_detail(Detail::Settled, &[&span(result.seconds)]);
+        sentence = sentence.with_detail(Detail::Settled, &[&span(result.seconds)]);
     }
     if !result.outages.is_empty() {
-        said = said.with_detail(Detail::Outages, &[&result.outages.len()]);
+        sentence = sentence.with_detail(Detail::Outages, &[&result.outages.len()]);
     }
     if !returned_pods.is_empty() {
-        said = said.with_detail(Detail::Returns, &[&listed(returned_pods)]);
+        sentence = sentence.with_detail(Detail::Returns, &[&listed(returned_pods)]);
     }
-    said.with_unchecked(&unchecked.iter().map(String::as_str).collect::<Vec<_>>())
+    sentence.with_unchecked(&unchecked.iter().map(String::as_str).collect::<Vec<_>>())
 }

@@ -1,4 +1,4 @@
-//! The diagnosis of a pending pod: the funnel of filters over the nodes, in which nodes that fail alike are one bar.
+//! Diagnosis of a pending pod. The result is a funnel chart: each row is a scheduler filter, and each bar is a group of nodes that fail the same filter.
 
 use super::detail::Detail;
 use super::gate::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
@@ -14,77 +14,77 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_algorithms::kube::{NodeId, Reason, WhenUnsatisfiable};
 
-/// Up to so many nodes have a bar each.
+/// Maximum number of nodes for which each node gets its own bar.
 const SINGLE_BARS_MAX: usize = 12;
-/// With more zones than these, bars are not told apart by zone.
+/// Maximum number of zones for which bars are grouped by zone.
 const ZONES_MAX: usize = 4;
 
-/// Why a pod is pending.
+/// An explanation of why a pod is pending.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Explanation {
     /// The pod, as `namespace/name`.
     pub pod: String,
-    /// True when it has a node, or would get one apart from what the cause names as unchecked.
+    /// Whether the pod has a node or would get one, disregarding anything that `cause` lists as unchecked.
     pub schedulable: bool,
-    /// The node that it has or would get.
+    /// The node that the pod has or would get.
     pub node: Option<String>,
-    /// For how long it has waited, and what it is a replica of.
+    /// Background on the pod: how long it has waited, and the workload that it is a replica of.
     pub about: Vec<Sentence>,
-    /// The cause.
+    /// The reason for the pod's scheduling state.
     pub cause: Sentence,
-    /// How many nodes there are.
+    /// Number of nodes in the cluster.
     pub nodes: usize,
-    /// The filters that matter for it, in their order, up to the one that leaves no node; none for a pod that has a node.
+    /// The filters relevant to the pod, in order, up to the first that leaves no node. Empty if the pod has a node.
     pub rows: Vec<Row>,
     /// The nodes by zone and by the filter that rules them out.
     pub zones: Vec<Zone>,
-    /// Changes of which each alone lets it run, that which touches least first.
+    /// Changes that would each let the pod run, least disruptive first.
     pub remedies: Vec<Remedy>,
-    /// What the cluster itself said: its scheduler, or the controller that fails to create the pod.
+    /// The message from the real cluster's scheduler, or from the controller that fails to create the pod.
     pub message: Option<String>,
 }
 
-/// One filter of the funnel.
+/// One scheduler filter, shown as a row of the funnel chart.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
-    /// What a node has to be.
+    /// The condition that a node must meet.
     pub title: Sentence,
-    /// What the pod asks for.
+    /// The pod's requirement for this filter.
     pub detail: Option<Sentence>,
-    /// The nodes that are left after it.
+    /// Number of nodes that remain after this filter.
     pub left: usize,
 }
 
 /// The nodes of a zone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Zone {
-    /// Empty for nodes without a zone, and where there are too many zones to tell apart.
+    /// The zone's name. Empty for nodes without a zone, and when there are too many zones to show separately.
     pub name: String,
-    /// Its nodes.
+    /// The zone's nodes, grouped into bars.
     pub bars: Vec<Bar>,
 }
 
-/// Nodes that fail alike.
+/// A bar of the funnel chart: a group of nodes that pass the same filters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bar {
-    /// Their names.
+    /// The names of the nodes.
     pub nodes: Vec<String>,
-    /// The pods of the same workload on them.
+    /// Number of pods of the same workload on these nodes.
     pub replicas: usize,
-    /// How many rows they pass.
+    /// Number of filter rows that these nodes pass.
     pub passed: usize,
-    /// What they have instead: a taint, a domain, the most that is free.
+    /// The property for which the nodes are rejected: a taint, a label value, or the largest free amount.
     pub found: String,
 }
 
 impl Snapshot {
-    /// Why a pod is pending. A workload's name means its pending pod, or else its next one.
+    /// Explains why the pod `name` is pending. A workload's name resolves to its pending pod, or else to its next pod.
     ///
     /// # Errors
-    /// When the name means no pod, or several.
+    /// Returns an error if `name` matches no pod or is ambiguous.
     pub fn why(&self, name: &str) -> Result<Explanation, Refusal> {
         let pod = self.find_pod(name)?;
-        let why = Explanation {
+        let explanation = Explanation {
             pod: pod.name.clone(),
             schedulable: true,
             node: None,
@@ -98,109 +98,109 @@ impl Snapshot {
         };
         if let Some(node) = self.node_of(pod).map(|id| &self.node(id).name) {
             let phrase = if pod.phase == Phase::Pending { Phrase::BoundNotStarted } else { Phrase::Bound };
-            return Ok(Explanation { cause: phrase.with(&[node]), node: Some(node.clone()), ..why });
+            return Ok(Explanation { cause: phrase.with(&[node]), node: Some(node.clone()), ..explanation });
         }
-        Ok(self.with_nominated_bound(pod).explain(pod, why))
+        Ok(self.with_nominated_bound(pod).explain(pod, explanation))
     }
 
-    /// Fills in the answer about a pod without a node.
-    fn explain(&self, pod: &Pod, mut why: Explanation) -> Explanation {
+    /// Completes `explanation` for a pod that has no node.
+    fn explain(&self, pod: &Pod, mut explanation: Explanation) -> Explanation {
         let groups = Alike::all(&self.scheduler, pod.template);
         let verdicts = Verdict::all(&groups);
         let requested = self.cluster().requests(pod.template).map(|(resource, _)| Gate::of_resource(resource));
-        let stops: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.first_failure()?.0)).collect();
+        let failures: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.first_failure()?.0)).collect();
         let gates: Vec<Gate> =
-            stops.iter().flatten().copied().chain(requested).collect::<BTreeSet<_>>().into_iter().collect();
-        let left = |gate: Gate| stops.iter().filter(|stop| stop.is_none_or(|stop| stop > gate)).count();
-        why.rows = gates.iter().map(|gate| self.row(pod, *gate, left(*gate))).collect();
-        why.rows.truncate(why.rows.partition_point(|row| row.left > 0) + 1);
-        why.zones = self.zones(pod, &verdicts, &gates);
+            failures.iter().flatten().copied().chain(requested).collect::<BTreeSet<_>>().into_iter().collect();
+        let remaining = |gate: Gate| failures.iter().filter(|failed_gate| failed_gate.is_none_or(|failed_gate| failed_gate > gate)).count();
+        explanation.rows = gates.iter().map(|gate| self.row(pod, *gate, remaining(*gate))).collect();
+        explanation.rows.truncate(explanation.rows.partition_point(|row| row.left > 0) + 1);
+        explanation.zones = self.zones(pod, &verdicts, &gates);
 
         let node = self.scheduler.clone().schedule(pod.template).node.map(|id| self.node(id).name.clone());
         let (hold, quota) = self.hold_reason(pod);
-        why.remedies = match (&node, quota) {
+        explanation.remedies = match (&node, quota) {
             (Some(node), Some(quota)) => remedy::raise_quota(&self.quotas, quota, pod, node).into_iter().collect(),
             (None, _) if hold.is_none() => remedy::all(self, pod, &verdicts),
             (None, _) if pod.hold_reason.is_none() => remedy::await_victims(self, pod).into_iter().collect(),
             _ => Vec::new(),
         };
         let obstacles = Obstacles { cluster: self.cluster(), pod, pod_name: &|id| &self.pods[id.0 as usize].name };
-        let all = || gate::unschedulable_sentence(self.cluster(), &groups);
-        why.node = node.filter(|_| hold.is_none());
-        why.schedulable = why.node.is_some();
-        why.cause = match (hold, &why.node) {
+        let overall_cause = || gate::unschedulable_sentence(self.cluster(), &groups);
+        explanation.node = node.filter(|_| hold.is_none());
+        explanation.schedulable = explanation.node.is_some();
+        explanation.cause = match (hold, &explanation.node) {
             (Some(hold), _) => hold,
             (None, Some(node)) => {
-                let said = if self.is_uncreated(pod) { Phrase::WouldRun.with(&[node]) } else { all() };
-                let sharers = pod.workload.map_or(1, |place| self.workloads[place].sharer_count().max(1));
-                said.with_unchecked(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
+                let sentence = if self.is_uncreated(pod) { Phrase::WouldRun.with(&[node]) } else { overall_cause() };
+                let sharers = pod.workload.map_or(1, |index| self.workloads[index].sharer_count().max(1));
+                sentence.with_unchecked(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
             }
-            (None, None) if why.remedies.is_empty() => {
-                self.with_nominated(obstacles.with_nearest_node(all(), &verdicts))
+            (None, None) if explanation.remedies.is_empty() => {
+                self.with_nominated(obstacles.with_nearest_node(overall_cause(), &verdicts))
             }
             (None, None) => self.with_nominated(obstacles.cause(&groups)),
         };
-        why
+        explanation
     }
 
-    /// What keeps a pod from getting any node now, and the quota if that is one.
+    /// Returns the reason why `pod` cannot get any node now, and the refusing quota if a quota is the reason.
     fn hold_reason(&self, pod: &Pod) -> (Option<Sentence>, Option<&Quota>) {
-        let Some(workload) = pod.workload.map(|place| &self.workloads[place]).filter(|_| self.is_uncreated(pod)) else {
+        let Some(workload) = pod.workload.map(|index| &self.workloads[index]).filter(|_| self.is_uncreated(pod)) else {
             return (pod.hold_reason.clone().or_else(|| self.awaits_victims(pod)), None);
         };
         let admission = workload.next_pod.hold_reason.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
         let quota = quota::refusing_quota(&self.quotas, &pod.quota_charge).filter(|_| admission.is_none());
         let is_ahead = |other: &&Pod| workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready;
         let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
-        let order = ahead.map(|other| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
-        (quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold_reason.clone()).or(order), quota)
+        let awaits_predecessor = ahead.map(|other| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
+        (quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold_reason.clone()).or(awaits_predecessor), quota)
     }
 
-    /// The node that a pod is nominated for and the pods of lower priority that are leaving it, if there are any.
+    /// Returns the node for which `pod` is nominated and the lower-priority pods terminating on it, if there are any.
     pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
         let node = pod.nominated_node?;
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
-        let victims = self.pods_on(node).filter(|it| it.phase == Phase::Terminating && priority(it) < priority(pod));
+        let victims = self.pods_on(node).filter(|victim| victim.phase == Phase::Terminating && priority(victim) < priority(pod));
         Some((node, victims.collect::<Vec<_>>())).filter(|(_, victims)| !victims.is_empty())
     }
 
-    /// A nominated pod preempts no further while its victims are leaving.
+    /// Returns a sentence if `pod` is waiting for its preemption victims. A nominated pod preempts no further pods while they terminate.
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
         let (node, victims) = self.victims(pod)?;
-        let victims = join_distinct(victims.iter().map(|it| short_key(&it.name)));
-        let said = gate::unschedulable_sentence(self.cluster(), &Alike::all(&self.scheduler, pod.template));
-        (said.phrase != Phrase::FitsNow)
-            .then(|| said.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
+        let victims = join_distinct(victims.iter().map(|victim| short_key(&victim.name)));
+        let sentence = gate::unschedulable_sentence(self.cluster(), &Alike::all(&self.scheduler, pod.template));
+        (sentence.phrase != Phrase::FitsNow)
+            .then(|| sentence.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
     }
 
-    /// Adds the nominated pods that count as bound here.
-    fn with_nominated(&self, said: Sentence) -> Sentence {
+    /// Appends to `sentence` the nominated pods that this snapshot treats as bound.
+    fn with_nominated(&self, sentence: Sentence) -> Sentence {
         let nominees = self.pods.iter().filter(|pod| pod.nominated_node.is_some() && pod.bound_id.is_some());
         match join_distinct(nominees.map(|pod| short_key(&pod.name))) {
-            names if names.is_empty() => said,
-            names => said.with_detail(Detail::Promised, &[&names]),
+            names if names.is_empty() => sentence,
+            names => sentence.with_detail(Detail::Promised, &[&names]),
         }
     }
 
     fn pod_facts(&self, pod: &Pod) -> Vec<Sentence> {
         let waited = pod.created.filter(|created| pod.is_unscheduled() && *created < self.now);
         let waited = waited.map(|created| Phrase::PendingFor.with(&[&span(self.now.abs_diff(created))]));
-        let replicas = pod.workload.map(|place| {
-            let workload = &self.workloads[place];
+        let replicas = pod.workload.map(|index| {
+            let workload = &self.workloads[index];
             Phrase::Replicas.with(&[&short_key(&workload.name), &self.siblings(pod).count(), &workload.replicas])
         });
         waited.into_iter().chain(replicas).collect()
     }
 
-    /// The node of each pod of the same workload.
-    fn siblings(&self, pod: &Pod) -> impl Iterator<Item = NodeId> {
+    /// Returns the node of each bound pod of the same workload.
+    /*>>sibling_nodes*/ fn siblings(&self, pod: &Pod) -> impl Iterator<Item = NodeId> {
         self.replicas(pod).filter_map(|other| self.node_of(other))
     }
 
-    fn row(&self, pod: &Pod, gate: Gate, left: usize) -> Row {
+    fn row(&self, pod: &Pod, gate: Gate, remaining: usize) -> Row {
         let template = self.cluster().pod_template(pod.template);
         let mut requests = self.cluster().requests(pod.template);
-        let asks = |what: String| (!what.is_empty()).then(|| Phrase::AsksFor.with(&[&what]));
+        let request_detail = |request: String| (!request.is_empty()).then(|| Phrase::AsksFor.with(&[&request]));
         let (title, detail) = match gate {
             Gate::Cordon => (Phrase::RowCordon.with(&[]), None),
             Gate::Taints => (Phrase::RowTaints.with(&[]), None),
@@ -208,52 +208,52 @@ impl Snapshot {
                 let labels: Vec<_> =
                     template.node_selector.iter().map(|(key, value)| format!("{}={value}", short_key(key))).collect();
                 let terms = template.node_affinity.required.as_deref().map(node::format_terms);
-                (Phrase::RowLabels.with(&[]), asks(labels.into_iter().chain(terms).collect::<Vec<_>>().join(", ")))
+                (Phrase::RowLabels.with(&[]), request_detail(labels.into_iter().chain(terms).collect::<Vec<_>>().join(", ")))
             }
             Gate::Volume => {
-                (Phrase::RowVolume.with(&[]), asks(join_distinct(pod.facts.mounts.iter().map(|it| &*it.claim))))
+                (Phrase::RowVolume.with(&[]), request_detail(join_distinct(pod.facts.mounts.iter().map(|mount| &*mount.claim))))
             }
             Gate::Ports => (
                 Phrase::RowPorts.with(&[]),
-                asks(join_distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)))),
+                request_detail(join_distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)))),
             ),
             Gate::Pods => (Phrase::RowPods.with(&[]), None),
             Gate::Cpu | Gate::Memory | Gate::Other(_) => {
-                let (name, asked) = requests.find(|(name, _)| Some(*name) == gate.resource()).unwrap_or_default();
-                (Phrase::RowResource.with(&[&short_key(name)]), asks(amount(name, asked)))
+                let (name, requested) = requests.find(|(name, _)| Some(*name) == gate.resource()).unwrap_or_default();
+                (Phrase::RowResource.with(&[&short_key(name)]), request_detail(amount(name, requested)))
             }
             Gate::Spread => {
                 let hard: Vec<_> = template
                     .spread
                     .iter()
-                    .filter(|it| it.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule)
+                    .filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule)
                     .collect();
                 let detail = (hard.len() == 1).then(|| Phrase::AtMostApart.with(&[&hard[0].max_skew]));
                 (
-                    Phrase::RowSpread.with(&[&join_distinct(hard.iter().map(|it| topology_noun(&it.topology_key)))]),
+                    Phrase::RowSpread.with(&[&join_distinct(hard.iter().map(|constraint| topology_noun(&constraint.topology_key)))]),
                     detail,
                 )
             }
             Gate::Affinity => (Phrase::RowAffinity.with(&[]), None),
         };
-        Row { title, detail, left }
+        Row { title, detail, left: remaining }
     }
 
     fn zones(&self, pod: &Pod, verdicts: &[Verdict], gates: &[Gate]) -> Vec<Zone> {
         let by_zone = self.groups(node::zone).len() <= ZONES_MAX;
         let zone = |id: NodeId| node::zone(self.node(id)).filter(|_| by_zone).unwrap_or_default();
         let passed = |verdict: &Verdict| {
-            verdict.first_failure().map_or(gates.len(), |(stop, _)| gates.partition_point(|gate| *gate < stop))
+            verdict.first_failure().map_or(gates.len(), |(failed_gate, _)| gates.partition_point(|gate| *gate < failed_gate))
         };
-        let mut alike: BTreeMap<(&str, usize), Vec<&Verdict>> = BTreeMap::new();
-        for (place, verdict) in verdicts.iter().enumerate() {
-            let rank = if verdicts.len() <= SINGLE_BARS_MAX { place } else { gates.len() - passed(verdict) };
-            alike.entry((zone(verdict.node), rank)).or_default().push(verdict);
+        let mut groups: BTreeMap<(&str, usize), Vec<&Verdict>> = BTreeMap::new();
+        for (index, verdict) in verdicts.iter().enumerate() {
+            let rank = if verdicts.len() <= SINGLE_BARS_MAX { index } else { gates.len() - passed(verdict) };
+            groups.entry((zone(verdict.node), rank)).or_default().push(verdict);
         }
         let mut siblings = vec![0; verdicts.len()];
         self.siblings(pod).for_each(|id| siblings[id.0 as usize] += 1);
         let mut zones: Vec<Zone> = Vec::new();
-        for ((name, _), members) in alike {
+        for ((name, _), members) in groups {
             let nodes = members.iter().map(|verdict| self.node(verdict.node).name.clone()).collect();
             let replicas = members.iter().map(|verdict| siblings[verdict.node.0 as usize]).sum();
             let bar = Bar { nodes, replicas, passed: passed(members[0]), found: format_found(&members) };
@@ -267,12 +267,12 @@ impl Snapshot {
 }
 
 fn format_found(members: &[&Verdict]) -> String {
-    let stops = || members.iter().filter_map(|verdict| verdict.first_failure());
-    if let Some(resource) = stops().next().and_then(|(gate, _)| gate.resource()) {
-        let most = stops().map(|(_, reason)| gate::free_amount(reason)).max().unwrap_or(0);
-        return format!("{}{}", if members.len() > 1 && most > 0 { "≤" } else { "" }, amount(resource, most));
+    let failures = || members.iter().filter_map(|verdict| verdict.first_failure());
+    if let Some(resource) = failures().next().and_then(|(gate, _)| gate.resource()) {
+        let max_free = failures().map(|(_, reason)| gate::free_amount(reason)).max().unwrap_or(0);
+        return format!("{}{}", if members.len() > 1 && max_free > 0 { "≤" } else { "" }, amount(resource, max_free));
     }
-    join_distinct(stops().filter_map(|(_, reason)| match reason {
+    join_distinct(failures().filter_map(|(_, reason)| match reason {
         Reason::Untolerated { key, .. } => Some(short_key(key)),
         Reason::OtherLabel { found, .. } => found.as_deref(),
         _ => None,

@@ -1,4 +1,4 @@
-//! The pods of a snapshot: the importer's admission, then claims and host ports, which become resources of the nodes.
+//! Admission of a snapshot's pods. The importer's admission rules run first; claims and host ports are then modelled as node resources.
 
 use super::draft::PodDraft;
 use super::pod::{Spec, controller};
@@ -16,7 +16,7 @@ use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::spec::{HOST_PORT_CAPACITY, PORT_PREFIX};
 use switchyard_import::kubernetes::value::to_read_error;
 
-/// The most resources, host ports and topologies of volumes together: the scheduler keeps each for every node.
+/// Maximum total number of resources, host ports and volume topologies. The scheduler stores each of them for every node.
 const RESOURCES_MAX: usize = 2_000;
 
 #[derive(Clone, Debug, Default)]
@@ -27,12 +27,12 @@ pub struct Admission {
 }
 
 impl Admission {
-    /// Takes note of an object that pods refer to.
+    /// Records an object that pods can refer to.
     pub fn add_object(&mut self, object: &Object) -> Result<(), ReadError> {
         if self.api_server.try_add(object)? { Ok(()) } else { self.storage.add_object(object) }
     }
 
-    /// The pod of a spec, not yet bound.
+    /// Admits `spec` and returns the resulting pod, which is not yet bound.
     pub fn admit(&mut self, scheduler: &mut Scheduler, spec: &Spec, stage: PodStage) -> Result<Pod, ReadError> {
         let AdmittedPod { template, charge: quota_charge, unknown_classes, denial } =
             self.api_server.admit(&spec.pod, stage);
@@ -79,7 +79,7 @@ impl Admission {
         })
     }
 
-    /// Counts the names of resources against their bound.
+    /// Registers resource names, and fails if the total exceeds `RESOURCES_MAX`.
     pub fn register_resources<'a>(&mut self, names: impl Iterator<Item = &'a String>) -> Result<(), ReadError> {
         for name in names {
             if !self.resources.contains(name) {
@@ -93,7 +93,7 @@ impl Admission {
         }
     }
 
-    /// Gives a node the ports and volumes that pods have asked for.
+    /// Adds the host ports and volumes that pods have requested to the allocatable resources of `node`.
     pub fn add_ports_and_volumes(&self, node: &mut Node) {
         let ports = self.resources.iter().filter(|name| name.starts_with(PORT_PREFIX));
         node.allocatable.extend(ports.map(|port| (port.clone(), HOST_PORT_CAPACITY)));
@@ -112,19 +112,19 @@ impl Admission {
     }
 }
 
-fn sentence(denial: Denial) -> Sentence {
+/*>>denial_sentence*/ fn sentence(denial: Denial) -> Sentence {
     match denial {
         Denial::NoSuchClass { kind, name } => not_created().with_detail(Detail::NoSuchClass, &[&kind, &name]),
-        Denial::AboveLimit { who, request, limit } => {
-            not_created().with_detail(Detail::AboveLimit, &[&who, &request, &limit])
+        Denial::AboveLimit { who: subject, request, limit } => {
+            not_created().with_detail(Detail::AboveLimit, &[&subject, &request, &limit])
         }
-        Denial::LimitRange { range, who, bound, what } => {
+        Denial::LimitRange { range, who: subject, bound, what: requirement } => {
             let detail = match bound {
                 LimitBound::Min => Detail::BelowMinimum,
                 LimitBound::Max => Detail::AboveMaximum,
                 LimitBound::Ratio => Detail::AboveRatio,
             };
-            not_created().with_detail(detail, &[&range, &who, &what])
+            not_created().with_detail(detail, &[&range, &subject, &requirement])
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Assembly of a snapshot: pods on their nodes, under their workloads, budgets and quotas.
+//! Assembly of a snapshot: binds pods to their nodes and links them to workloads, disruption budgets and quotas.
 
 use super::owner::{ModelPod, Owner};
 use super::pod::{Spec, phase};
@@ -21,13 +21,13 @@ use switchyard_import::kubernetes::value::{
     annotation, condition, is_condition_true, number_at, own_labels, text_at, timestamp_at, to_read_error,
 };
 
-/// Four times what Kubernetes supports.
+/// Maximum number of nodes: four times what Kubernetes supports.
 const NODES_MAX: usize = 20_000;
 
-/// How far a pod without a node has come.
+/// The stage that a pod without a node has reached.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum PendingStage {
-    /// It is a manifest, which admission has yet to see.
+    /// A manifest that has not been through admission.
     Unsubmitted,
     Waiting,
     /// The cluster's scheduler has found no node for it.
@@ -38,18 +38,18 @@ struct Assembly {
     snapshot: Snapshot,
     /// The owners of ReplicaSets.
     parents: BTreeMap<Key, Key>,
-    /// The place of each workload in `families`.
+    /// The index of each workload in `builders`.
     builder_indices: BTreeMap<Key, usize>,
-    /// The workloads, in the order of the snapshot's.
+    /// The workload builders, in the order of `Snapshot::workloads`.
     builders: Vec<WorkloadBuilder>,
-    /// The workloads that the files have as objects, until they join their pods.
+    /// Workload objects from the input files that have not yet been moved into a builder.
     owners: BTreeMap<Key, Owner>,
     /// The pods without nodes.
     unbound: Vec<(Pod, PendingStage)>,
-    /// Pods on nodes that are not in the files.
+    /// Number of pods whose nodes are missing from the input files.
     orphan_count: usize,
     scoped_quotas: usize,
-    /// For each stage, the last spec that was admitted and its pod, without the pod's own name and time to start.
+    /// A cache, indexed by `PodStage`, of the last admitted spec and its pod. The pod's name and startup time are cleared.
     admitted: [Option<(Spec, Pod)>; 2],
 }
 
@@ -59,7 +59,7 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
         1..=NODES_MAX => {}
         _ => return Err(Phrase::TooManyNodes.with(&[&NODES_MAX]).into()),
     }
-    // Questions place few pods of each template: an index would be built more often than used.
+    // Queries schedule few pods per template, so an index would be built more often than used.
     let profile = Profile { search: Search::Scan, remembered: 0, ..Profile::default() };
     let snapshot = Snapshot {
         scheduler: Scheduler::new(profile).expect("the weights are the defaults"),
@@ -95,7 +95,7 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
 }
 
 impl Assembly {
-    /// All that pods refer to.
+    /// Adds an object that pods can refer to, such as a node, a namespace or a workload.
     fn add_config_object(&mut self, object: &Object) -> Result<(), ReadError> {
         let snapshot = &mut self.snapshot;
         let node = object.node;
@@ -108,9 +108,9 @@ impl Assembly {
         }
         match object.kind.as_str() {
             "Node" => {
-                let read = rules::node(object)?;
-                snapshot.admission.register_resources(read.allocatable.keys())?;
-                let id = snapshot.scheduler.add_node(read).map_err(to_read_error)?;
+                let cluster_node = rules::node(object)?;
+                snapshot.admission.register_resources(cluster_node.allocatable.keys())?;
+                let id = snapshot.scheduler.add_node(cluster_node).map_err(to_read_error)?;
                 if [NO_SCALE_DOWN, DO_NOT_DISRUPT].iter().any(|key| annotation(node, key) == Some("true")) {
                     snapshot.protected_nodes.push(id);
                 }
@@ -135,21 +135,21 @@ impl Assembly {
         }
         let Some(spec) = Spec::of(object)? else { return Ok(()) };
         let mut pod = self.existing(&spec, node)?;
-        let on = spec.pod.node_name.clone();
+        let node_name = spec.pod.node_name.clone();
         let is_unsubmitted = spec.is_unsubmitted();
         let model = ModelPod { spec, is_edited: number_at(node, &["metadata", "generation"]) > Some(1) };
         pod.workload = self.owner(object)?.filter(|owner| owner.kind != "Node").map(|key| self.builder_index(key));
-        let mut next = match pod.workload {
-            Some(place) => self.builders[place].add_pod(&pod, model),
+        let mut replacement = match pod.workload {
+            Some(index) => self.builders[index].add_pod(&pod, model),
             None => Owner::default().replacement_spec(&model, None),
         };
-        // What keeps a pod from being ready may do the same to its replacement.
-        next.unchecked.extend((pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", next.name)));
-        pod.replacement = Some(Arc::new(self.admit(next, PodStage::New)?));
-        match on.map(|name| self.snapshot.cluster().node_named(&name)) {
-            Some(Some(on)) => {
+        // The cause that keeps a pod from being ready may also affect its replacement.
+        replacement.unchecked.extend((pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", replacement.name)));
+        pod.replacement = Some(Arc::new(self.admit(replacement, PodStage::New)?));
+        match node_name.map(|name| self.snapshot.cluster().node_named(&name)) {
+            Some(Some(node_id)) => {
                 let start = timestamp_at(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
-                let id = self.snapshot.scheduler.bind(pod.template, on, start).map_err(to_read_error)?;
+                let id = self.snapshot.scheduler.bind(pod.template, node_id, start).map_err(to_read_error)?;
                 if pod.phase == Phase::Terminating {
                     self.snapshot.scheduler.terminate(id);
                 }
@@ -169,10 +169,10 @@ impl Assembly {
         Ok(())
     }
 
-    /// A pod as it is, with its status.
-    fn existing(&mut self, spec: &Spec, node: &Node) -> Result<Pod, ReadError> {
+    /// Builds an existing pod from its spec and its status.
+    /*>>read_existing_pod*/ fn existing(&mut self, spec: &Spec, node: &Node) -> Result<Pod, ReadError> {
         let mut resized = spec.clone();
-        // Replicas on different nodes are admitted as one.
+        // Clearing the node name lets replicas on different nodes share one admission result.
         resized.pod.node_name = None;
         resized.pod.amounts.resize(node)?;
         let pod = self.admit(resized, PodStage::Existing)?;
@@ -182,16 +182,16 @@ impl Assembly {
             ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
             phase: phase(node),
             created: timestamp_at(node, &["metadata", "creationTimestamp"]),
-            nominated_node: text_at(node, &["status", "nominatedNodeName"]).and_then(|it| cluster.node_named(it)),
-            message: condition(node, "PodScheduled").and_then(|it| text_at(it, &["message"])).map(str::to_owned),
+            nominated_node: text_at(node, &["status", "nominatedNodeName"]).and_then(|name| cluster.node_named(name)),
+            message: condition(node, "PodScheduled").and_then(|scheduled| text_at(scheduled, &["message"])).map(str::to_owned),
             ..pod
         })
     }
 
-    /// Replicas follow each other in a dump, and most are admitted as the one before was.
+    /// Admits `spec`, reusing the previous result if the spec is the same. Replicas are adjacent in a dump, so most hit the cache.
     fn admit(&mut self, mut spec: Spec, stage: PodStage) -> Result<Pod, ReadError> {
         let Snapshot { admission, scheduler, .. } = &mut self.snapshot;
-        // What admission knows of claims and runtime classes depends on the pods that came before.
+        // Admission of claims and runtime classes depends on the pods admitted earlier, so it cannot be cached.
         if !spec.claims.is_empty() || !spec.pod.runtime_class.is_empty() {
             return admission.admit(scheduler, &spec, stage);
         }
@@ -207,13 +207,13 @@ impl Assembly {
         Ok(Pod { name, startup_seconds, ..pod.clone() })
     }
 
-    /// A workload without pods. Each template is admitted here once, so that an error has its place.
+    /// Adds a workload that has no pods. Every workload's template is also admitted once here, so that an error gets its position in the file.
     fn add_podless(&mut self, object: &Object) -> Result<(), ReadError> {
         let key = object.key()?;
         if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {
             self.builder_index(key.clone());
         }
-        match self.builder_indices.get(&key).and_then(|place| self.builders[*place].owner.template.as_ref()) {
+        match self.builder_indices.get(&key).and_then(|index| self.builders[*index].owner.template.as_ref()) {
             Some(template) => self.snapshot.admit_new(template).map(drop),
             None => Ok(()),
         }
@@ -241,8 +241,8 @@ impl Assembly {
             unsubmitted.extend((state == PendingStage::Unsubmitted).then_some(snapshot.pods.len()));
             snapshot.pods.push(pod);
         }
-        for family in &self.builders {
-            let workload = family.build(&mut snapshot)?;
+        for builder in &self.builders {
+            let workload = builder.build(&mut snapshot)?;
             snapshot.workloads.push(workload);
         }
         snapshot.admission.add_all_ports_and_volumes(&mut snapshot.scheduler);
@@ -251,11 +251,11 @@ impl Assembly {
         status::count_quotas(&mut snapshot, &unsubmitted);
         status::hold_unschedulable(&mut snapshot, &rejected);
         let mut absent = 0_usize;
-        for (place, WorkloadBuilder { owner, pod_count, .. }) in self.builders.iter().enumerate() {
-            let fewer = snapshot.workloads[place].replicas.saturating_sub(*pod_count);
-            let is_short = fewer > 0 || owner.failure_message.is_some();
-            if is_short && !status::add_refused(&mut snapshot, place, owner.failure_message.as_deref()) {
-                absent = absent.saturating_add(fewer as usize);
+        for (index, WorkloadBuilder { owner, pod_count, .. }) in self.builders.iter().enumerate() {
+            let missing_replicas = snapshot.workloads[index].replicas.saturating_sub(*pod_count);
+            let is_short = missing_replicas > 0 || owner.failure_message.is_some();
+            if is_short && !status::add_refused(&mut snapshot, index, owner.failure_message.as_deref()) {
+                absent = absent.saturating_add(missing_replicas as usize);
             }
         }
         let storage = &snapshot.admission.storage;

@@ -1,4 +1,4 @@
-//! A pod between admission and the scheduler: default spread constraints, gates, and what its claims count for in quotas.
+//! A pod between admission and scheduling: default spread constraints, scheduling gates, and quota charges for claims.
 
 use super::pod::Spec;
 use crate::node::{HOSTNAME, ZONES};
@@ -10,6 +10,11 @@ use switchyard_import::kubernetes::quota::QuotaCharge;
 
 /// The label of a namespace by which Pod Security Admission refuses pods.
 pub const POD_SECURITY_LABEL: &str = "pod-security.kubernetes.io/enforce";
+
+/// The `maxSkew` of kube-scheduler's default spread constraint over nodes.
+const DEFAULT_NODE_SKEW: u32 = 3;
+/// The `maxSkew` of kube-scheduler's default spread constraint over zones.
+const DEFAULT_ZONE_SKEW: u32 = 5;
 
 pub struct PodDraft<'a> {
     pub spec: &'a Spec,
@@ -25,8 +30,7 @@ impl PodDraft<'_> {
         self.facts.unchecked.push(format!("{kind} {name}").trim_end().to_owned());
     }
 
-    /// The scheduler spreads the pods of a ReplicaSet or a StatefulSet that have no constraints of their own. The pod's labels
-    /// stand for its owner's selector.
+    /// Adds the scheduler's default spread constraints to a ReplicaSet or StatefulSet pod that specifies none. The pod's labels substitute for its owner's selector.
     pub fn add_default_spread(&mut self) {
         let is_spread =
             ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"].contains(&&*self.spec.owner_kind);
@@ -46,12 +50,11 @@ impl PodDraft<'_> {
             optional: true,
             ..SpreadConstraint::default()
         };
-        let by = |key: &str, max_skew| SpreadConstraint { topology_key: key.to_owned(), max_skew, ..soft.clone() };
-        self.template.spread = vec![by(HOSTNAME, 3), by(ZONES[0], 5)];
+        let spread_by = |key: &str, max_skew| SpreadConstraint { topology_key: key.to_owned(), max_skew, ..soft.clone() };
+        self.template.spread = vec![spread_by(HOSTNAME, DEFAULT_NODE_SKEW), spread_by(ZONES[0], DEFAULT_ZONE_SKEW)];
     }
 
-    /// What others than the default scheduler decide. A gate or another scheduler holds an existing pod; what they will do
-    /// with a new one is not known.
+    /// Returns the reason why a scheduling gate or another scheduler holds an existing pod. Their effect on a new pod is unknown, so they are only recorded as unchecked, as is Pod Security Admission.
     pub fn external_hold(&mut self, cluster: &Cluster) -> Option<Sentence> {
         let spec = self.spec;
         if self.stage == PodStage::Existing {
@@ -69,7 +72,7 @@ impl PodDraft<'_> {
         None
     }
 
-    /// A claim that is created with the pod counts in quotas.
+    /// Adds a claim that is created with the pod to the pod's quota charge.
     pub fn charge_claim(&mut self, class: &str, size: i64) {
         let amounts: &mut Quantities = &mut self.quota_charge.amounts;
         for prefix in [String::new(), format!("{class}.storageclass.storage.k8s.io/")] {

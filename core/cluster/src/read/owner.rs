@@ -1,6 +1,6 @@
-//! Deployments, StatefulSets and their like: which pod each creates next, and which in the place of one that is deleted.
+//! Pod owners such as Deployments and StatefulSets: the pod that each creates when scaling up, and when replacing a deleted pod.
 //!
-//! An existing pod has what webhooks add to the template, so it is the better model as long as it is of the present template.
+//! An existing pod includes what webhooks add to the template, so it is a better model for new pods, provided that it was created from the current template.
 
 use super::pod::Spec;
 use super::rules::count;
@@ -13,32 +13,32 @@ use switchyard_import::kubernetes::read_list;
 use switchyard_import::kubernetes::value::{at, condition, is_condition_true, number_at, text_at};
 use switchyard_import::tree::{read, whole_number};
 
-/// What a workload's status says of the template of its pods.
+/// The rollout progress in a workload's status, which shows whether its pods use the current template.
 #[derive(Clone, Debug, Default)]
 enum Progress {
-    /// Nothing: the pods are compared with the template.
+    /// No usable status: pods have to be compared with the template.
     #[default]
     Unknown,
-    /// All pods of a Deployment are of the present template.
+    /// All pods of the Deployment use the current template.
     Done,
-    /// Some are of older ReplicaSets, which go on replacing them.
+    /// Some pods belong to older ReplicaSets, which continue to replace them.
     Rolling { updated: u32 },
-    /// The present revision of a StatefulSet.
+    /// The current revision of a StatefulSet.
     Revision(String),
 }
 
-/// What the files say of a workload besides its pods.
+/// The data read from a workload's object, excluding its pods.
 #[derive(Clone, Debug, Default)]
 pub struct Owner {
     pub template: Option<Spec>,
     pub replicas: Option<u32>,
     pub update_strategy: Option<UpdateStrategy>,
-    /// `podManagementPolicy: Parallel`.
+    /// Whether the workload has `podManagementPolicy: Parallel`.
     pub is_parallel: bool,
     pub first_ordinal: u32,
-    /// Why the cluster does not create its pods, in its words.
+    /// The cluster's message about why it fails to create the workload's pods.
     pub failure_message: Option<String>,
-    /// `volumeClaimTemplates`, each with what the names of its claims begin with.
+    /// The `volumeClaimTemplates`, each with the name prefix of its claims.
     claims: Vec<(String, Claim)>,
     /// Pods below this ordinal keep their revision.
     partition: u32,
@@ -46,53 +46,53 @@ pub struct Owner {
 }
 
 impl Owner {
-    pub fn of(object: &Object) -> Result<Self, ReadError> {
+    /*>>from_object*/ pub fn of(object: &Object) -> Result<Self, ReadError> {
         let node = object.node;
         let name = object.name()?;
-        let claim = |it: &Node| {
-            Ok((format!("{}-{name}-", text_at(it, &["metadata", "name"]).unwrap_or_default()), Claim::template(it)?))
+        let claim = |template: &Node| {
+            Ok((format!("{}-{name}-", text_at(template, &["metadata", "name"]).unwrap_or_default()), Claim::template(template)?))
         };
         let failure = condition(node, "ReplicaFailure");
-        let failure = failure.filter(|it| is_condition_true(it) && text_at(it, &["reason"]) != Some("FailedDelete"));
+        let failure = failure.filter(|condition| is_condition_true(condition) && text_at(condition, &["reason"]) != Some("FailedDelete"));
         Ok(Self {
             template: Spec::of(object)?,
-            replicas: read(node, "spec", |spec| read(spec, "replicas", |it| whole_number(it, i32::MAX as u32)))?
+            replicas: read(node, "spec", |spec| read(spec, "replicas", |value| whole_number(value, i32::MAX as u32)))?
                 .flatten(),
             update_strategy: read(node, "spec", |spec| read(spec, "strategy", strategy))?.flatten(),
             is_parallel: text_at(node, &["spec", "podManagementPolicy"]) == Some("Parallel"),
             first_ordinal: number_at(node, &["spec", "ordinals", "start"]).unwrap_or(0),
-            failure_message: failure.map(|it| text_at(it, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
+            failure_message: failure.map(|condition| text_at(condition, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
             claims: read(node, "spec", |spec| read_list(spec, "volumeClaimTemplates", claim))?.unwrap_or_default(),
             partition: number_at(node, &["spec", "updateStrategy", "rollingUpdate", "partition"]).unwrap_or(0),
             progress: progress(object),
         })
     }
 
-    /// What is created in the place of a pod.
+    /// Returns the spec of the pod that is created to replace `pod`.
     pub fn replacement_spec(&self, pod: &ModelPod, ordinal: Option<u32>) -> Spec {
-        let is_kept =
-            matches!(self.progress, Progress::Rolling { .. }) || ordinal.is_some_and(|it| it < self.partition);
+        let keeps_revision =
+            matches!(self.progress, Progress::Rolling { .. }) || ordinal.is_some_and(|ordinal| ordinal < self.partition);
         match &self.template {
-            Some(template) if !is_kept && !self.is_current(pod) => {
+            Some(template) if !keeps_revision && !self.is_current(pod) => {
                 let mut spec = self.with_claims(revised(template, Some(&pod.spec)), ordinal);
-                let own =
+                let identity_labels =
                     pod.spec.pod.template.labels.iter().filter(|(key, _)| PER_POD_LABELS[..2].contains(&key.as_str()));
-                spec.pod.template.labels.extend(own.map(|(key, value)| (key.clone(), value.clone())));
+                spec.pod.template.labels.extend(identity_labels.map(|(key, value)| (key.clone(), value.clone())));
                 spec
             }
             _ => self.copy(&pod.spec),
         }
     }
 
-    /// What is created for one more replica; `None` without a template and a pod.
+    /// Returns the spec of one additional replica, or `None` if there is neither a template nor an existing pod.
     pub fn next_spec(&self, newest: Option<&ModelPod>, ordinal: Option<u32>) -> Option<Spec> {
         let Some(ModelPod { spec: pod, .. }) = newest.filter(|pod| self.is_current(pod)) else {
-            return Some(self.with_claims(revised(self.template.as_ref()?, newest.map(|it| &it.spec)), ordinal));
+            return Some(self.with_claims(revised(self.template.as_ref()?, newest.map(|model| &model.spec)), ordinal));
         };
         let mut spec = self.copy(pod);
         if ordinal.is_some() {
             let shared = self.template.as_ref().map_or(&[][..], |template| &template.claims);
-            spec.claims.retain(|claim| claim.is_ephemeral || shared.iter().any(|it| it.name == claim.name));
+            spec.claims.retain(|claim| claim.is_ephemeral || shared.iter().any(|shared_claim| shared_claim.name == claim.name));
             if spec.claims.len() < pod.claims.len() && self.claims.is_empty() {
                 spec.unchecked.push("volumeClaimTemplates".to_owned());
             }
@@ -101,22 +101,22 @@ impl Owner {
         Some(self.with_claims(spec, ordinal))
     }
 
-    /// Whether an ordinal has a claim from an earlier pod.
-    pub fn has_kept_claim(&self, storage: &Storage, namespace: &str, ordinal: u32) -> bool {
-        self.claims.iter().any(|(stem, _)| storage.has_claim(namespace, &format!("{stem}{ordinal}")))
+    /// Returns whether a claim left by an earlier pod exists for `ordinal`.
+    /*>>has_retained_claim*/ pub fn has_kept_claim(&self, storage: &Storage, namespace: &str, ordinal: u32) -> bool {
+        self.claims.iter().any(|(prefix, _)| storage.has_claim(namespace, &format!("{prefix}{ordinal}")))
     }
 
     fn is_current(&self, ModelPod { spec, is_edited }: &ModelPod) -> bool {
         let Some(template) = &self.template else { return true };
         match (&self.progress, spec.pod.template.labels.get(PER_POD_LABELS[2])) {
             (Progress::Rolling { updated: 0 }, _) => false,
-            (Progress::Revision(present), Some(own)) if present != own => false,
+            (Progress::Revision(current), Some(pod_revision)) if current != pod_revision => false,
             (Progress::Done, _) | (Progress::Revision(_), Some(_)) if !is_edited => true,
             _ => spec.covers(template),
         }
     }
 
-    /// The node of a pod is the scheduler's choice, unless the template names it.
+    /// Copies a pod's spec without the node that the scheduler chose. A node named by the template is kept.
     fn copy(&self, pod: &Spec) -> Spec {
         let mut copy = pod.clone();
         copy.pod.node_name = self.template.as_ref().and_then(|template| template.pod.node_name.clone());
@@ -124,30 +124,30 @@ impl Owner {
     }
 
     fn with_claims(&self, mut spec: Spec, ordinal: Option<u32>) -> Spec {
-        for (ordinal, (stem, claim)) in ordinal.into_iter().cycle().zip(&self.claims) {
+        for (ordinal, (prefix, claim)) in ordinal.into_iter().cycle().zip(&self.claims) {
             let template = Some(claim.clone());
-            spec.claims.push(MountedClaim { name: format!("{stem}{ordinal}"), template, is_ephemeral: false });
+            spec.claims.push(MountedClaim { name: format!("{prefix}{ordinal}"), template, is_ephemeral: false });
         }
         spec
     }
 }
 
-/// A pod as the model of others.
+/// An existing pod that serves as the model for new pods.
 pub struct ModelPod {
     pub spec: Spec,
-    /// True when its spec has changed since its creation, as by a resize.
+    /// Whether the spec has changed since the pod's creation, for example by a resize.
     pub is_edited: bool,
 }
 
-/// A pod of a template that has none yet. Containers that only the older pod has may be a webhook's, and come again.
-fn revised(template: &Spec, older: Option<&Spec>) -> Spec {
+/// Returns the spec for a template revision that has no pod yet. Containers found only in the `older` pod are recorded as unchecked, because a webhook may inject them again.
+/*>>new_revision_spec*/ fn revised(template: &Spec, older: Option<&Spec>) -> Spec {
     let mut spec = template.clone();
     if spec.owner_kind == "Deployment" {
         spec.pod.template.labels.insert(REVISION_LABEL.to_owned(), "next".to_owned());
     }
-    let parts = older.into_iter().flat_map(|older| &older.pod.amounts.containers);
-    let added = parts.filter(|part| template.pod.amounts.containers.iter().all(|own| own.name != part.name));
-    spec.unchecked.extend(added.map(|part| format!("MutatingWebhook ({})", part.name)));
+    let containers = older.into_iter().flat_map(|older| &older.pod.amounts.containers);
+    let added = containers.filter(|container| template.pod.amounts.containers.iter().all(|declared| declared.name != container.name));
+    spec.unchecked.extend(added.map(|container| format!("MutatingWebhook ({})", container.name)));
     spec
 }
 
@@ -156,7 +156,7 @@ fn strategy(node: &Node) -> Result<UpdateStrategy, ReadError> {
         return Ok(UpdateStrategy::Rolling { surge: IntOrPercent::Pods(0), unavailable: IntOrPercent::Percent(100) });
     }
     // A surge may be above 100 %, which starts no more pods than 100 % does.
-    let bound = |key| at(node, &["rollingUpdate", key]).map(|it| count(it).unwrap_or(IntOrPercent::Percent(100)));
+    let bound = |key| at(node, &["rollingUpdate", key]).map(|value| count(value).unwrap_or(IntOrPercent::Percent(100)));
     let [surge, unavailable] =
         ["maxSurge", "maxUnavailable"].map(|key| bound(key).unwrap_or(IntOrPercent::Percent(25)));
     Ok(UpdateStrategy::Rolling { surge, unavailable })

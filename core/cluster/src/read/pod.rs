@@ -1,4 +1,4 @@
-//! What answers need of a pod beyond its [`PodSpec`]: claims, gates, times, and the fields of a pod's status.
+//! The pod fields that the analysis needs beyond [`PodSpec`]: claims, scheduling gates, timings and status.
 
 use super::shape::{DO_NOT_DISRUPT, SAFE_TO_EVICT};
 use super::storage::MountedClaim;
@@ -13,23 +13,25 @@ use switchyard_import::kubernetes::value::{
 };
 use switchyard_import::tree::{read, required};
 
-/// The seconds from binding to readiness where the files do not show them, besides the delay of a readiness probe.
+/// Assumed seconds from binding to readiness when the input files do not show them. A readiness probe's initial delay is added.
 const STARTUP_DEFAULT: u32 = 10;
-/// A pod that became ready later than so many seconds after its start has been ready before.
+/// Maximum plausible startup time, in seconds. A pod that became ready later than this is assumed to have been ready before.
 const STARTUP_MAX: i64 = 900;
+/// The Kubernetes default for `terminationGracePeriodSeconds`.
+const GRACE_SECONDS_DEFAULT: u32 = 30;
 
 /// A Pod, or the template of a workload.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Spec {
     pub name: String,
-    /// The kind of its owner; `Pod` without one.
+    /// The kind of the pod's owner, or `Pod` if it has none.
     pub owner_kind: String,
     pub pod: PodSpec,
     pub claims: Vec<MountedClaim>,
     pub scheduling_gate: Option<String>,
-    /// The fields and kinds that matter for it and are not looked at.
+    /// Fields and object kinds that affect the pod but are not checked.
     pub unchecked: Vec<String>,
-    /// True when it was read from a pod that has a node, so that its claims exist.
+    /// Whether the spec was read from a pod that has a node, which implies that its claims exist.
     pub was_bound: bool,
     pub startup_seconds: u32,
     pub grace_seconds: u32,
@@ -38,8 +40,8 @@ pub struct Spec {
 }
 
 impl Spec {
-    /// The pod that a Pod is or a workload creates; `None` for other objects.
-    pub fn of(object: &Object) -> Result<Option<Self>, ReadError> {
+    /// Reads the spec of a Pod, or the pod template of a workload. Returns `None` for other objects.
+    /*>>from_object*/ pub fn of(object: &Object) -> Result<Option<Self>, ReadError> {
         if object.kind == "Pod" {
             let owner = object.owner()?.map_or_else(|| object.kind.clone(), |owner| owner.kind);
             return Self::read(object, object.node, owner).map(Some);
@@ -52,21 +54,21 @@ impl Spec {
         let name = object.name()?;
         let mut pod = PodSpec::read(node, object.namespace()?, &mut Err)?;
         if controller(&owner_kind) == Controller::Daemon && pod.node_name.is_some() {
-            // Each names its own node, which would make a template of every pod.
+            // Each daemon pod's affinity names its own node, which would give every pod a separate template.
             pod.template.node_affinity = NodeAffinity::default();
         }
         required(node, "spec", |spec| {
             let has_devices = !list_at(spec, &["resourceClaims"]).is_empty();
             Ok(Self {
-                claims: read_list(spec, "volumes", |it| MountedClaim::of(&name, it))?.into_iter().flatten().collect(),
+                claims: read_list(spec, "volumes", |volume| MountedClaim::of(&name, volume))?.into_iter().flatten().collect(),
                 scheduling_gate: list_at(spec, &["schedulingGates"])
                     .iter()
-                    .find_map(|it| text_at(it, &["name"]))
+                    .find_map(|gate| text_at(gate, &["name"]))
                     .map(str::to_owned),
                 unchecked: has_devices.then(|| "resourceClaims".to_owned()).into_iter().collect(),
                 was_bound: object.kind == "Pod" && pod.node_name.is_some(),
                 startup_seconds: startup(node),
-                grace_seconds: read(spec, "terminationGracePeriodSeconds", seconds)?.unwrap_or(30),
+                grace_seconds: read(spec, "terminationGracePeriodSeconds", seconds)?.unwrap_or(GRACE_SECONDS_DEFAULT),
                 has_local_data: list_at(spec, &["volumes"]).iter().any(is_local),
                 safe_to_evict: safe_to_evict(node),
                 name,
@@ -76,14 +78,14 @@ impl Spec {
         })
     }
 
-    /// Whether a pod has all that a template states, its claims included.
+    /// Returns whether this pod has everything that `template` specifies, including its claims.
     pub fn covers(&self, template: &Self) -> bool {
         let is_mounted =
-            |claim: &MountedClaim| claim.is_ephemeral || self.claims.iter().any(|own| own.name == claim.name);
+            |claim: &MountedClaim| claim.is_ephemeral || self.claims.iter().any(|mounted| mounted.name == claim.name);
         self.pod.covers(&template.pod) && template.claims.iter().all(is_mounted)
     }
 
-    /// True for a Pod without an owner that admission has yet to see.
+    /// Returns whether this is a Pod without an owner that has not been through admission.
     pub fn is_unsubmitted(&self) -> bool {
         self.owner_kind == "Pod" && self.pod.is_unsubmitted()
     }
@@ -100,13 +102,13 @@ pub fn controller(kind: &str) -> Controller {
 
 fn is_local(volume: &Node) -> bool {
     volume.get("hostPath").is_some()
-        || volume.get("emptyDir").is_some_and(|it| text_at(it, &["medium"]) != Some("Memory"))
+        || volume.get("emptyDir").is_some_and(|empty_dir| text_at(empty_dir, &["medium"]) != Some("Memory"))
 }
 
 fn safe_to_evict(pod: &Node) -> Option<bool> {
     match annotation(pod, DO_NOT_DISRUPT) {
         Some("true") => Some(false),
-        _ => annotation(pod, SAFE_TO_EVICT).and_then(|said| said.parse().ok()),
+        _ => annotation(pod, SAFE_TO_EVICT).and_then(|value| value.parse().ok()),
     }
 }
 
@@ -124,10 +126,10 @@ pub fn phase(pod: &Node) -> Phase {
 
 fn startup(pod: &Node) -> u32 {
     let ready = condition(pod, "Ready")
-        .filter(|it| is_condition_true(it))
-        .and_then(|it| timestamp_at(it, &["lastTransitionTime"]));
+        .filter(|ready| is_condition_true(ready))
+        .and_then(|ready| timestamp_at(ready, &["lastTransitionTime"]));
     match ready.zip(timestamp_at(pod, &["status", "startTime"])).map(|(ready, start)| ready - start) {
-        Some(took @ 0..=STARTUP_MAX) => took.max(1) as u32,
+        Some(elapsed @ 0..=STARTUP_MAX) => elapsed.max(1) as u32,
         _ => {
             let delay = |container| seconds(at(container, &["readinessProbe", "initialDelaySeconds"])?).ok();
             STARTUP_DEFAULT

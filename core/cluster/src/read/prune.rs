@@ -1,4 +1,4 @@
-//! Pruning of large texts: the fields that are not read are most of a dump, and most of the time that parsing takes.
+//! Pruning of large inputs. Unused fields make up most of a cluster dump, and would take most of the parsing time.
 
 use super::shape::{OBJECT, Shape};
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
@@ -7,30 +7,29 @@ use std::cell::Cell;
 use std::fmt;
 use switchyard_base::yaml::{Mark, Node, Pair, Value};
 
-/// The most values that are kept of a text in JSON.
+/// Maximum number of values to keep from a JSON text.
 const VALUES_MAX: u32 = 16_000_000;
 
-/// A text in kubectl's block style with the lines of unread fields left empty, so that errors keep their places. `None`
-/// for a text that begins otherwise.
+/// Blanks the lines of unused fields in kubectl's block-style YAML, so that errors keep their line numbers. Returns `None` if `text` does not begin in that style.
 pub fn yaml(text: &str) -> Option<String> {
     text.lines().find(|line| !line.trim().is_empty() && !line.starts_with(['#', '-']))?.strip_prefix("apiVersion:")?;
-    let mut kept = String::with_capacity(text.len());
-    // The keys above the line: the column of each, and its shape unless it is dropped.
-    let mut open: Vec<(usize, Option<Shape>)> = Vec::new();
+    let mut output = String::with_capacity(text.len());
+    // The keys that enclose the current line: each key's column, and its shape (`None` if dropped).
+    let mut ancestors: Vec<(usize, Option<Shape>)> = Vec::new();
     for line in text.split_inclusive('\n') {
         let indent = line.bytes().take_while(|byte| *byte == b' ').count();
         let content = line[indent..].trim_ascii_end();
         if content.is_empty() || content.starts_with('#') {
-            kept.push('\n');
+            output.push('\n');
             continue;
         }
-        // The items of a list may stand as far to the left as their key.
+        // List items may have the same indentation as their key.
         let is_item = content.starts_with("- ") || content == "-";
-        while open.pop_if(|(column, _)| *column >= indent + usize::from(is_item)).is_some() {}
-        let parent = match open.last().map_or(Some(OBJECT), |(_, shape)| *shape) {
+        while ancestors.pop_if(|(column, _)| *column >= indent + usize::from(is_item)).is_some() {}
+        let parent = match ancestors.last().map_or(Some(OBJECT), |(_, shape)| *shape) {
             Some(parent @ Shape::Fields(_)) => parent,
             other => {
-                kept.push_str(if other.is_some() { line } else { "\n" });
+                output.push_str(if other.is_some() { line } else { "\n" });
                 continue;
             }
         };
@@ -38,22 +37,22 @@ pub fn yaml(text: &str) -> Option<String> {
         let column = indent + content.len() - entry.len();
         let shape = match plain_key(entry) {
             Some((key, "")) => parent.field(key),
-            // What continues a value that begins in this line is kept or dropped with it.
+            // Continuation lines of a value that begins on this line are kept or dropped with it.
             Some((key, _)) => parent.field(key).map(|_| Shape::Plain),
             None => Some(Shape::Plain),
         };
-        open.push((column, shape));
+        ancestors.push((column, shape));
         match shape {
-            Some(_) => kept.push_str(line),
-            None if is_item => kept.extend([&line[..column], "\n"]),
-            None => kept.push('\n'),
+            Some(_) => output.push_str(line),
+            None if is_item => output.extend([&line[..column], "\n"]),
+            None => output.push('\n'),
         }
     }
-    kept.shrink_to_fit();
-    Some(kept)
+    output.shrink_to_fit();
+    Some(output)
 }
 
-/// The key without quotes that a line begins with, and what follows its colon.
+/// Splits `entry` into its leading unquoted key and the text after the colon.
 fn plain_key(entry: &str) -> Option<(&str, &str)> {
     let end =
         entry.bytes().position(|byte| !byte.is_ascii_alphanumeric() && !matches!(byte, b'.' | b'/' | b'-' | b'_'))?;
@@ -61,22 +60,22 @@ fn plain_key(entry: &str) -> Option<(&str, &str)> {
     (rest.is_empty() || rest.starts_with(' ')).then_some((&entry[..end], rest))
 }
 
-/// The documents of a text in JSON, without lines and columns. `None` for what is no JSON, or too much.
+/// Parses JSON documents, skipping unused fields and recording no positions. Returns `None` if `text` is not JSON or exceeds `VALUES_MAX`.
 pub fn json(text: &str) -> Option<Vec<Node<'_>>> {
     let mut parser = serde_json::Deserializer::from_str(text);
     let mut documents = Vec::new();
-    let left = Cell::new(VALUES_MAX);
+    let remaining = Cell::new(VALUES_MAX);
     while parser.end().is_err() {
-        documents.push(Pruned { shape: OBJECT, left: &left }.deserialize(&mut parser).ok()?);
+        documents.push(Pruned { shape: OBJECT, left: &remaining }.deserialize(&mut parser).ok()?);
     }
     Some(documents)
 }
 
-/// Reads a value of a shape.
+/// A deserializer seed that keeps only the fields listed in `shape`.
 #[derive(Clone, Copy)]
 struct Pruned<'c> {
     shape: Shape,
-    left: &'c Cell<u32>,
+    /*>>remaining*/ left: &'c Cell<u32>,
 }
 
 impl<'a> DeserializeSeed<'a> for Pruned<'_> {
@@ -89,7 +88,7 @@ impl<'a> DeserializeSeed<'a> for Pruned<'_> {
 
 impl Pruned<'_> {
     fn count<E: Error>(self) -> Result<(), E> {
-        self.left.get().checked_sub(1).map(|left| self.left.set(left)).ok_or_else(|| E::custom(VALUES_MAX))
+        self.left.get().checked_sub(1).map(|remaining| self.left.set(remaining)).ok_or_else(|| E::custom(VALUES_MAX))
     }
 }
 

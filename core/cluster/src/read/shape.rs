@@ -1,31 +1,31 @@
-//! The fields of objects that answers depend on. All others are skipped in large files, and are never shared.
+//! The schema of the Kubernetes fields that the analysis uses. All other fields are skipped in large files, and are never included in a shared cluster.
 
 use Shape::{Fields, Image, Labels, Name, Plain, Quantities, Text};
 use switchyard_import::kubernetes::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
 
-/// What a value holds. A list has the shape of its items.
+/// The kind of data in a value. A list has the shape of its items.
 #[derive(Clone, Copy)]
 pub enum Shape {
-    /// A number, a moment, or a word of Kubernetes.
+    /// A number, a timestamp, or a Kubernetes keyword.
     Plain,
-    /// A word that the cluster's owners chose.
+    /// A name chosen by the cluster's owners.
     Name,
-    /// A name with a tag, which is `latest` when it is left out.
+    /// An image name with a tag, which defaults to `latest`.
     Image,
-    /// Sentences, which may hold names anywhere.
+    /// Free text, which may contain names anywhere.
     Text,
-    /// Names by names.
+    /// A map in which both keys and values are names.
     Labels,
-    /// Amounts by the names of resources.
+    /// A map from resource names to amounts.
     Quantities,
     Fields(&'static [(&'static str, &'static Shape)]),
 }
 
 impl Shape {
-    /// The shape of a field; `None` for one that is not read.
+    /// Returns the shape of the field `key`, or `None` if that field is not used.
     pub fn field(self, key: &str) -> Option<Self> {
         match self {
-            Fields(fields) => fields.iter().find(|(known, _)| *known == key).map(|(_, shape)| **shape),
+            Fields(fields) => fields.iter().find(|(name, _)| *name == key).map(|(_, shape)| **shape),
             Labels => Some(Name),
             Quantities => Some(Plain),
             Plain | Name | Image | Text => None,
@@ -41,7 +41,7 @@ pub const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 pub const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
-/// An object of any kind, or a list of objects: the kind may be the last field of a text.
+/// The shape of an object of any kind, or of a list of objects. All kinds share one shape, because `kind` may be the last field in the text.
 pub static OBJECT: Shape = Fields(&[
     ("apiVersion", &Plain),
     ("kind", &Plain),

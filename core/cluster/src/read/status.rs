@@ -1,7 +1,6 @@
-//! Statuses: those of budgets and quotas are counted anew, and all are compared with the cluster's own.
+//! Recomputes the statuses of disruption budgets and quotas, and reconciles the model with the statuses that the cluster reports.
 //!
-//! Where the cluster reports an obstacle that the rest of the files does not explain, the cluster is right: its words become
-//! a hold on the pods that they concern.
+//! If the cluster reports an obstacle that the rest of the input does not explain, the cluster is trusted: its message becomes the `hold_reason` of the affected pods.
 
 use crate::budget::Budget;
 use crate::detail::Detail;
@@ -13,21 +12,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use switchyard_algorithms::kube::TemplateId;
 
-/// Tells each pod, present or to come, which budgets select it.
+/// Records in each existing or future pod which disruption budgets select it.
 pub fn select_budgets(snapshot: &mut Snapshot) {
     let Snapshot { scheduler, pods, workloads, budgets, .. } = snapshot;
     let mut by_namespace: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     budgets
         .iter()
         .enumerate()
-        .for_each(|(place, budget)| by_namespace.entry(&budget.namespace).or_default().push(place));
+        .for_each(|(index, budget)| by_namespace.entry(&budget.namespace).or_default().push(index));
     let mut by_template = BTreeMap::new();
     let mut select = |pod: &mut Pod| {
         let labels = &scheduler.cluster().pod_template(pod.template).labels;
         let selects =
-            |place: &usize| budgets[*place].selector.as_ref().is_some_and(|selector| selector.matches(labels));
-        let near = by_namespace.get(pod.namespace()).into_iter().flatten().copied();
-        let selecting: &Vec<usize> = by_template.entry(pod.template).or_insert_with(|| near.filter(selects).collect());
+            |index: &usize| budgets[*index].selector.as_ref().is_some_and(|selector| selector.matches(labels));
+        let in_namespace = by_namespace.get(pod.namespace()).into_iter().flatten().copied();
+        let selecting: &Vec<usize> = by_template.entry(pod.template).or_insert_with(|| in_namespace.filter(selects).collect());
         pod.budgets.clone_from(selecting);
     };
     for pod in pods {
@@ -43,10 +42,10 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
 pub fn count_budgets(snapshot: &mut Snapshot) {
     let Snapshot { pods, workloads, budgets, .. } = snapshot;
     let mut counted = BTreeSet::new();
-    for (pod, place) in pods.iter().flat_map(|pod| pod.budgets.iter().map(move |place| (pod, *place))) {
-        let budget = &mut budgets[place];
+    for (pod, index) in pods.iter().flat_map(|pod| pod.budgets.iter().map(move |index| (pod, *index))) {
+        let budget = &mut budgets[index];
         budget.healthy_pods += i64::from(pod.phase == Phase::Ready);
-        if let Some(workload) = pod.workload.filter(|it| counted.insert((place, *it))).map(|it| &workloads[it]) {
+        if let Some(workload) = pod.workload.filter(|workload| counted.insert((index, *workload))).map(|workload| &workloads[workload]) {
             budget.expected_pods = budget.expected_pods.saturating_add(workload.replicas as usize);
             if ["/job/", "/daemonset/"].iter().any(|kind| workload.name.contains(kind)) {
                 budget.unscalable_workload = Some(workload.name.clone());
@@ -56,7 +55,7 @@ pub fn count_budgets(snapshot: &mut Snapshot) {
     budgets.iter_mut().for_each(Budget::apply_status);
 }
 
-/// `unsubmitted` are the ascending indices of the pods that quotas have yet to admit.
+/// Charges the pods to their quotas. `unsubmitted` holds the ascending indices of the pods that quotas have yet to admit.
 pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     let Snapshot { pods, quotas, .. } = snapshot;
     let existing = pods.iter().enumerate().filter(|(index, _)| unsubmitted.binary_search(index).is_err());
@@ -73,32 +72,32 @@ pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     }
 }
 
-/// Holds those of the pods with `PodScheduled=False` for which the files show room.
+/// Sets a hold reason on the `rejected` pods (`PodScheduled=False`) that would fit according to the input files.
 pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
-    let room = |snapshot: &Snapshot, template| snapshot.scheduler.feasible_nodes(template).count();
+    let feasible_count = |snapshot: &Snapshot, template| snapshot.scheduler.feasible_nodes(template).count();
     let mut explained: BTreeSet<TemplateId> = BTreeSet::new();
-    let mut known: Option<(TemplateId, usize)> = None;
-    for place in rejected {
-        let pod = &snapshot.pods[*place];
+    let mut cached_count: Option<(TemplateId, usize)> = None;
+    for index in rejected {
+        let pod = &snapshot.pods[*index];
         let template = pod.template;
         if pod.hold_reason.is_some() || explained.contains(&template) {
             continue;
         }
-        let is_first = known.is_none_or(|(last, _)| last != template);
+        let is_first = cached_count.is_none_or(|(last, _)| last != template);
         if is_first {
-            let has_room = snapshot.scheduler.schedule(template).node.is_some();
-            known = Some((
+            let fits = snapshot.scheduler.schedule(template).node.is_some();
+            cached_count = Some((
                 template,
-                if has_room { room(&snapshot.with_nominated_bound(&snapshot.pods[*place]), template) } else { 0 },
+                if fits { feasible_count(&snapshot.with_nominated_bound(&snapshot.pods[*index]), template) } else { 0 },
             ));
         }
-        let Some((_, nodes @ 1..)) = known else {
+        let Some((_, nodes @ 1..)) = cached_count else {
             explained.insert(template);
             continue;
         };
-        let pod = &mut snapshot.pods[*place];
-        let words = pod.message.as_deref().unwrap_or("PodScheduled=False");
-        let hold = Phrase::FitsNow.with(&[&nodes]).with_detail(Detail::ClusterSays, &[&words]);
+        let pod = &mut snapshot.pods[*index];
+        let message = pod.message.as_deref().unwrap_or("PodScheduled=False");
+        let hold = Phrase::FitsNow.with(&[&nodes]).with_detail(Detail::ClusterSays, &[&message]);
         pod.hold_reason = Some(hold.clone());
         // The pods of a StatefulSet or a DaemonSet differ in their volumes or their nodes.
         match pod.workload.filter(|_| pod.controller == Controller::Replicated) {
@@ -108,7 +107,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
     }
 }
 
-/// Adds a pod that stands for those that a workload wants and does not get; false when nothing is known to refuse them.
+/// Adds a placeholder pod for the replicas that a workload fails to create. Returns `false`, adding nothing, if no reason for the failure is known.
 pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
     let next = &snapshot.workloads[workload].next_pod;
     let over_quota = quota::first_refusal(&snapshot.quotas, next);
@@ -126,12 +125,12 @@ pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&st
     is_refused
 }
 
-fn hold_workload(snapshot: &mut Snapshot, place: usize, hold: &Sentence) {
-    let workload = &mut snapshot.workloads[place];
+fn hold_workload(snapshot: &mut Snapshot, index: usize, hold: &Sentence) {
+    let workload = &mut snapshot.workloads[index];
     for pod in workload.later_pods.iter_mut().chain([&mut workload.next_pod]) {
         pod.hold_reason.get_or_insert_with(|| hold.clone());
     }
-    snapshot.pods.iter_mut().filter(|pod| pod.workload == Some(place)).for_each(|pod| hold_replacement(pod, hold));
+    snapshot.pods.iter_mut().filter(|pod| pod.workload == Some(index)).for_each(|pod| hold_replacement(pod, hold));
 }
 
 fn hold_replacement(pod: &mut Pod, hold: &Sentence) {

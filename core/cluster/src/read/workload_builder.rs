@@ -10,16 +10,17 @@ use switchyard_base::yaml::ReadError;
 use switchyard_import::kubernetes::admission::PodStage;
 use switchyard_import::kubernetes::object::Key;
 
-/// A workload while its pods are read.
+/// A builder that collects a workload's pods while they are read.
 pub struct WorkloadBuilder {
     key: Key,
     pub owner: Owner,
-    /// The newest pod, with its moment of creation.
+    /// The newest pod, with its creation time.
     newest: Option<(Option<i64>, ModelPod)>,
     /// The seconds that the newest ready pod took to start.
     startup: Option<u32>,
-    /// The pods that are not being deleted, and their ordinals.
+    /// Number of pods that are not being deleted.
     pub pod_count: u32,
+    /// The StatefulSet ordinals of the pods that are not being deleted.
     ordinals: BTreeSet<u32>,
 }
 
@@ -28,7 +29,7 @@ impl WorkloadBuilder {
         Self { key, owner, newest: None, startup: None, pod_count: 0, ordinals: BTreeSet::new() }
     }
 
-    /// Counts a pod in, and gives what is created in its place.
+    /// Records `pod`, and returns the spec of the pod that would replace it.
     pub fn add_pod(&mut self, pod: &Pod, model: ModelPod) -> Spec {
         let replacement = self.owner.replacement_spec(&model, pod.ordinal);
         if pod.phase != Phase::Terminating {
@@ -42,10 +43,10 @@ impl WorkloadBuilder {
         replacement
     }
 
-    /// The snapshot's next workload. Its pods to come go by its name.
+    /// Builds the workload, which must be the next one added to `snapshot`. Its future pods are named after the workload.
     pub fn build(&self, snapshot: &mut Snapshot) -> Result<Workload, ReadError> {
         let Self { key, owner, .. } = self;
-        let mut coming = Vec::new();
+        let mut future_pods = Vec::new();
         let name = format!("{}/{}/{}", key.namespace, key.kind.to_lowercase(), key.name);
         let is_stateful = controller(&key.kind) == Controller::Stateful;
         for ordinal in (owner.first_ordinal..).filter(|ordinal| !self.ordinals.contains(ordinal)) {
@@ -53,7 +54,7 @@ impl WorkloadBuilder {
             let pod = snapshot.admit_new(&spec.expect("a workload has a pod or a template"))?;
             let workload = Some(snapshot.workloads.len());
             let startup_seconds = self.startup.unwrap_or(pod.startup_seconds);
-            coming.push(Pod {
+            future_pods.push(Pod {
                 name: name.clone(),
                 workload,
                 startup_seconds,
@@ -75,7 +76,7 @@ impl WorkloadBuilder {
         };
         let replicas = owner.replicas.unwrap_or(self.pod_count.max(u32::from(owner.template.is_some())));
         let is_ordered = is_stateful && !owner.is_parallel;
-        Ok(Workload { name, replicas, next_pod: coming.remove(0), later_pods: coming, update_strategy, is_ordered })
+        Ok(Workload { name, replicas, next_pod: future_pods.remove(0), later_pods: future_pods, update_strategy, is_ordered })
     }
 }
 

@@ -1,4 +1,4 @@
-//! The last remedy: one more node.
+//! The remedy of last resort for a pending pod: adding a node.
 
 use super::{Remedy, TRIALS_MAX, Trial, at_least};
 use crate::gate::{Gate, Verdict};
@@ -11,64 +11,65 @@ use switchyard_algorithms::kube::{Effect, NodeId, Quantities, Reason};
 use switchyard_base::order;
 
 impl<'a> Trial<'a> {
-    /// A node like one that there is, with its daemons: the smallest that is large enough, or else a larger one.
+    /// Suggests adding a copy of an existing node, with its daemon pods: the smallest node that is large enough, or else an enlarged one.
     pub(super) fn add_node(&self) -> Option<Remedy> {
         let snapshot = self.snapshot;
         let mut seen = BTreeSet::new();
         let is_new_kind = |verdict: &&Verdict| {
             let node = snapshot.node(verdict.node);
-            let is_own = |key: &String| key == node::HOSTNAME;
-            let would_stay = verdict.rejections.iter().any(|it| match &it.reason {
+            let is_per_node = |key: &String| key == node::HOSTNAME;
+            let copy_would_reject = verdict.rejections.iter().any(|rejection| match &rejection.reason {
                 Reason::Skew { key, .. } | Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } => {
-                    !is_own(key)
+                    !is_per_node(key)
                 }
                 Reason::NotMet { .. } | Reason::NoTopology { .. } => true,
                 Reason::Untolerated { key, .. } => !node::is_condition(&node::taint(key, Effect::NoSchedule)),
-                _ => matches!(Gate::of(it), Gate::Labels | Gate::Volume),
+                _ => matches!(Gate::of(rejection), Gate::Labels | Gate::Volume),
             });
-            !would_stay && seen.insert((node::zone(node), node::pool(node), &node.allocatable))
+            !copy_would_reject && seen.insert((node::zone(node), node::pool(node), &node.allocatable))
         };
         let mut models: Vec<_> =
-            self.verdicts.iter().filter(is_new_kind).map(|it| (it.node, self.needed_on(it.node))).collect();
+            self.verdicts.iter().filter(is_new_kind).map(|verdict| (verdict.node, self.needed_on(verdict.node))).collect();
         let is_too_small = |(id, needed): &(NodeId, Quantities)| {
-            needed.iter().any(|(name, it)| node::allocatable(snapshot.node(*id), name) < *it)
+            needed.iter().any(|(name, amount)| node::allocatable(snapshot.node(*id), name) < *amount)
         };
+        // Nodes that are large enough come first; ties are ordered by CPU, then by memory.
         order::sort_by_key(&mut models, |model| {
             let size = |resource| node::allocatable(snapshot.node(model.0), resource) as u64;
             (u64::from(is_too_small(model)) << 63 | size(CPU), (size(MEMORY) >> 22) as u32)
         });
         let model = models.iter().take(TRIALS_MAX).find(|(id, needed)| self.fits_on_twin(*id, needed).is_some())?;
-        let like = snapshot.node(model.0);
+        let model_node = snapshot.node(model.0);
         let sizes: Vec<String> =
             model.1.iter().map(|(name, needed)| format!("{} {name}", at_least(name, *needed))).collect();
         let change = if is_too_small(model) { Phrase::AddLargerNode } else { Phrase::AddNode };
-        let labels: Vec<&str> = node::pool(like).into_iter().chain(node::zone(like)).collect();
-        let like = if labels.is_empty() { like.name.clone() } else { format!("{} ({})", like.name, labels.join(", ")) };
+        let labels: Vec<&str> = node::pool(model_node).into_iter().chain(node::zone(model_node)).collect();
+        let description = if labels.is_empty() { model_node.name.clone() } else { format!("{} ({})", model_node.name, labels.join(", ")) };
         let effect = if sizes.is_empty() { Phrase::TouchesNothing } else { Phrase::NodeNeeds };
-        Some(Remedy { change: change.with(&[&like]), effect: effect.with(&[&sizes.join(", ")]), node: None })
+        Some(Remedy { change: change.with(&[&description]), effect: effect.with(&[&sizes.join(", ")]), node: None })
     }
 
     fn daemons(&self, node: NodeId) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.snapshot.pods_on(node).filter(|pod| pod.controller == Controller::Daemon)
     }
 
-    /// What the pod and the daemons of a node request together.
+    /// Returns the combined requests of the pending pod and the daemon pods of `node`.
     fn needed_on(&self, node: NodeId) -> Quantities {
         let mut needed = Quantities::new();
         let requests =
             self.daemons(node).chain([self.pod]).flat_map(|pod| self.snapshot.cluster().requests(pod.template));
-        for (name, asked) in requests.filter(|(name, _)| is_physical(name)) {
-            needed.entry(name.to_owned()).and_modify(|sum| *sum = sum.saturating_add(asked)).or_insert(asked);
+        for (name, requested) in requests.filter(|(name, _)| is_physical(name)) {
+            needed.entry(name.to_owned()).and_modify(|sum| *sum = sum.saturating_add(requested)).or_insert(requested);
         }
         needed
     }
 
-    fn fits_on_twin(&self, model: NodeId, needed: &Quantities) -> Option<NodeId> {
+    /*>>fits_on_copy*/ fn fits_on_twin(&self, model: NodeId, needed: &Quantities) -> Option<NodeId> {
         let mut scheduler = self.snapshot.scheduler.clone();
-        let mut twin = node::twin(self.snapshot.node(model));
-        twin.allocatable.extend(needed.clone());
-        self.snapshot.admission.add_ports_and_volumes(&mut twin);
-        let id = scheduler.add_node(twin).ok()?;
+        let mut new_node = node::twin(self.snapshot.node(model));
+        new_node.allocatable.extend(needed.clone());
+        self.snapshot.admission.add_ports_and_volumes(&mut new_node);
+        let id = scheduler.add_node(new_node).ok()?;
         self.daemons(model).try_for_each(|daemon| scheduler.bind(daemon.template, id, 0).map(drop)).ok()?;
         scheduler.rejections(self.pod.template, id).is_empty().then_some(id)
     }

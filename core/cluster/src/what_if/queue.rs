@@ -1,32 +1,31 @@
-//! The scheduling queue: pods by priority and age. Pods that found no node are parked until something changes that may help
-//! them, as upstream's queueing hints have it; trying all after every event would cost events times pods times nodes.
+//! The scheduling queue, ordered by priority and age. Pods that found no node are parked until an event that may help them, as with kube-scheduler's queueing hints. Retrying all pods after every event would cost O(events × pods × nodes).
 
 use crate::node;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap, VecDeque};
 use switchyard_algorithms::kube::{Cluster, NodeId, PodTemplate, Selector, TemplateId, WhenUnsatisfiable};
 
-/// Pods of one template fail alike, so they wait in one line.
+/// The pods that wait for a node. Pods with the same template fail for the same reasons, so each template has one FIFO queue.
 #[derive(Default)]
 pub struct Queue {
     by_template: BTreeMap<TemplateId, VecDeque<usize>>,
-    /// The first pod of each line that is to be tried. Invariant: a line is here, parked, or being tried.
+    /// The first pod of each per-template queue that is due to be tried. Invariant: a non-empty queue is active, parked, or being tried.
     active: BinaryHeap<(i32, Reverse<usize>, TemplateId)>,
     parked: BTreeSet<TemplateId>,
-    /// True once a pod was parked that tolerates a cordon. Until then, the room that a drain makes wakes no pod.
+    /// Whether a pod that tolerates a cordon has ever been parked. Until then, capacity freed by a drain wakes no pod.
     awaits_cordoned: bool,
 }
 
 impl Queue {
     pub fn push(&mut self, cluster: &Cluster, template: TemplateId, pod: usize) {
-        let line = self.by_template.entry(template).or_default();
-        line.push_back(pod);
-        if line.len() == 1 {
+        let waiting = self.by_template.entry(template).or_default();
+        waiting.push_back(pod);
+        if waiting.len() == 1 {
             self.activate(cluster, template);
         }
     }
 
-    /// The pod to be tried, which is then [`Self::pop_scheduled`] or [`Self::park`]ed.
+    /// Returns the next pod to try. The caller must then call [`Self::pop_scheduled`] or [`Self::park`].
     pub fn next(&mut self) -> Option<(TemplateId, usize)> {
         self.active.pop().map(|(_, Reverse(pod), template)| (template, pod))
     }
@@ -45,10 +44,10 @@ impl Queue {
         self.by_template.iter()
     }
 
-    /// A pod came or went: that matters to pods that count it, and to those that it keeps away.
+    /// Handles the arrival or departure of a pod: wakes the parked pods whose constraints select it, or that its constraints select.
     pub fn on_pod(&mut self, cluster: &Cluster, changed: TemplateId) {
         let changed = cluster.pod_template(changed);
-        let selects = |own: &PodTemplate, other: &PodTemplate| selectors(own).any(|it| it.matches(&other.labels));
+        let selects = |subject: &PodTemplate, other: &PodTemplate| selectors(subject).any(|selector| selector.matches(&other.labels));
         for template in cluster.related_templates(changed) {
             let pod = cluster.pod_template(template);
             if self.parked.contains(&template) && (selects(pod, changed) || selects(changed, pod)) {
@@ -57,29 +56,29 @@ impl Queue {
         }
     }
 
-    /// A node has more room, or takes pods again.
+    /// Wakes the pods that may fit now that a node has more free capacity or accepts pods again.
     pub fn on_capacity(&mut self, cluster: &Cluster, id: NodeId) {
         if node::get(cluster, id).unschedulable && !self.awaits_cordoned {
             return;
         }
-        let there = cluster.pods_on(id).iter().filter_map(|pod| cluster.pod(*pod));
-        let lowest = there.map(|bound| cluster.pod_template(bound.template).priority).min().unwrap_or(i32::MAX);
+        let bound_pods = cluster.pods_on(id).iter().filter_map(|pod| cluster.pod(*pod));
+        let lowest = bound_pods.map(|bound| cluster.pod_template(bound.template).priority).min().unwrap_or(i32::MAX);
         self.wake(cluster, &|template, pod| {
             node::get(cluster, id).suits(pod)
                 && (pod.priority > lowest || node::pod_capacity(cluster, id, template) > 0)
         });
     }
 
-    /// A node has other taints, which changes the domains of spreads that honour them.
+    /// Handles a change of a node's taints: wakes the pods whose spread constraints honour taints, because their domains change.
     pub fn on_taints(&mut self, cluster: &Cluster) {
         self.wake(cluster, &|_, pod| {
-            pod.spread.iter().any(|it| it.node_taints_policy == switchyard_algorithms::kube::NodePolicy::Honor)
+            pod.spread.iter().any(|constraint| constraint.node_taints_policy == switchyard_algorithms::kube::NodePolicy::Honor)
         });
     }
 
     fn wake(&mut self, cluster: &Cluster, may_fit: &dyn Fn(TemplateId, &PodTemplate) -> bool) {
         let woken: Vec<TemplateId> =
-            self.parked.iter().copied().filter(|it| may_fit(*it, cluster.pod_template(*it))).collect();
+            self.parked.iter().copied().filter(|template| may_fit(*template, cluster.pod_template(*template))).collect();
         woken.into_iter().for_each(|template| self.unpark(cluster, template));
     }
 
@@ -95,8 +94,8 @@ impl Queue {
     }
 }
 
-/// The selectors of other pods that the filters apply for a pod.
+/// Returns the pod selectors of `pod`'s required spread, affinity and anti-affinity constraints.
 fn selectors(pod: &PodTemplate) -> impl Iterator<Item = &Selector> {
-    let spreads = pod.spread.iter().filter(|it| it.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
-    spreads.map(|it| &it.selector).chain(pod.affinity.iter().chain(&pod.anti_affinity).map(|it| &it.selector)).flatten()
+    let spreads = pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+    spreads.map(|constraint| &constraint.selector).chain(pod.affinity.iter().chain(&pod.anti_affinity).map(|constraint| &constraint.selector)).flatten()
 }

@@ -1,8 +1,6 @@
-//! The controllers of a cluster and its scheduler, second by second, until nothing is left to happen.
+//! Simulation of a cluster's controllers and scheduler, in whole seconds, until no events remain.
 //!
-//! A deleted pod holds its room and its quota for its whole grace period. Its replacement takes as long to become ready as it
-//! did. Controllers and the scheduler take no time. A run ends: a drain evicts each pod once, and preemption only moves pods
-//! of ever lower priority.
+//! A deleted pod holds its resources and its quota for its whole grace period. Its replacement takes as long to become ready as the original did. Controllers and the scheduler take no time. Every run terminates, because a drain evicts each pod once and a chain of preemptions has strictly decreasing priorities.
 
 mod changes;
 mod evictions;
@@ -24,7 +22,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 use switchyard_algorithms::kube::{NodeId, Profile, Sampling, Scheduler, TemplateId};
 
-/// A larger cluster is sampled as by kube-scheduler. Scoring every node for every pod that moves costs the square of its size.
+/// Maximum cluster size at which all nodes are scored. Larger clusters are sampled as in kube-scheduler, because scoring every node for every moved pod takes quadratic time.
 const UNSAMPLED_NODES_MAX: usize = 1_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,37 +35,37 @@ enum Event {
     Restarted(NodeId),
 }
 
-/// A pod with what the run knows of it.
+/// A pod with its simulation state.
 struct TrackedPod {
     pod: Pod,
-    /// The node of the pod that it replaces, and since when that has not served.
+    /// The node of the pod that this one replaces, and the time at which that pod stopped serving.
     from: Option<(NodeId, u64)>,
     note: Option<Sentence>,
-    /// When its deletion ends.
+    /// The time at which the pod's deletion completes.
     gone_at: u64,
-    /// The pod that its controller creates when it is gone.
+    /// The index of the replacement that the controller creates once this pod is gone.
     successor: Option<usize>,
-    /// True on a node that does not answer: no kubelet starts it or confirms its end.
-    is_cut_off: bool,
+    /// Whether the pod's node is unreachable, so that no kubelet starts the pod or confirms its termination.
+    /*>>is_unreachable*/ is_cut_off: bool,
 }
 
 pub struct Run<'a> {
     snapshot: &'a Snapshot,
     scheduler: Scheduler,
-    /// The snapshot's pods at their places, then those that the run creates.
+    /// The snapshot's pods at their original indices, followed by the pods that the run creates.
     pods: Vec<TrackedPod>,
-    /// The place in `pods` of each of the scheduler's pods.
+    /// The index in `pods` for each of the scheduler's pod IDs.
     pod_indices: Vec<usize>,
     budgets: Vec<Budget>,
     quotas: Vec<Quota>,
-    /// No pod has a lower priority: a pod of this one has no victims.
+    /// The lowest priority of any pod in the snapshot. A pod with this priority cannot preempt.
     priority_min: i32,
     now: u64,
     events: BinaryHeap<Reverse<(u64, Event)>>,
     evictions: Evictions,
     /// Pods that wait for admission, for their claims, or for their turn in a StatefulSet.
     uncreated: Vec<usize>,
-    /// For each workload that is `OrderedReady`, the ordinals without a ready pod, each with its last pod.
+    /// The ordinals without a ready pod in each `OrderedReady` workload, mapped to the index of their latest pod.
     unready: Vec<BTreeMap<u32, usize>>,
     /// The nodes that are being drained.
     draining: Vec<NodeId>,
@@ -106,11 +104,11 @@ impl<'a> Run<'a> {
             availability: Availability::of(snapshot),
         };
         for pod in &snapshot.pods {
-            let place = run.track(pod.clone());
+            let pod_index = run.track(pod.clone());
             if pod.is_unscheduled() && pod.hold_reason.is_none() {
-                run.queue.push(cluster, pod.template, place);
+                run.queue.push(cluster, pod.template, pod_index);
             } else if pod.phase == Phase::Terminating {
-                run.events.push(Reverse((0, Event::Gone(place))));
+                run.events.push(Reverse((0, Event::Gone(pod_index))));
             }
         }
         run
@@ -118,31 +116,31 @@ impl<'a> Run<'a> {
 
     fn track(&mut self, pod: Pod) -> usize {
         self.pods.push(TrackedPod { pod, from: None, note: None, gone_at: 0, successor: None, is_cut_off: false });
-        let place = self.pods.len() - 1;
-        if self.pods[place].pod.phase != Phase::Terminating {
-            self.note_readiness(place);
+        let pod_index = self.pods.len() - 1;
+        if self.pods[pod_index].pod.phase != Phase::Terminating {
+            self.note_readiness(pod_index);
         }
-        place
+        pod_index
     }
 
-    fn note_readiness(&mut self, place: usize) {
-        let pod = &self.pods[place].pod;
+    fn note_readiness(&mut self, pod_index: usize) {
+        let pod = &self.pods[pod_index].pod;
         let workload = pod.workload.filter(|workload| self.snapshot.workloads[*workload].is_ordered);
         if let Some((workload, ordinal)) = workload.zip(pod.ordinal) {
             match pod.phase {
                 Phase::Ready => self.unready[workload].remove(&ordinal),
-                _ => self.unready[workload].insert(ordinal, place),
+                _ => self.unready[workload].insert(ordinal, pod_index),
             };
         }
     }
 
-    /// The pod that has to be ready before this one is created.
-    fn ahead_of(&self, pod: &Pod) -> Option<&Pod> {
-        let (ordinal, place) = self.unready[pod.workload?].first_key_value()?;
-        (Some(*ordinal) < pod.ordinal).then(|| &self.pods[*place].pod)
+    /// Returns the pod that has to be ready before `pod` is created.
+    /*>>unready_predecessor*/ fn ahead_of(&self, pod: &Pod) -> Option<&Pod> {
+        let (ordinal, pod_index) = self.unready[pod.workload?].first_key_value()?;
+        (Some(*ordinal) < pod.ordinal).then(|| &self.pods[*pod_index].pod)
     }
 
-    /// Lets time pass until `is_done`; false when nothing is left to happen before.
+    /// Advances the simulation until `is_done` holds. Returns `false` if the events run out first.
     fn advance(&mut self, is_done: &dyn Fn(&Self) -> bool) -> bool {
         loop {
             while let Some(Reverse((_, event))) = self.events.peek().copied().filter(|next| next.0.0 <= self.now) {
@@ -161,12 +159,12 @@ impl<'a> Run<'a> {
 
     fn on_event(&mut self, event: Event) {
         match event {
-            Event::Ready(place) if self.pods[place].pod.phase == Phase::Pending => self.set_phase(place, Phase::Ready),
+            Event::Ready(pod_index) if self.pods[pod_index].pod.phase == Phase::Pending => self.set_phase(pod_index, Phase::Ready),
             Event::Ready(_) => {}
-            Event::Expired(place) => self.replace(place, None),
+            Event::Expired(pod_index) => self.replace(pod_index, None),
             Event::Restarted(node) => self.on_restarted(node),
-            Event::Gone(place) => {
-                let tracked = &mut self.pods[place];
+            Event::Gone(pod_index) => {
+                let tracked = &mut self.pods[pod_index];
                 quota::charge(&mut self.quotas, &tracked.pod.quota_charge, -1);
                 self.uncreated.extend(tracked.successor.take());
                 let is_confirmed = !tracked.is_cut_off;
@@ -180,8 +178,8 @@ impl<'a> Run<'a> {
         }
     }
 
-    fn set_phase(&mut self, place: usize, phase: Phase) {
-        let pod = &mut self.pods[place].pod;
+    fn set_phase(&mut self, pod_index: usize, phase: Phase) {
+        let pod = &mut self.pods[pod_index].pod;
         let change = isize::from(phase == Phase::Ready) - isize::from(pod.phase == Phase::Ready);
         pod.phase = phase;
         for budget in &pod.budgets {
@@ -189,7 +187,7 @@ impl<'a> Run<'a> {
             self.evictions.on_budget_change(*budget);
         }
         self.availability.record_change(self.now, pod, change);
-        self.note_readiness(place);
+        self.note_readiness(pod_index);
     }
 
     fn evict(&mut self) {
@@ -206,46 +204,46 @@ impl<'a> Run<'a> {
         }
     }
 
-    fn delete(&mut self, place: usize) {
-        self.set_phase(place, Phase::Terminating);
-        let TrackedPod { pod, gone_at, .. } = &mut self.pods[place];
+    fn delete(&mut self, pod_index: usize) {
+        self.set_phase(pod_index, Phase::Terminating);
+        let TrackedPod { pod, gone_at, .. } = &mut self.pods[pod_index];
         *gone_at = self.now;
         if let Some(id) = pod.bound_id {
             *gone_at += u64::from(pod.grace_seconds);
             self.scheduler.terminate(id);
             self.queue.on_pod(self.scheduler.cluster(), pod.template);
         }
-        self.events.push(Reverse((*gone_at, Event::Gone(place))));
+        self.events.push(Reverse((*gone_at, Event::Gone(pod_index))));
     }
 
     /// Deletes a bound pod, and lets its controller replace it.
-    fn replace(&mut self, place: usize, note: Option<Sentence>) {
-        let TrackedPod { ref pod, is_cut_off, .. } = self.pods[place];
+    fn replace(&mut self, pod_index: usize, note: Option<Sentence>) {
+        let TrackedPod { ref pod, is_cut_off: is_unreachable, .. } = self.pods[pod_index];
         let bound =
             pod.bound_id.filter(|_| pod.phase != Phase::Terminating).and_then(|id| self.scheduler.cluster().pod(id));
         let Some(node) = bound.map(|bound| bound.node) else { return };
         let mut next = pod.replacement_pod();
-        self.delete(place);
+        self.delete(pod_index);
         let controller = next.controller;
         match controller {
-            Controller::None => return self.setbacks.push((SetbackKind::Lost, place, Phrase::NoController.with(&[]))),
-            Controller::Stateful if is_cut_off => {
-                return self.setbacks.push((SetbackKind::Lost, place, Phrase::StatefulWaits.with(&[])));
+            Controller::None => return self.setbacks.push((SetbackKind::Lost, pod_index, Phrase::NoController.with(&[]))),
+            Controller::Stateful if is_unreachable => {
+                return self.setbacks.push((SetbackKind::Lost, pod_index, Phrase::StatefulWaits.with(&[])));
             }
             Controller::Daemon => next.template = self.pinned(next.template, node),
             Controller::Stateful | Controller::Replicated => {}
         }
         let note = note.or_else(|| next.has_local_data.then(|| Phrase::LosesLocalData.with(&[])));
         let next = self.track(next);
-        self.pods[next].from = Some((node, if is_cut_off { 0 } else { self.now }));
+        self.pods[next].from = Some((node, if is_unreachable { 0 } else { self.now }));
         self.pods[next].note = note;
         match controller {
             Controller::Replicated => self.uncreated.push(next),
-            _ => self.pods[place].successor = Some(next),
+            _ => self.pods[pod_index].successor = Some(next),
         }
     }
 
-    /// The template of a daemon on one node.
+    /// Returns a copy of a daemon's `template` that is pinned to `node`.
     fn pinned(&mut self, template: TemplateId, node: NodeId) -> TemplateId {
         let mut pod = self.scheduler.cluster().pod_template(template).clone();
         pod.node_affinity.required = Some(vec![node::named(&self.snapshot.node(node).name)]);
@@ -253,85 +251,85 @@ impl<'a> Run<'a> {
     }
 
     fn create(&mut self) {
-        for place in std::mem::take(&mut self.uncreated) {
-            let pod = &self.pods[place].pod;
+        for pod_index in std::mem::take(&mut self.uncreated) {
+            let pod = &self.pods[pod_index].pod;
             if self.ahead_of(pod).is_some()
                 || pod.hold_reason.is_some()
                 || quota::refusing_quota(&self.quotas, &pod.quota_charge).is_some()
             {
-                self.uncreated.push(place);
+                self.uncreated.push(pod_index);
             } else {
                 quota::charge(&mut self.quotas, &pod.quota_charge, 1);
-                self.queue.push(self.scheduler.cluster(), pod.template, place);
+                self.queue.push(self.scheduler.cluster(), pod.template, pod_index);
             }
         }
     }
 
     fn schedule(&mut self) {
         self.create();
-        while let Some((template, place)) = self.queue.next() {
-            if self.pods[place].pod.phase == Phase::Terminating {
+        while let Some((template, pod_index)) = self.queue.next() {
+            if self.pods[pod_index].pod.phase == Phase::Terminating {
                 self.queue.pop_scheduled(self.scheduler.cluster(), template);
                 continue;
             }
             let free = self.scheduler.schedule(template).node.map(|node| (node, self.now));
-            let Some((node, at)) = free.or_else(|| self.preempt(place)) else {
+            let Some((node, start_time)) = free.or_else(|| self.preempt(pod_index)) else {
                 self.queue.park(self.scheduler.cluster(), template);
                 continue;
             };
             self.queue.pop_scheduled(self.scheduler.cluster(), template);
-            self.bind(place, node, at);
+            self.bind(pod_index, node, start_time);
             if free.is_none() {
                 self.create();
             }
         }
     }
 
-    /// Deletes the victims of a pod: its node, and when they are gone.
-    fn preempt(&mut self, place: usize) -> Option<(NodeId, u64)> {
-        let pod = &self.pods[place].pod;
+    /// Deletes the pods that the given pod preempts. Returns the chosen node and the time at which all victims are gone.
+    fn preempt(&mut self, pod_index: usize) -> Option<(NodeId, u64)> {
+        let pod = &self.pods[pod_index].pod;
         if self.scheduler.cluster().pod_template(pod.template).priority <= self.priority_min {
             return None;
         }
-        let found = self
+        let preemption = self
             .scheduler
             .preempt(pod.template, &self.budgets.iter().map(Budget::for_scheduler).collect::<Vec<_>>())?;
         let note = Phrase::PreemptedBy.with(&[&pod.name]);
-        let mut at = self.now;
-        for victim in found.victims {
+        let mut start_time = self.now;
+        for victim in preemption.victims {
             let victim = self.pod_indices[victim.0 as usize];
             self.replace(victim, Some(note.clone()));
-            at = at.max(self.pods[victim].gone_at);
+            start_time = start_time.max(self.pods[victim].gone_at);
         }
-        Some((found.node, at))
+        Some((preemption.node, start_time))
     }
 
-    /// A pod that waits for its victims holds its room from now on, as a nominated pod does.
-    fn bind(&mut self, place: usize, node: NodeId, at: u64) {
-        let TrackedPod { pod, from, note, .. } = &mut self.pods[place];
+    /// Binds a pod that starts at `start_time`. A pod that waits for preemption victims reserves its resources immediately, as a nominated pod does.
+    fn bind(&mut self, pod_index: usize, node: NodeId, start_time: u64) {
+        let TrackedPod { pod, from, note, .. } = &mut self.pods[pod_index];
         let id =
-            self.scheduler.bind(pod.template, node, self.snapshot.now + at as i64).expect("the node has room for it");
+            self.scheduler.bind(pod.template, node, self.snapshot.now + start_time as i64).expect("the node has room for it");
         pod.bound_id = Some(id);
         let sharers = match pod.workload {
             scaled if scaled.is_some() && scaled == self.availability.scaled_workload => usize::MAX,
-            workload => workload.map_or(1, |place| self.snapshot.workloads[place].sharer_count()),
+            workload => workload.map_or(1, |pod_index| self.snapshot.workloads[pod_index].sharer_count()),
         };
         self.caveats.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
         let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
         self.caveats.returned_pods.extend(has_returned.then(|| pod.name.clone()));
         self.pod_indices.resize(self.pod_indices.len().max(id.0 as usize + 1), 0);
-        self.pod_indices[id.0 as usize] = place;
+        self.pod_indices[id.0 as usize] = pod_index;
         self.queue.on_pod(self.scheduler.cluster(), pod.template);
         let name = |id| self.snapshot.node(id).name.clone();
-        let ready = at + u64::from(pod.startup_seconds);
-        self.events.push(Reverse((ready, Event::Ready(place))));
+        let ready = start_time + u64::from(pod.startup_seconds);
+        self.events.push(Reverse((ready, Event::Ready(pod_index))));
         let (from, down) = from.map_or((None, 0), |(node, down)| (Some(name(node)), down));
         self.moves.push(Move {
             pod: pod.name.clone(),
             from,
             to: name(node),
             down,
-            bound: at,
+            bound: start_time,
             ready,
             note: note.take(),
         });

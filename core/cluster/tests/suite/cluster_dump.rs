@@ -1,6 +1,6 @@
-//! Questions about a dump of a Kubernetes cluster. This file builds the objects; the claims are in the modules.
+//! Tests of queries on a Kubernetes cluster dump. This file has the object builders, and the submodules have the tests.
 //!
-//! Unless a case says otherwise a pod takes 10 s to become ready and 30 s to end, and ties go to the first node.
+//! Unless a test specifies otherwise, a pod takes 10 s to become ready and 30 s to terminate, and ties go to the first node.
 
 mod reading;
 mod rules;
@@ -23,8 +23,8 @@ const HOSTNAME: &str = "kubernetes.io/hostname";
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 trait Edit: Sized {
-    /// The object with a value at a path of keys.
-    fn at(self, path: &[&str], value: Value) -> Self;
+    /// Returns the object with `value` set at the key path `path`.
+    /*>>with_field*/ fn at(self, path: &[&str], value: Value) -> Self;
 
     fn spec(self, key: &str, value: Value) -> Self {
         self.at(&["spec", key], value)
@@ -38,12 +38,12 @@ trait Edit: Sized {
         self.at(&["metadata", "ownerReferences"], json!([{"kind": kind, "name": name, "controller": true}]))
     }
 
-    /// Makes the pod one of the Deployment `web`.
+    /// Makes the pod a replica of the Deployment `web`.
     fn deployed(self) -> Self {
         self.label("pod-template-hash", "5d8f").owned_by("ReplicaSet", "web-5d8f")
     }
 
-    /// Keeps the pod from the nodes that have a pod of `app`.
+    /// Adds an anti-affinity that keeps the pod off nodes that run a pod of `app`.
     fn avoiding(self, app: &str) -> Self {
         let term = json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": app}}}]);
         self.at(&["spec", "affinity", "podAntiAffinity", REQUIRED], term)
@@ -70,16 +70,16 @@ fn node(name: &str, cores: u64, gibibytes: u64) -> Value {
     object("Node", name).at(&["status", "allocatable"], json!({"cpu": cores, "memory": format!("{gibibytes}Gi")}))
 }
 
-/// `web-1` is a pod of the ReplicaSet `web`, with the label `app: web`. It is pending when `on` is empty.
-fn pod(name: &str, on: &str, millicores: u64, mebibytes: u64) -> Value {
+/// Builds a pod. For example, `web-1` belongs to the ReplicaSet `web` and has the label `app: web`. The pod is pending if `node_name` is empty.
+fn pod(name: &str, node_name: &str, millicores: u64, mebibytes: u64) -> Value {
     let app = name.split('-').next().unwrap();
     let requests = json!({"cpu": format!("{millicores}m"), "memory": format!("{mebibytes}Mi")});
     let pod = object("Pod", name).label("app", app).owned_by("ReplicaSet", app);
     let pod = pod.spec("containers", json!([{"resources": {"requests": requests}}]));
-    if on.is_empty() { pod } else { pod.spec("nodeName", json!(on)) }
+    if node_name.is_empty() { pod } else { pod.spec("nodeName", json!(node_name)) }
 }
 
-/// A workload whose template is a pod without its node, named after the pod's app.
+/// Builds a workload named after `pod`'s app, whose template is `pod` without its node.
 fn workload(kind: &str, pod: &Value, replicas: u32) -> Value {
     let app = pod["metadata"]["labels"]["app"].as_str().unwrap();
     let template = json!({"spec": pod["spec"]}).label("app", app).spec("nodeName", Value::Null);
@@ -108,7 +108,7 @@ fn cause(items: &[Value], name: &str) -> String {
     cluster(items).why(name).unwrap().cause.text
 }
 
-fn each(list: &Value) -> &[Value] {
+/*>>array_items*/ fn each(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 
@@ -116,6 +116,6 @@ fn example() -> Snapshot {
     Snapshot::read(&[file(EXAMPLE)]).unwrap()
 }
 
-fn said(sentences: &[Sentence]) -> String {
+/*>>joined_text*/ fn said(sentences: &[Sentence]) -> String {
     sentences.iter().map(|sentence| sentence.text.as_str()).collect::<Vec<_>>().join(" ")
 }

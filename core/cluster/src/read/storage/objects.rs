@@ -14,15 +14,15 @@ use switchyard_import::tree::{read, required, text};
 #[derive(Clone, Debug, PartialEq)]
 pub struct MountedClaim {
     pub name: String,
-    /// What a controller creates if the claim does not exist.
+    /// The claim that a controller creates if none of this name exists.
     pub template: Option<Claim>,
-    /// True when each pod gets a new one.
+    /// Whether each pod gets a new claim.
     pub is_ephemeral: bool,
 }
 
 impl MountedClaim {
-    /// `None` for a volume without a claim.
-    pub fn of(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
+    /// Reads the claim from an entry of a pod's `volumes`. Returns `None` for a volume without a claim.
+    /*>>from_volume*/ pub fn of(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
         if let Some(template) = at(volume, &["ephemeral", "volumeClaimTemplate"]) {
             let name = format!("{pod}-{}", text_at(volume, &["name"]).unwrap_or_default());
             return Ok(Some(Self { name, template: Some(Claim::template(template)?), is_ephemeral: true }));
@@ -36,14 +36,14 @@ impl MountedClaim {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Claim {
     pub exists: bool,
-    /// Empty when it names none.
+    /// The name of the claim's volume, or empty if it names none.
     pub volume: String,
-    /// A claim may name a volume that it is not bound to, or that it has lost.
+    /// Whether the claim is bound. A claim may name a volume that it is not bound to, or that it has lost.
     pub is_bound: bool,
     pub is_deleted: bool,
-    /// `None` for the default class.
+    /// The storage class, or `None` for the default class.
     pub class: Option<String>,
-    /// The node for which the scheduler has ordered its volume.
+    /// The node for which the scheduler has requested provisioning of the volume.
     pub selected_node: Option<String>,
     pub size: i64,
     pub modes: Vec<String>,
@@ -52,8 +52,8 @@ pub struct Claim {
 }
 
 impl Claim {
-    pub fn of(node: &Node) -> Result<Self, ReadError> {
-        let size = read(node, "spec", |spec| read(spec, "resources", |it| quantities(it, "requests")))?.flatten();
+    /*>>from_yaml*/ pub fn of(node: &Node) -> Result<Self, ReadError> {
+        let size = read(node, "spec", |spec| read(spec, "resources", |resources| quantities(resources, "requests")))?.flatten();
         Ok(Self {
             exists: true,
             volume: text_at(node, &["spec", "volumeName"]).unwrap_or_default().to_owned(),
@@ -61,19 +61,19 @@ impl Claim {
             is_deleted: at(node, &["metadata", "deletionTimestamp"]).is_some(),
             class: class(node).map(str::to_owned),
             selected_node: annotation(node, SELECTED_NODE).map(str::to_owned),
-            size: size.and_then(|it| it.get("storage").copied()).unwrap_or(0),
+            size: size.and_then(|requests| requests.get("storage").copied()).unwrap_or(0),
             modes: modes(node),
             is_block: is_block(node),
             selector: read(node, "spec", |spec| read(spec, "selector", selector))?.flatten().unwrap_or_default(),
         })
     }
 
-    /// The API server gives the templates of a StatefulSet the phase `Pending`, which says nothing.
+    /// Reads a claim template. Its phase is ignored, because the API server sets a StatefulSet's templates to `Pending`.
     pub fn template(node: &Node) -> Result<Self, ReadError> {
         Ok(Self { exists: false, is_bound: true, ..Self::of(node)? })
     }
 
-    pub fn has_only(&self, mode: &str) -> bool {
+    /*>>has_only_mode*/ pub fn has_only(&self, mode: &str) -> bool {
         self.modes == [mode]
     }
 }
@@ -81,10 +81,11 @@ impl Claim {
 /// A PersistentVolume.
 #[derive(Clone, Debug)]
 pub struct Volume {
-    /// The nodes that reach it by its node affinity, and by its labels of zones and regions; `None` for all.
+    /// The volume's node affinity, or `None` if that allows all nodes.
     pub affinity: Option<Vec<NodeTerm>>,
+    /// The node terms implied by the volume's zone and region labels, or `None` if those allow all nodes.
     pub zones: Option<Vec<NodeTerm>>,
-    /// The claim that has or has reserved it, as `namespace/name`.
+    /// The claim that is bound to or has reserved the volume, as `namespace/name`.
     pub claim: Option<String>,
     is_available: bool,
     class: String,
@@ -95,8 +96,8 @@ pub struct Volume {
 }
 
 impl Volume {
-    pub fn of(node: &Node) -> Result<Self, ReadError> {
-        let affinity = read(node, "spec", |spec| read(spec, "nodeAffinity", |it| read(it, "required", node_terms)))?;
+    /*>>from_yaml*/ pub fn of(node: &Node) -> Result<Self, ReadError> {
+        let affinity = read(node, "spec", |spec| read(spec, "nodeAffinity", |affinity| read(affinity, "required", node_terms)))?;
         let labels = own_labels(node)?;
         let size = read(node, "spec", |spec| quantities(spec, "capacity"))?;
         let reserved = |key| text_at(node, &["spec", "claimRef", key]);
@@ -107,7 +108,7 @@ impl Volume {
             is_available: text_at(node, &["status", "phase"]).is_none_or(|phase| phase == "Available")
                 && at(node, &["metadata", "deletionTimestamp"]).is_none(),
             class: class(node).unwrap_or_default().to_owned(),
-            size: size.and_then(|it| it.get("storage").copied()).unwrap_or(0),
+            size: size.and_then(|capacity| capacity.get("storage").copied()).unwrap_or(0),
             modes: modes(node),
             is_block: is_block(node),
             labels,
@@ -127,21 +128,21 @@ impl Volume {
 pub struct StorageClass {
     pub name: String,
     pub is_default: bool,
-    /// `WaitForFirstConsumer`.
+    /// Whether the binding mode is `WaitForFirstConsumer`.
     pub waits_for_consumer: bool,
     pub can_provision: bool,
-    /// Where it provisions; none for everywhere.
+    /// The topologies in which the class can provision volumes. Empty means everywhere.
     pub topologies: Vec<NodeTerm>,
 }
 
 impl StorageClass {
-    pub fn of(object: &Object) -> Result<Self, ReadError> {
+    /*>>from_object*/ pub fn of(object: &Object) -> Result<Self, ReadError> {
         let node = object.node;
-        let expression = |it: &Node| {
-            Requirement::new(required(it, "key", text)?, Operator::In, read_list(it, "values", text)?)
+        let expression = |entry: &Node| {
+            Requirement::new(required(entry, "key", text)?, Operator::In, read_list(entry, "values", text)?)
                 .map_err(to_read_error)
         };
-        let topology = |it: &Node| Ok(term(read_list(it, "matchLabelExpressions", expression)?));
+        let topology = |entry: &Node| Ok(term(read_list(entry, "matchLabelExpressions", expression)?));
         Ok(Self {
             name: object.name()?,
             is_default: annotation(node, DEFAULT_CLASS) == Some("true"),
@@ -168,20 +169,19 @@ fn term(requirements: Vec<Requirement>) -> NodeTerm {
     NodeTerm { labels: requirements.into_iter().collect(), ..NodeTerm::default() }
 }
 
-/// `__` parts the zones in a label. A node may have the present key for the volume's older one, and a node without any of
-/// these labels reaches every volume.
+/// Converts a volume's zone and region labels to node terms. `__` separates several zones in one label. A node may use the current label key where the volume uses the deprecated one, and a node without any of these labels reaches every volume.
 fn zones(labels: &Labels) -> Option<Vec<NodeTerm>> {
-    let mut own = Vec::new();
-    let mut present = Vec::new();
-    let mut none = Vec::new();
-    for (key, newest) in [ZONES, REGIONS].iter().flat_map(|keys| keys.map(|key| (key, keys[0]))) {
-        none.extend(Requirement::new(key, Operator::DoesNotExist, Vec::new()));
+    let mut same_keys = Vec::new();
+    let mut current_keys = Vec::new();
+    let mut unlabelled = Vec::new();
+    for (key, current_key) in [ZONES, REGIONS].iter().flat_map(|keys| keys.map(|key| (key, keys[0]))) {
+        unlabelled.extend(Requirement::new(key, Operator::DoesNotExist, Vec::new()));
         let Some(values) = labels.get(key) else { continue };
         let within = |key| Requirement::new(key, Operator::In, values.split("__").map(str::to_owned).collect());
-        own.extend(within(key));
-        present.extend(within(newest));
+        same_keys.extend(within(key));
+        current_keys.extend(within(current_key));
     }
-    let mut terms = vec![term(own), term(present), term(none)];
+    let mut terms = vec![term(same_keys), term(current_keys), term(unlabelled)];
     terms.dedup();
     Some(terms).filter(|terms| !terms[0].labels.is_empty())
 }

@@ -10,34 +10,34 @@ use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{Effect, NodeId};
 use switchyard_base::order;
 
-/// How long a node is away for its upgrade, in seconds.
-const RESTART: u64 = 120;
-/// The node controller's defaults, in seconds: until a silent node is unreachable, and between two nodes of a zone whose
-/// pods it begins to evict.
+/// The time that a node is down during its upgrade, in seconds.
+/*>>RESTART_SECONDS*/ const RESTART: u64 = 120;
+/// The node controller's default delay before a silent node is marked unreachable, in seconds.
 const MONITOR_GRACE: u64 = 50;
+/// The node controller's default interval between starting evictions on two nodes of a zone, in seconds.
 const EVICTION_INTERVAL: u64 = 10;
 
 impl Run<'_> {
-    /// Drains nodes; false when that never ends.
+    /// Drains `nodes`. Returns `false` if the drain never completes.
     pub fn drain(&mut self, nodes: &[NodeId]) -> bool {
         nodes.iter().for_each(|id| node::edit(&mut self.scheduler, *id, node::cordon));
         self.draining = nodes.to_vec();
         self.queue.on_taints(self.scheduler.cluster());
         let leaving: Vec<usize> = nodes.iter().flat_map(|id| self.movable_pods(*id)).collect();
-        leaving.iter().for_each(|place| self.evictions.request(*place));
-        self.advance(&|run| leaving.iter().all(|place| run.pods[*place].pod.bound_id.is_none()))
+        leaving.iter().for_each(|index| self.evictions.request(*index));
+        self.advance(&|run| leaving.iter().all(|index| run.pods[*index].pod.bound_id.is_none()))
     }
 
-    /// Drains and restarts a node; false when the drain never ends.
+    /// Drains and restarts a node. Returns `false` if the drain never completes.
     pub fn upgrade(&mut self, id: NodeId) -> bool {
         self.drain(&[id]) && {
-            let back = self.now + RESTART;
-            self.events.push(Reverse((back, Event::Restarted(id))));
-            self.advance(&|run| run.now >= back)
+            let restarted_at = self.now + RESTART;
+            self.events.push(Reverse((restarted_at, Event::Restarted(id))));
+            self.advance(&|run| run.now >= restarted_at)
         }
     }
 
-    /// A node that was cordoned before its upgrade stays so.
+    /// Restores a node after its restart. A node that was cordoned before its upgrade stays cordoned.
     pub(super) fn on_restarted(&mut self, id: NodeId) {
         self.scheduler.update_node(id, self.snapshot.node(id).clone()).expect("it was so");
         self.draining.clear();
@@ -45,62 +45,61 @@ impl Run<'_> {
         self.queue.on_capacity(self.scheduler.cluster(), id);
     }
 
-    /// The Node objects stay, so their zones still count in spread constraints.
+    /// Makes `nodes` unreachable. The Node objects remain, so their zones still count in spread constraints.
     pub fn lose(&mut self, nodes: &[NodeId]) {
-        let mut before: BTreeMap<&str, u32> = BTreeMap::new();
+        let mut lost_by_zone: BTreeMap<&str, u32> = BTreeMap::new();
         for id in nodes {
             node::edit(&mut self.scheduler, *id, |node| {
                 node.taints.push(node::taint(UNREACHABLE, Effect::NoSchedule));
                 // A pod that tolerates the taint would not start there either.
                 node.pods_max = Some(0);
             });
-            let before = before.entry(node::zone(self.snapshot.node(*id)).unwrap_or_default()).or_default();
-            let tainted = MONITOR_GRACE + EVICTION_INTERVAL * u64::from(*before);
-            *before += 1;
-            for place in self.movable_pods(*id) {
-                self.pods[place].is_cut_off = true;
-                self.set_phase(place, Phase::Unready);
-                match self.pods[place].pod.toleration_seconds {
-                    Some(seconds) => self.events.push(Reverse((tainted + u64::from(seconds), Event::Expired(place)))),
-                    None => self.setbacks.push((SetbackKind::Lost, place, Phrase::ToleratesLoss.with(&[]))),
+            let lost_in_zone = lost_by_zone.entry(node::zone(self.snapshot.node(*id)).unwrap_or_default()).or_default();
+            let tainted_at = MONITOR_GRACE + EVICTION_INTERVAL * u64::from(*lost_in_zone);
+            *lost_in_zone += 1;
+            for index in self.movable_pods(*id) {
+                self.pods[index].is_cut_off = true;
+                self.set_phase(index, Phase::Unready);
+                match self.pods[index].pod.toleration_seconds {
+                    Some(seconds) => self.events.push(Reverse((tainted_at + u64::from(seconds), Event::Expired(index)))),
+                    None => self.setbacks.push((SetbackKind::Lost, index, Phrase::ToleratesLoss.with(&[]))),
                 }
             }
         }
     }
 
-    /// The pods of a workload, those last that scaling down deletes first: without a node, not ready, new; in a
-    /// StatefulSet the highest ordinals.
+    /// Returns the indices of a workload's pods, ending with those that scaling down deletes first: unbound, then unready, then the newest pods, or the highest ordinals in a StatefulSet.
     pub fn replicas(&self, workload: usize) -> Vec<usize> {
         let pods = &self.snapshot.pods;
         let name = &self.snapshot.workloads[workload].name;
-        let is_own = |pod: &Pod| pod.workload == Some(workload) && pod.phase != Phase::Terminating && pod.name != *name;
-        let mut own: Vec<usize> = (0..pods.len()).filter(|place| is_own(&pods[*place])).collect();
-        order::sort_by_key(&mut own, |place| {
-            let pod = &pods[*place];
-            let unfit = u64::from(pod.bound_id.is_none()) + u64::from(pod.phase != Phase::Ready);
-            pod.ordinal.map_or((unfit, pod.created.unwrap_or(0) as u32), |ordinal| (0, ordinal))
+        let is_replica = |pod: &Pod| pod.workload == Some(workload) && pod.phase != Phase::Terminating && pod.name != *name;
+        let mut existing: Vec<usize> = (0..pods.len()).filter(|index| is_replica(&pods[*index])).collect();
+        order::sort_by_key(&mut existing, |index| {
+            let pod = &pods[*index];
+            let deletion_rank = u64::from(pod.bound_id.is_none()) + u64::from(pod.phase != Phase::Ready);
+            pod.ordinal.map_or((deletion_rank, pod.created.unwrap_or(0) as u32), |ordinal| (0, ordinal))
         });
-        own
+        existing
     }
 
-    pub fn scale(&mut self, workload: &Workload, own: &[usize], replicas: usize) {
+    pub fn scale(&mut self, workload: &Workload, existing: &[usize], replicas: usize) {
         let next = &workload.next_pod;
         let pods = &self.snapshot.pods;
         self.availability.scaled_workload = next.workload;
-        own.iter().skip(replicas).for_each(|place| self.delete(*place));
-        let is_free = |ordinal: &u32| own.binary_search_by_key(&Some(*ordinal), |place| pods[*place].ordinal).is_err();
+        existing.iter().skip(replicas).for_each(|index| self.delete(*index));
+        let is_free = |ordinal: &u32| existing.binary_search_by_key(&Some(*ordinal), |index| pods[*index].ordinal).is_err();
         let mut ordinals = next.ordinal.into_iter().flat_map(|first| first..).filter(is_free);
-        for (number, pod) in (own.len()..replicas).zip(workload.future_pods()) {
+        for (number, pod) in (existing.len()..replicas).zip(workload.future_pods()) {
             let name = format!("{}/{} #{}", next.namespace(), node::short_key(&next.name), number + 1);
-            let place = self.track(Pod { name, ordinal: ordinals.next(), ..pod.clone() });
-            self.uncreated.push(place);
+            let index = self.track(Pod { name, ordinal: ordinals.next(), ..pod.clone() });
+            self.uncreated.push(index);
         }
     }
 
-    /// The pods that have to leave a node.
+    /// Returns the indices of the pods that have to leave the node.
     fn movable_pods(&self, id: NodeId) -> Vec<usize> {
-        let positions = self.scheduler.cluster().pods_on(id).iter().map(|pod| self.pod_indices[pod.0 as usize]);
-        let moves = |pod: &Pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating;
-        positions.filter(|place| moves(&self.pods[*place].pod)).collect()
+        let indices = self.scheduler.cluster().pods_on(id).iter().map(|pod| self.pod_indices[pod.0 as usize]);
+        let is_movable = |pod: &Pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating;
+        indices.filter(|index| is_movable(&self.pods[*index].pod)).collect()
     }
 }

@@ -1,20 +1,19 @@
-//! The evictions that a drain has asked for and that are not yet allowed. A refused one waits with its disruption budget, whose
-//! answer is the same until one of its pods changes its phase.
+//! Evictions that a drain has requested and that are not yet allowed. A refused eviction is stored under its disruption budget, whose decision cannot change until one of its pods changes phase.
 
 use switchyard_base::order;
 
 #[derive(Clone, Copy)]
 pub struct Eviction {
-    /// Evictions are tried and reported in the order of their requests.
+    /// The sequence number of the request. Evictions are tried and reported in this order.
     serial: u32,
     /// The pod's index in the run.
-    pub place: usize,
+    /*>>pod_index*/ pub place: usize,
 }
 
 pub struct Evictions {
     request_count: u32,
     due: Vec<Eviction>,
-    /// By budget.
+    /// The refused evictions, indexed by disruption budget.
     refused: Vec<Vec<Eviction>>,
 }
 
@@ -23,8 +22,8 @@ impl Evictions {
         Self { request_count: 0, due: Vec::new(), refused: vec![Vec::new(); budget_count] }
     }
 
-    pub fn request(&mut self, place: usize) {
-        self.due.push(Eviction { serial: self.request_count, place });
+    pub fn request(&mut self, pod_index: usize) {
+        self.due.push(Eviction { serial: self.request_count, place: pod_index });
         self.request_count += 1;
     }
 
@@ -36,7 +35,7 @@ impl Evictions {
         self.due.append(&mut self.refused[budget]);
     }
 
-    /// Those that may be allowed now.
+    /// Removes and returns the evictions that are due to be tried, in request order.
     pub fn take_due(&mut self) -> Vec<Eviction> {
         in_order(std::mem::take(&mut self.due))
     }
@@ -47,7 +46,7 @@ impl Evictions {
 }
 
 fn in_order(mut evictions: Vec<Eviction>) -> Vec<Eviction> {
-    // Those of one budget are in order already, and a large one wakes them again and again.
+    // The evictions of one budget are already sorted, and a large budget retries them many times.
     if !evictions.is_sorted_by_key(|eviction| eviction.serial) {
         order::sort_by_key(&mut evictions, |eviction| (0, eviction.serial));
     }
@@ -60,15 +59,15 @@ mod tests {
 
     #[test]
     fn only_the_evictions_of_changed_budgets_are_tried_again_in_the_order_of_their_requests() {
-        let places = |evictions: Vec<Eviction>| evictions.iter().map(|it| it.place).collect::<Vec<_>>();
+        let pod_indices = |evictions: Vec<Eviction>| evictions.iter().map(|eviction| eviction.place).collect::<Vec<_>>();
         let mut evictions = Evictions::new(3);
-        (0..6).rev().for_each(|place| evictions.request(place));
-        evictions.take_due().into_iter().for_each(|it| evictions.refuse(it, it.place % 3));
+        (0..6).rev().for_each(|pod_index| evictions.request(pod_index));
+        evictions.take_due().into_iter().for_each(|eviction| evictions.refuse(eviction, eviction.place % 3));
         assert!(evictions.take_due().is_empty());
         evictions.on_budget_change(0);
         evictions.on_budget_change(2);
-        assert_eq!(places(evictions.remaining()), [5, 4, 3, 2, 1, 0]);
-        assert_eq!(places(evictions.take_due()), [5, 3, 2, 0]);
-        assert_eq!(places(evictions.remaining()), [4, 1]);
+        assert_eq!(pod_indices(evictions.remaining()), [5, 4, 3, 2, 1, 0]);
+        assert_eq!(pod_indices(evictions.take_due()), [5, 3, 2, 0]);
+        assert_eq!(pod_indices(evictions.remaining()), [4, 1]);
     }
 }

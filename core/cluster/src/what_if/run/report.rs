@@ -13,16 +13,16 @@ use crate::{budget, quota};
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::PodId;
 
-/// What keeps a run without setbacks from ending well.
+/// Findings that qualify the result of a run in which no pod is blocked, pending or lost.
 #[derive(Default)]
 pub struct Caveats {
-    /// What was not checked for the pods that got nodes.
+    /// Fields and objects that were not checked for the pods that got nodes.
     pub unchecked: Vec<String>,
     /// The pods that came back to a node during its drain.
     pub returned_pods: Vec<String>,
 }
 
-/// The ready pods, daemons aside.
+/// The number of ready pods over time, excluding daemon pods.
 pub struct Availability {
     curve: Vec<(u64, usize)>,
     workloads: Vec<Serving>,
@@ -31,23 +31,23 @@ pub struct Availability {
 }
 
 #[derive(Clone, Default)]
-struct Serving {
+/*>>WorkloadAvailability*/ struct Serving {
     ready: usize,
-    /// When it lost its last ready pod, while it has none.
+    /// The time at which the workload lost its last ready pod, or `None` if no outage is in progress.
     down_since: Option<u64>,
     downtime: u64,
 }
 
 impl Availability {
-    pub fn of(snapshot: &Snapshot) -> Self {
-        let mut all = Self {
+    /*>>from_snapshot*/ pub fn of(snapshot: &Snapshot) -> Self {
+        let mut availability = Self {
             curve: vec![(0, 0)],
             workloads: vec![Serving::default(); snapshot.workloads.len()],
             scaled_workload: None,
         };
-        snapshot.pods.iter().filter(|pod| pod.phase == Phase::Ready).for_each(|pod| all.record_change(0, pod, 1));
-        all.curve.drain(..all.curve.len() - 1);
-        all
+        snapshot.pods.iter().filter(|pod| pod.phase == Phase::Ready).for_each(|pod| availability.record_change(0, pod, 1));
+        availability.curve.drain(..availability.curve.len() - 1);
+        availability
     }
 
     /// Counts a pod that became ready (1) or ceased to be (-1).
@@ -60,7 +60,7 @@ impl Availability {
             self.curve.pop();
         }
         self.curve.push((now, ready.wrapping_add_signed(change)));
-        if let Some(serving) = pod.workload.map(|place| &mut self.workloads[place]) {
+        if let Some(serving) = pod.workload.map(|index| &mut self.workloads[index]) {
             serving.ready = serving.ready.wrapping_add_signed(change);
             serving.downtime += serving.down_since.map_or(0, |since| now - since);
             serving.down_since = (serving.ready == 0).then_some(now);
@@ -68,25 +68,25 @@ impl Availability {
     }
 
     fn outages(&self, snapshot: &Snapshot) -> Vec<Sentence> {
-        let all = || self.workloads.iter().zip(&snapshot.workloads);
-        let lasting = all()
-            .filter(|(it, _)| it.down_since.is_some())
+        let workloads = || self.workloads.iter().zip(&snapshot.workloads);
+        let permanent = workloads()
+            .filter(|(serving, _)| serving.down_since.is_some())
             .map(|(_, workload)| Phrase::DownForGood.with(&[&workload.name]));
-        let passing = all().filter(|(it, _)| it.down_since.is_none() && it.downtime > 0);
-        lasting
-            .chain(passing.map(|(it, workload)| Phrase::DownFor.with(&[&workload.name, &span(it.downtime)])))
+        let temporary = workloads().filter(|(serving, _)| serving.down_since.is_none() && serving.downtime > 0);
+        permanent
+            .chain(temporary.map(|(serving, workload)| Phrase::DownFor.with(&[&workload.name, &span(serving.downtime)])))
             .collect()
     }
 }
 
 impl Run<'_> {
-    /// Runs to the end.
+    /// Runs the simulation to its end and returns the result.
     pub fn finish(mut self) -> (WhatIf, Caveats) {
-        let changed = self.now;
+        let change_done_at = self.now;
         self.advance(&|_| false);
         let result = WhatIf {
             summary: Vec::new(),
-            seconds: self.moves.iter().map(|it| it.ready).fold(changed, u64::max),
+            seconds: self.moves.iter().map(|pod_move| pod_move.ready).fold(change_done_at, u64::max),
             setbacks: self.setbacks(),
             outages: self.availability.outages(self.snapshot),
             moves: self.moves,
@@ -95,48 +95,48 @@ impl Run<'_> {
         (result, self.caveats)
     }
 
-    /// Why a pod does not reach the scheduler.
+    /// Returns the reason why `pod` does not reach the scheduler.
     fn hold_reason(&self, pod: &Pod) -> Option<Sentence> {
-        let order =
-            self.ahead_of(pod).map(|it| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&it.name)]));
-        order.or_else(|| pod.hold_reason.clone()).or_else(|| quota::first_refusal(&self.quotas, pod))
+        let awaits_predecessor =
+            self.ahead_of(pod).map(|predecessor| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&predecessor.name)]));
+        awaits_predecessor.or_else(|| pod.hold_reason.clone()).or_else(|| quota::first_refusal(&self.quotas, pod))
     }
 
     fn setbacks(&self) -> Vec<Setback> {
-        let pod = |place: &usize| &self.pods[*place].pod;
-        let mut all: Vec<_> = self
+        let pod = |index: &usize| &self.pods[*index].pod;
+        let mut problems: Vec<_> = self
             .evictions
             .remaining()
             .iter()
-            .map(|it| (SetbackKind::Blocked, it.place, budget::refusal(&self.budgets, pod(&it.place))))
+            .map(|eviction| (SetbackKind::Blocked, eviction.place, budget::refusal(&self.budgets, pod(&eviction.place))))
             .collect();
-        all.extend(
-            self.uncreated.iter().filter_map(|it| Some((SetbackKind::Pending, *it, self.hold_reason(pod(it))?))),
+        problems.extend(
+            self.uncreated.iter().filter_map(|index| Some((SetbackKind::Pending, *index, self.hold_reason(pod(index))?))),
         );
-        // A pod that was pending before is no setback, unless the change asks for it.
-        let is_wanted = |place: &&usize| {
+        // A pod that was already pending is reported only if it belongs to the scaled workload.
+        let is_setback = |index: &&usize| {
             let is_scaled =
-                self.availability.scaled_workload.is_some() && pod(place).workload == self.availability.scaled_workload;
-            pod(place).is_unscheduled() && (**place >= self.snapshot.pods.len() || is_scaled)
+                self.availability.scaled_workload.is_some() && pod(index).workload == self.availability.scaled_workload;
+            pod(index).is_unscheduled() && (**index >= self.snapshot.pods.len() || is_scaled)
         };
-        let held = (0..self.snapshot.pods.len()).filter(|it| is_wanted(&it) && !self.snapshot.is_uncreated(pod(it)));
-        all.extend(held.filter_map(|place| Some((SetbackKind::Pending, place, pod(&place).hold_reason.clone()?))));
+        let held = (0..self.snapshot.pods.len()).filter(|index| is_setback(&index) && !self.snapshot.is_uncreated(pod(index)));
+        problems.extend(held.filter_map(|index| Some((SetbackKind::Pending, index, pod(&index).hold_reason.clone()?))));
         let name = |id: PodId| pod(&self.pod_indices[id.0 as usize]).name.as_str();
-        for (template, line) in
-            self.queue.pods_by_template().filter(|(_, line)| line.iter().any(|place| is_wanted(&place)))
+        for (template, waiting) in
+            self.queue.pods_by_template().filter(|(_, waiting)| waiting.iter().any(|index| is_setback(&index)))
         {
-            let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&line[0]), pod_name: &name };
+            let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&waiting[0]), pod_name: &name };
             let cause = obstacles.cause(&Alike::all(&self.scheduler, *template));
-            all.extend(line.iter().filter(is_wanted).map(|place| (SetbackKind::Pending, *place, cause.clone())));
+            problems.extend(waiting.iter().filter(is_setback).map(|index| (SetbackKind::Pending, *index, cause.clone())));
         }
         let mut setbacks = Vec::<Setback>::new();
-        let mut known = BTreeMap::new();
-        for (kind, place, cause) in all.iter().chain(&self.setbacks) {
-            let at = *known.entry(cause.text.as_str()).or_insert(setbacks.len() as u32) as usize;
-            if at == setbacks.len() {
+        let mut group_by_cause = BTreeMap::new();
+        for (kind, index, cause) in problems.iter().chain(&self.setbacks) {
+            let group_index = *group_by_cause.entry(cause.text.as_str()).or_insert(setbacks.len() as u32) as usize;
+            if group_index == setbacks.len() {
                 setbacks.push(Setback { kind: *kind, pods: Vec::new(), cause: cause.clone() });
             }
-            setbacks[at].pods.push(pod(place).name.clone());
+            setbacks[group_index].pods.push(pod(index).name.clone());
         }
         setbacks
     }

@@ -4,29 +4,29 @@ use super::{Edit, cause, cluster, file, node, object, pod, said, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, Fits};
 
-/// How many more of a pod fit on a node of 4 cpu.
-fn fits(more: &[Value], new: &Value) -> Fits {
-    cluster(&[&[node("n1", 4, 8)], more].concat()).fits(&file(new)).unwrap()
+/// Counts how many replicas of `new_pod` fit on a node with 4 CPUs, given the `extra` objects.
+fn fits(extra: &[Value], new_pod: &Value) -> Fits {
+    cluster(&[&[node("n1", 4, 8)], extra].concat()).fits(&file(new_pod)).unwrap()
 }
 
 fn quota(hard: Value) -> Value {
     object("ResourceQuota", "team").spec("hard", hard)
 }
 
-fn range(limit: Value) -> Value {
+/*>>limit_range*/ fn range(limit: Value) -> Value {
     object("LimitRange", "usual").spec("limits", json!([limit]))
 }
 
 #[test]
-fn a_new_pod_counts_with_what_admission_gives_it() {
+fn fits_accounts_for_what_admission_adds_to_a_new_pod() {
     let web = || pod("web", "", 250, 64);
-    let whole = web().spec("containers", json!([{}])).spec("resources", json!({"limits": {"cpu": 2}}));
+    let pod_level_limits = web().spec("containers", json!([{}])).spec("resources", json!({"limits": {"cpu": 2}}));
     let sandbox = object("RuntimeClass", "sandbox").at(&["overhead", "podFixed", "cpu"], json!("250m"));
     let huge = web().spec("containers", json!([{"resources": {"limits": {"hugepages-2Mi": "2Mi"}}}]));
     let pages = node("n1", 4, 8).at(&["status", "allocatable", "hugepages-2Mi"], json!("80Mi"));
     let scoped = |scope| quota(json!({"pods": 1})).spec("scopes", json!([scope]));
-    for (more, new, count) in [
-        (vec![], whole, 2),
+    for (extra, new_pod, count) in [
+        (vec![], pod_level_limits, 2),
         (vec![], web().spec("resources", json!({"limits": {"cpu": 2}})), 16),
         (vec![sandbox], web().spec("runtimeClassName", json!("sandbox")), 8),
         (vec![pages, quota(json!({"hugepages-2Mi": "2Mi"}))], huge, 1),
@@ -34,16 +34,16 @@ fn a_new_pod_counts_with_what_admission_gives_it() {
         (vec![scoped("NotTerminating")], web(), 1),
         (vec![node("n2", 1, 8).spec("unschedulable", json!(true))], web().spec("nodeName", json!("n2")), 4),
     ] {
-        let fits = fits(&more, &new);
-        assert_eq!(fits.count, count, "{new}");
-        assert!(!fits.summary.is_unchecked(), "{new}");
+        let fits = fits(&extra, &new_pod);
+        assert_eq!(fits.count, count, "{new_pod}");
+        assert!(!fits.summary.is_unchecked(), "{new_pod}");
     }
 }
 
 #[test]
 fn a_refused_pod_does_not_fit() {
     let web = || pod("web", "", 250, 64);
-    for (rule, new, words) in [
+    for (rule, new_pod, expected_text) in [
         (
             quota(json!({"cpu": 9})),
             web().spec("initContainers", json!([{"name": "prepare"}])),
@@ -60,43 +60,43 @@ fn a_refused_pod_does_not_fit() {
         ),
         (object("RuntimeClass", "kata"), web().spec("runtimeClassName", json!("other")), "RuntimeClass other does not"),
     ] {
-        let fits = fits(&[rule], &new);
+        let fits = fits(&[rule], &new_pod);
         let limit = fits.limit.unwrap().text;
         assert!(fits.count == 0, "{limit}");
         assert!(limit.starts_with("It is not created"), "{limit}");
-        assert!(limit.contains(words), "{limit}");
+        assert!(limit.contains(expected_text), "{limit}");
     }
 }
 
 #[test]
-fn what_was_not_looked_at_is_named() {
-    for (field, value, words) in [
+fn unchecked_fields_are_listed_in_the_summary() {
+    for (field, value, expected_text) in [
         ("runtimeClassName", json!("sandbox"), "RuntimeClass sandbox"),
         ("priorityClassName", json!("high"), "PriorityClass high"),
         ("schedulerName", json!("volcano"), "schedulerName volcano"),
         ("resourceClaims", json!([{"name": "gpu"}]), "resourceClaims"),
     ] {
-        let new = pod("web-1", "", 1_000, 64).spec(field, value);
-        let expected = format!("Not checked: {words}. Apart from that: ");
-        assert_eq!(fits(&[], &new).summary.text, format!("{expected}4 more fit, on 1 node."));
-        let items = [node("n1", 4, 8), node("n2", 4, 8), new.spec("nodeName", json!("n1"))];
+        let new_pod = pod("web-1", "", 1_000, 64).spec(field, value);
+        let expected = format!("Not checked: {expected_text}. Apart from that: ");
+        assert_eq!(fits(&[], &new_pod).summary.text, format!("{expected}4 more fit, on 1 node."));
+        let items = [node("n1", 4, 8), node("n2", 4, 8), new_pod.spec("nodeName", json!("n1"))];
         let drained = cluster(&items).what_if(&Change::Drain("n1".into())).unwrap();
         assert!(drained.summary[1].text.starts_with(&format!("{expected}The last step")), "{:?}", drained.summary);
     }
 }
 
 #[test]
-fn a_replacement_is_admitted_anew_and_may_be_of_a_newer_template() {
-    let own = pod("db-0", "n1", 1_000, 64).owned_by("StatefulSet", "db");
-    let drained = |more: Value| {
-        let items = [node("n1", 4, 8), node("n2", 2, 8), own.clone(), more];
+fn replacement_pod_is_readmitted_and_may_use_a_newer_template() {
+    let db_pod = pod("db-0", "n1", 1_000, 64).owned_by("StatefulSet", "db");
+    let drained = |extra: Value| {
+        let items = [node("n1", 4, 8), node("n2", 2, 8), db_pod.clone(), extra];
         cluster(&items).what_if(&Change::Drain("n1".into())).unwrap()
     };
     let larger = workload("StatefulSet", &pod("db", "", 3_000, 64), 1);
     assert!(drained(larger.clone()).setbacks[0].cause.text.starts_with("It asks for 3 cpu"));
     assert_eq!(drained(larger.spec("updateStrategy", json!({"rollingUpdate": {"partition": 1}}))).setbacks, []);
     assert!(drained(range(json!({"min": {"cpu": 2}}))).setbacks[0].cause.text.contains("LimitRange usual"));
-    let pinned = drained(workload("StatefulSet", &own, 1).at(&["spec", "template", "spec", "nodeName"], json!("n1")));
+    let pinned = drained(workload("StatefulSet", &db_pod, 1).at(&["spec", "template", "spec", "nodeName"], json!("n1")));
     assert!(said(&pinned.summary).ends_with("The drained nodes are not empty: default/db-0 came back."));
 }
 

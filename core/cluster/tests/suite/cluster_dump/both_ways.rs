@@ -1,4 +1,4 @@
-//! The same manifests in a run and in a question: a pod becomes ready exactly when `why` finds it a node.
+//! Checks that simulation and dump analysis agree on the same manifests: a pod becomes ready in the simulation exactly when `Snapshot::why` finds a node for it.
 
 use super::{Edit, HOSTNAME, REQUIRED, cluster, list, node, object, pod, workload};
 use serde_json::{Value, json};
@@ -11,21 +11,21 @@ fn imported(items: &[Value]) -> Imported {
     open("k.json", &list(items).bytes).unwrap()
 }
 
-/// The containers of `web` that are ready or have completed at the end of a run, and the notes of the import.
+/// Simulates `items`. Returns the number of `web` containers that end up ready or completed, and the importer's notes.
 fn run(items: &[Value]) -> (u64, String) {
     let Imported { scenario, ignored } = imported(items);
     let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     let services = world.view().services;
-    let own = services.iter().filter(|service| service.name.starts_with("web"));
-    (own.map(|service| u64::from(service.ready) + u64::from(service.completed)).sum(), ignored.join("\n"))
+    let web_services = services.iter().filter(|service| service.name.starts_with("web"));
+    (web_services.map(|service| u64::from(service.ready) + u64::from(service.completed)).sum(), ignored.join("\n"))
 }
 
 fn web(millicores: u64) -> Value {
     pod("web", "", millicores, 64)
 }
 
-fn bare(pod: &Value) -> Value {
+/*>>without_owner*/ fn bare(pod: &Value) -> Value {
     pod.clone().at(&["metadata", "ownerReferences"], Value::Null)
 }
 
@@ -37,7 +37,7 @@ fn cpu(amounts: &str, cores: u64) -> Value {
     json!({"resources": {amounts: {"cpu": cores}}})
 }
 
-fn range(limit: Value) -> Value {
+/*>>limit_range*/ fn range(limit: Value) -> Value {
     object("LimitRange", "usual").spec("limits", json!([limit]))
 }
 
@@ -45,23 +45,23 @@ fn quota(hard: Value) -> Value {
     object("ResourceQuota", "team").spec("hard", hard)
 }
 
-/// `web` runs beside `others` or not, as a Deployment and as a bare pod. A note of the run has `words`.
+/// Asserts that the simulation and the analysis both find that `web` runs alongside `others` exactly if `runs` is set, as a Deployment and as a bare pod. The importer's notes must contain `expected_note`.
 #[track_caller]
-fn agree(others: &[Value], web: &Value, runs: bool, words: &str) {
-    for own in [workload("Deployment", web, 1), bare(web)] {
-        let items = [&[node("n1", 4, 8)], others, &[own]].concat();
-        let why = cluster(&items).why("web").unwrap();
+/*>>assert_agreement*/ fn agree(others: &[Value], web: &Value, runs: bool, expected_note: &str) {
+    for manifest in [workload("Deployment", web, 1), bare(web)] {
+        let items = [&[node("n1", 4, 8)], others, &[manifest]].concat();
+        let explanation = cluster(&items).why("web").unwrap();
         let (ready, notes) = run(&items);
-        assert_eq!(why.schedulable, runs, "{}\n{notes}\n{}", why.cause, json!(items));
-        assert_eq!(ready, u64::from(runs), "{}\n{notes}\n{}", why.cause, json!(items));
-        assert!(notes.contains(words), "{notes}");
+        assert_eq!(explanation.schedulable, runs, "{}\n{notes}\n{}", explanation.cause, json!(items));
+        assert_eq!(ready, u64::from(runs), "{}\n{notes}\n{}", explanation.cause, json!(items));
+        assert!(notes.contains(expected_note), "{notes}");
     }
 }
 
 #[test]
-fn requests_add_up_alike() {
+fn simulation_and_analysis_sum_requests_identically() {
     let sidecar = |cores| cpu("requests", cores).at(&["restartPolicy"], json!("Always"));
-    for (key, fits, does_not) in [
+    for (key, fits, too_large) in [
         ("containers", json!([cpu("limits", 4)]), json!([cpu("limits", 3), cpu("requests", 2)])),
         ("initContainers", json!([cpu("requests", 4)]), json!([cpu("requests", 5)])),
         ("initContainers", json!([sidecar(3)]), json!([sidecar(4)])),
@@ -70,7 +70,7 @@ fn requests_add_up_alike() {
         ("resources", json!({"requests": {"cpu": 4}}), json!({"requests": {"cpu": 8}})),
     ] {
         agree(&[], &web(1_000).spec(key, fits), true, "");
-        agree(&[], &web(1_000).spec(key, does_not), false, "");
+        agree(&[], &web(1_000).spec(key, too_large), false, "");
     }
     let sandbox = [object("RuntimeClass", "kata").at(&["overhead", "podFixed", "cpu"], json!(1))];
     for (millicores, runs) in [(3_000, true), (3_500, false)] {
@@ -82,7 +82,7 @@ fn requests_add_up_alike() {
 fn a_pod_that_admission_refuses_is_not_ready() {
     let limited = |cores| web(0).spec("containers", json!([cpu("limits", cores)]));
     let scoped = |scope: &str| quota(json!({"pods": 0})).spec("scopes", json!([scope]));
-    for (rule, web, words) in [
+    for (rule, web, expected_note) in [
         (
             range(json!({"max": {"cpu": 1}})),
             limited(2),
@@ -102,7 +102,7 @@ fn a_pod_that_admission_refuses_is_not_ready() {
         (scoped("NotBestEffort"), web(1_000), "limits pods to 0"),
         (object("PriorityClass", "high"), web(1).spec("priorityClassName", json!("hihg")), "PriorityClass hihg"),
     ] {
-        agree(&[rule], &web, false, words);
+        agree(&[rule], &web, false, expected_note);
     }
     let elsewhere = quota(json!({"pods": 0})).at(&["metadata", "namespace"], json!("other"));
     for rule in [range(json!({"max": {"cpu": 2}})), quota(json!({"cpu": 2})), scoped("BestEffort"), elsewhere] {
@@ -111,14 +111,14 @@ fn a_pod_that_admission_refuses_is_not_ready() {
 }
 
 #[test]
-fn constraints_hold_alike() {
+fn simulation_and_analysis_apply_constraints_identically() {
     let other = || running(bare(&pod("db", "n1", 100, 64)));
     let listening =
         |pod: Value, address: &str| pod.spec("containers", json!([{"ports": [{"hostPort": 80, "hostIP": address}]}]));
-    for (theirs, ours, runs) in
+    for (existing_address, new_address, runs) in
         [("", "", false), ("10.0.0.1", "", false), ("", "10.0.0.1", false), ("10.0.0.1", "10.0.0.2", true)]
     {
-        agree(&[listening(other(), theirs)], &listening(web(1), ours), runs, "");
+        agree(&[listening(other(), existing_address)], &listening(web(1), new_address), runs, "");
     }
     let shop =
         [object("Namespace", "shop").label("team", "sales"), other().at(&["metadata", "namespace"], json!("shop"))];
@@ -164,16 +164,16 @@ fn a_quota_admits_as_many_replicas_as_fit() {
 fn existing_pods_outlive_a_limit_range_and_new_ones_follow_the_template() {
     let old = running(pod("web-1", "n1", 2_000, 64).deployed());
     let pending = pod("web-2", "", 3_000, 64).deployed().at(&["status", "phase"], json!("Pending"));
-    for (more, words) in [
+    for (extra, expected_note) in [
         (vec![workload("Deployment", &web(2_000), 2), range(json!({"max": {"cpu": 1}}))], "gets only 1 of its 2 pods"),
         (vec![workload("Deployment", &web(3_000), 2)], "a service of their own"),
         (vec![pending], "a service of their own"),
     ] {
-        let items = [vec![node("n1", 4, 8), old.clone()], more].concat();
+        let items = [vec![node("n1", 4, 8), old.clone()], extra].concat();
         let (ready, notes) = run(&items);
         assert!(!cluster(&items).why("web").unwrap().schedulable, "{notes}");
         assert_eq!(ready, 1, "{notes}");
-        assert!(notes.contains(words), "{notes}");
+        assert!(notes.contains(expected_note), "{notes}");
     }
 }
 
@@ -203,7 +203,7 @@ fn quotas_bound_daemons_and_the_parallelism_of_jobs() {
     let job = workload("Job", &web(1_000).spec("restartPolicy", json!("Never")), 1);
     let job = job.spec("completions", json!(6)).spec("parallelism", json!(3));
     let daemon = workload("DaemonSet", &web(1_000), 1);
-    for (pods, own, done, words) in [
+    for (pods, manifest, done, expected_note) in [
         (2, &job, 6, "the parallelism of web is 2, not 3"),
         (0, &job, 0, "no pod of web is created"),
         (3, &daemon, 3, "quotas limit the pods at the start"),
@@ -211,14 +211,14 @@ fn quotas_bound_daemons_and_the_parallelism_of_jobs() {
         (0, &daemon, 0, "no pod of web is created"),
     ] {
         let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
-        let (ready, notes) = run(&[&nodes[..], &[quota(json!({"pods": pods})), own.clone()]].concat());
+        let (ready, notes) = run(&[&nodes[..], &[quota(json!({"pods": pods})), manifest.clone()]].concat());
         assert!(ready == done, "{ready}: {notes}");
-        assert!(notes.contains(words), "{ready}: {notes}");
+        assert!(notes.contains(expected_note), "{ready}: {notes}");
     }
 }
 
 #[test]
-fn a_run_leaves_out_what_it_can_do_without_and_cannot_read() {
+fn simulation_skips_unreadable_optional_fields_that_analysis_rejects() {
     let unfilled = json!({"cpu": "${CPU}"});
     for items in [
         vec![quota(unfilled.clone()), bare(&web(1))],

@@ -4,7 +4,7 @@ use super::{Edit, cluster, file, list, node, object, pod, said};
 use serde_json::json;
 use switchyard_cluster::{EXAMPLE, File, Snapshot, is_dump};
 
-/// A node and a pod as `kubectl` prints them, with fields that no answer depends on.
+/// A node and a pod as `kubectl` prints them, including fields that the analysis ignores.
 const PRINTED: &str = "\
 - apiVersion: v1
   kind: Node
@@ -37,7 +37,7 @@ const PRINTED: &str = "\
     nodeName: node-N
 ";
 
-/// So many of [`PRINTED`], which has 29 lines, after two lines.
+/// Returns a List with two header lines followed by `count` copies of [`PRINTED`], each 29 lines long.
 fn printed(count: usize) -> String {
     let items: String = (0..count).map(|n| PRINTED.replace("-N", &format!("-{n}"))).collect();
     format!("apiVersion: v1\nitems:\n{items}kind: List\n")
@@ -48,8 +48,8 @@ fn refusal(text: &str) -> String {
 }
 
 #[test]
-fn three_nodes_and_a_deployment_are_three_pods_where_they_are() {
-    let replica = |name, on| pod(name, on, 1_000, 64).owned_by("ReplicaSet", "web-rs");
+fn overview_counts_the_pods_of_a_deployment_on_their_nodes() {
+    let replica = |name, node_name| pod(name, node_name, 1_000, 64).owned_by("ReplicaSet", "web-rs");
     let overview = cluster(&[
         object("Deployment", "web").spec("replicas", json!(3)),
         object("ReplicaSet", "web-rs").owned_by("Deployment", "web").spec("replicas", json!(3)),
@@ -62,14 +62,14 @@ fn three_nodes_and_a_deployment_are_three_pods_where_they_are() {
     ])
     .overview();
     assert_eq!(overview.nodes.iter().map(|node| node.count).collect::<Vec<_>>(), [1, 0, 2]);
-    let workloads: Vec<_> = overview.workloads.iter().map(|it| (it.name.as_str(), it.count)).collect();
+    let workloads: Vec<_> = overview.workloads.iter().map(|workload| (workload.name.as_str(), workload.count)).collect();
     assert_eq!(workloads, [("default/deployment/web", 3)]);
     assert_eq!(overview.usage[0].requested, 3_000);
     assert_eq!(overview.usage[0].allocatable, 12_000);
 }
 
 #[test]
-fn files_are_put_together_and_the_later_object_counts() {
+fn files_are_merged_and_the_later_object_wins() {
     let nodes =
         file(r#"{"kind": "NodeList", "items": [{"metadata": {"name": "n1"}, "status": {"capacity": {"cpu": 2}}}]}"#);
     let pods = file(format!("{}\n{}", pod("web-1", "n1", 100, 64), pod("web-2", "gone", 100, 64)));
@@ -96,16 +96,16 @@ fn an_error_has_its_file_line_and_path() {
     for count in [1, 500] {
         let text = printed(count);
         let (before, after) = text.rsplit_once("250m").unwrap();
-        let said = refusal(&format!("{before}250x{after}"));
+        let message = refusal(&format!("{before}250x{after}"));
         let path = format!("items.{}.spec.containers.0.resources.requests.cpu", 2 * count - 1);
         for part in ["dump: ", &format!("line {}, column 16", 29 * count + 1), &path, "no suffix \"x\""] {
-            assert!(said.contains(part), "{part}: {said}");
+            assert!(message.contains(part), "{part}: {message}");
         }
     }
 }
 
 #[test]
-fn what_is_no_cluster_is_refused_in_words() {
+fn invalid_dumps_are_rejected_with_a_message() {
     let node = "kind: Node\nmetadata: {name: n}\nstatus: {capacity: {cpu: 1}}\n";
     for (text, parts) in [
         (String::new(), ["no nodes", "kubectl get nodes"]),
@@ -117,28 +117,28 @@ fn what_is_no_cluster_is_refused_in_words() {
             ["line 7", "minAvailable"],
         ),
     ] {
-        let said = refusal(&text);
-        assert!(parts.iter().all(|part| said.contains(part)), "{said}");
+        let message = refusal(&text);
+        assert!(parts.iter().all(|part| message.contains(part)), "{message}");
     }
 }
 
 #[test]
-fn a_cut_dump_gets_an_answer_or_an_error() {
-    let mut read = 0;
+fn truncated_dump_gives_a_result_or_an_error() {
+    let mut readable_count = 0;
     for end in (0..EXAMPLE.len()).step_by(131) {
-        let cut = File { name: "cut".to_owned(), bytes: EXAMPLE.as_bytes()[..end].to_vec() };
-        match Snapshot::read(&[cut]) {
-            Ok(snapshot) => read += usize::from(!snapshot.repack().summary.text.is_empty()),
+        let truncated = File { name: "cut".to_owned(), bytes: EXAMPLE.as_bytes()[..end].to_vec() };
+        match Snapshot::read(&[truncated]) {
+            Ok(snapshot) => readable_count += usize::from(!snapshot.repack().summary.text.is_empty()),
             Err(refusal) => {
-                assert!(["line ", "no nodes"].iter().any(|it| refusal.to_string().contains(it)), "{refusal}")
+                assert!(["line ", "no nodes"].iter().any(|part| refusal.to_string().contains(part)), "{refusal}")
             }
         }
     }
-    assert!(read > 0);
+    assert!(readable_count > 0);
 }
 
 #[test]
-fn dumps_are_told_from_manifests_and_scenarios() {
+fn is_dump_distinguishes_dumps_from_manifests_and_scenarios() {
     let manifest = "apiVersion: apps/v1\nkind: Deployment\n---\n{apiVersion: v1, kind: List, items: [{kind: Node}]}";
     let pods = "apiVersion: v1\nitems:\n- kind: Pod\n  metadata:\n    resourceVersion: \"7\"";
     let texts = [&printed(1), EXAMPLE, pods, manifest, "version: 1\nnodes: [{count: 2}]"];

@@ -1,5 +1,4 @@
-//! Recorded answers of a real control plane: Kubernetes 1.34.3, with its API server, scheduler and controllers, and stand-ins
-//! for kubelets and the volume provisioner.
+//! Comparison with recordings of a real control plane: Kubernetes 1.34.3, with its API server, scheduler and controllers, and stubs for kubelets and the volume provisioner.
 //!
 //! Each case of `tests/recorded.json` is a random cluster as `kubectl get` printed it, a question, and what the control plane
 //! then did. Ids, unused classes and namespaces, and fields without effect on scheduling are removed; timestamps are shifted.
@@ -9,8 +8,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use switchyard_cluster::{Change, Explanation, Phrase, Sentence, Snapshot, listed};
 
-/// The rows of the funnel, each with its words in the scheduler's message. Resources are not among them: the scheduler counts
-/// a node once for each that it lacks.
+/// The filter rows of an `Explanation`, each with the matching text in the scheduler's message. Resources are omitted, because the scheduler counts a node once for each resource that it lacks.
 const FILTERS: [(Phrase, &str); 7] = [
     (Phrase::RowCordon, "were unschedulable"),
     (Phrase::RowTaints, "untolerated taint"),
@@ -38,7 +36,7 @@ fn answers_are_those_of_a_real_control_plane() {
             "fits" => assert_eq!(snapshot.fits_like(subject).unwrap().count, real["replicas"], "{name}"),
             "drain" => assert_eq!(&setbacks(&snapshot, subject), real, "{name}"),
             "repack" => {
-                let freed: Vec<_> = snapshot.repack().freed.into_iter().map(|it| it.node).collect();
+                let freed: Vec<_> = snapshot.repack().freed.into_iter().map(|freed| freed.node).collect();
                 assert_eq!(json!(freed), real["drained"], "{name}");
             }
             other => panic!("{name}: unknown question {other}"),
@@ -46,45 +44,45 @@ fn answers_are_those_of_a_real_control_plane() {
     }
 }
 
-/// The feasible nodes are those that the scheduler scored. It draws among ties, so any node with the best score is right.
-fn assert_placed(name: &str, why: &Explanation, scores: &Value) {
+/// Asserts that the feasible nodes are those that the real scheduler scored. That scheduler breaks ties randomly, so any node with the best score is accepted.
+fn assert_placed(name: &str, explanation: &Explanation, scores: &Value) {
     let scores = scores.as_object().unwrap();
-    let bars = why.zones.iter().flat_map(|zone| &zone.bars);
-    let mut feasible: Vec<_> = bars.filter(|bar| bar.passed >= why.rows.len()).flat_map(|bar| &bar.nodes).collect();
+    let bars = explanation.zones.iter().flat_map(|zone| &zone.bars);
+    let mut feasible: Vec<_> = bars.filter(|bar| bar.passed >= explanation.rows.len()).flat_map(|bar| &bar.nodes).collect();
     feasible.sort();
-    assert_eq!(feasible, scores.keys().collect::<Vec<_>>(), "{name}: {}", why.cause);
-    let chosen = why.node.as_ref().and_then(|node| scores[node].as_u64());
-    assert_eq!(chosen, scores.values().filter_map(Value::as_u64).max(), "{name}: {:?}", why.node);
+    assert_eq!(feasible, scores.keys().collect::<Vec<_>>(), "{name}: {}", explanation.cause);
+    let chosen = explanation.node.as_ref().and_then(|node| scores[node].as_u64());
+    assert_eq!(chosen, scores.values().filter_map(Value::as_u64).max(), "{name}: {:?}", explanation.node);
 }
 
-/// Each filter rules out as many nodes, the victims are the same, and every remedy that really helped is still offered.
-fn assert_pending(name: &str, why: &Explanation, real: &Value) {
-    assert!(!why.schedulable, "{name}: {}", why.cause);
+/// Asserts that each filter rejects as many nodes as in the recording, that the preemption victims are the same, and that every remedy that helped on the real cluster is still offered.
+fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
+    assert!(!explanation.schedulable, "{name}: {}", explanation.cause);
     let reasons = text(&real["message"]).split_once(": ").unwrap().1;
-    for (phrase, words) in FILTERS {
-        let counts = reasons.split(", ").filter(|it| it.contains(words)).map(|it| it.split_once(' ').unwrap().0);
+    for (phrase, filter_text) in FILTERS {
+        let counts = reasons.split(", ").filter(|reason| reason.contains(filter_text)).map(|reason| reason.split_once(' ').unwrap().0);
         let expected: usize = counts.map(|count| count.parse::<usize>().unwrap()).sum();
-        assert_eq!(ruled_out(why, phrase), expected, "{name}: {reasons}: {phrase:?}");
+        assert_eq!(ruled_out(explanation, phrase), expected, "{name}: {reasons}: {phrase:?}");
     }
-    let preempt = why.remedies.iter().find(|it| it.change.phrase == Phrase::Preempt);
+    let preempt = explanation.remedies.iter().find(|remedy| remedy.change.phrase == Phrase::Preempt);
     let victims: Vec<&str> = each(&real["victims"]).iter().map(text).collect();
     assert_eq!(
-        preempt.map(|it| (it.node.as_deref().unwrap(), it.change.values[0].clone())),
+        preempt.map(|remedy| (remedy.node.as_deref().unwrap(), remedy.change.values[0].clone())),
         real["nominated"].as_str().map(|node| (node, listed(&victims))),
         "{name}"
     );
     for helped in each(&real["helped"]) {
-        let is_it = |change: &Sentence| json!([change.phrase, change.values]) == *helped;
-        assert!(why.remedies.iter().any(|it| is_it(&it.change)), "{name}: {helped}");
+        let is_recorded_change = |change: &Sentence| json!([change.phrase, change.values]) == *helped;
+        assert!(explanation.remedies.iter().any(|remedy| is_recorded_change(&remedy.change)), "{name}: {helped}");
     }
 }
 
-fn ruled_out(why: &Explanation, phrase: Phrase) -> usize {
-    let before = std::iter::once(why.nodes).chain(why.rows.iter().map(|row| row.left));
-    before.zip(&why.rows).filter(|(_, row)| row.title.phrase == phrase).map(|(before, row)| before - row.left).sum()
+fn ruled_out(explanation: &Explanation, phrase: Phrase) -> usize {
+    let before = std::iter::once(explanation.nodes).chain(explanation.rows.iter().map(|row| row.left));
+    before.zip(&explanation.rows).filter(|(_, row)| row.title.phrase == phrase).map(|(before, row)| before - row.left).sum()
 }
 
-/// The pods that a drain leaves blocked, pending or lost, counted by workload: `{"blocked shop/web": 2}`.
+/// Returns the pods that a drain leaves blocked, pending or lost, counted by workload: `{"blocked shop/web": 2}`.
 fn setbacks(snapshot: &Snapshot, nodes: &str) -> Value {
     let mut counts = BTreeMap::<String, usize>::new();
     for setback in snapshot.what_if(&Change::Drain(nodes.to_owned())).unwrap().setbacks {

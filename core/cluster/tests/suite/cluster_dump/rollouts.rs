@@ -1,35 +1,35 @@
-//! Remedies that change a template, through the rollouts that they cause.
+//! Tests of remedies that change a pod template, including the rollouts that they cause.
 
 use super::{Edit, cluster, node, pod, workload};
 use serde_json::{Value, json};
 
-/// The first remedy for `web`, as `change: effect`.
-fn first(items: &[Value]) -> String {
+/// Returns the first remedy for `web`, formatted as `change: effect`.
+/*>>first_remedy*/ fn first(items: &[Value]) -> String {
     let remedy = cluster(items).why("web").unwrap().remedies.remove(0);
     format!("{}: {}", remedy.change, remedy.effect)
 }
 
 #[test]
-fn old_replicas_keep_their_anti_affinity_until_they_may_go() {
+fn old_replicas_keep_their_anti_affinity_until_deleted() {
     let pods =
-        [("web-0", "n1"), ("web-1", "n2"), ("web-2", "")].map(|(name, on)| pod(name, on, 100, 64).avoiding("web"));
-    let with =
-        |pods: [Value; 3], more: &[Value]| first(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..], more].concat());
-    let said = |how| {
+        [("web-0", "n1"), ("web-1", "n2"), ("web-2", "")].map(|(name, node_name)| pod(name, node_name, 100, 64).avoiding("web"));
+    let remedy_for =
+        |pods: [Value; 3], extra: &[Value]| first(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..], extra].concat());
+    let expected = |extra_step| {
         format!(
-            "Drop the required anti-affinity from all replicas{how}: pods that were kept apart may fail together; replaces all 3 replicas"
+            "Drop the required anti-affinity from all replicas{extra_step}: pods that were kept apart may fail together; replaces all 3 replicas"
         )
     };
-    // With 1, only the old pod that is pending goes.
-    assert_eq!(with(pods.clone().map(Edit::deployed), &[]), said(", and roll out with maxUnavailable 2"));
+    // With `maxUnavailable` 1, only the pending old pod would be deleted.
+    assert_eq!(remedy_for(pods.clone().map(Edit::deployed), &[]), expected(", and roll out with maxUnavailable 2"));
     let recreated = workload("Deployment", &pods[2], 3).spec("strategy", json!({"type": "Recreate"}));
-    assert_eq!(with(pods.clone().map(Edit::deployed), &[recreated]), said(""));
-    assert_eq!(with(pods.map(|it| it.owned_by("StatefulSet", "web")), &[]), said(", and delete all its pods"));
+    assert_eq!(remedy_for(pods.clone().map(Edit::deployed), &[recreated]), expected(""));
+    assert_eq!(remedy_for(pods.map(|replica| replica.owned_by("StatefulSet", "web")), &[]), expected(", and delete all its pods"));
 }
 
 #[test]
-fn a_rollout_needs_room_for_its_surge_and_for_all_replicas() {
-    let replica = |name, on| pod(name, on, 3_000, 64).deployed();
+fn rollout_needs_capacity_for_its_surge_and_all_replicas() {
+    let replica = |name, node_name| pod(name, node_name, 3_000, 64).deployed();
     let tainted = node("n2", 4, 8).spec("taints", json!([{"key": "batch", "effect": "NoSchedule"}]));
     let mut items = vec![node("n1", 3, 8), tainted, replica("web-1", "n1"), replica("web-2", "")];
     assert!(first(&items).starts_with("Tolerate the taint batch, and roll out with maxUnavailable 1:"));
@@ -40,7 +40,7 @@ fn a_rollout_needs_room_for_its_surge_and_for_all_replicas() {
 }
 
 #[test]
-fn a_smaller_request_is_told_without_the_overhead_and_with_its_containers() {
+fn smaller_request_remedy_excludes_overhead_and_lists_containers() {
     let container = |name, cpu| json!({"name": name, "resources": {"requests": {"cpu": cpu}}});
     let web =
         pod("web-1", "", 0, 0).spec("containers", json!([container("main", "1817m"), container("proxy", "183m")]));

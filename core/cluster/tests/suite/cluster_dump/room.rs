@@ -1,4 +1,4 @@
-//! How many more fit and what a repacking frees: cases, and properties of seeded clusters.
+//! Tests of remaining capacity and repacking: fixed examples, and properties of seeded random clusters.
 
 use super::{Edit, ZONE, budget, cluster, file, node, object, pod};
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ fn cpu_is_stranded_where_memory_runs_out() {
     let snapshot = cluster(&[node("n1", 8, 4), node("n2", 2, 16), pod("db-1", "n1", 1_000, 1_024)]);
     let fits = snapshot.fits(&file(pod("new-1", "", 1_000, 1_024))).unwrap();
     assert_eq!(fits.summary.text, "5 more fit, on 2 nodes.");
-    let stranded: Vec<_> = fits.stranded.iter().map(|it| it.summary.text.as_str()).collect();
+    let stranded: Vec<_> = fits.stranded.iter().map(|entry| entry.summary.text.as_str()).collect();
     assert_eq!(stranded, ["4 cpu on 1 node without enough memory", "14Gi memory on 1 node without enough cpu"]);
 }
 
@@ -27,7 +27,7 @@ fn limit_ranges_and_quotas_apply_to_a_new_pod() {
 }
 
 #[test]
-fn a_repacking_frees_the_least_used_node_that_may_go() {
+fn repack_frees_the_least_used_drainable_node() {
     let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
     let pods = [pod("web-1", "n1", 2_000, 64), pod("web-2", "n2", 1_000, 64), pod("db-1", "n3", 500, 64)];
     let repack = cluster(&[&nodes[..], &pods, &[budget("db", "minAvailable", json!(1))]].concat()).repack();
@@ -39,79 +39,80 @@ fn a_repacking_frees_the_least_used_node_that_may_go() {
     assert_eq!(repack.kept[0].cause.phrase, Phrase::BudgetBlocks);
 }
 
-/// A drawn cluster, with what the properties need to know of it. Nodes are `n0`, `n1`, ..., apps `app0`, `app1`, ...
-struct Drawn {
+/// A random cluster, with the data that the property tests need. Nodes are named `n0`, `n1`, ..., and apps `app0`, `app1`, ...
+/*>>RandomCluster*/ struct Drawn {
     items: Vec<Value>,
     /// The millicores and mebibytes that each node has free.
     free: Vec<[i64; 2]>,
     pods: Vec<Placed>,
-    /// How many pods of each app have to stay ready.
-    least: Vec<usize>,
+    /// Number of pods of each app that must stay ready.
+    /*>>min_ready*/ least: Vec<usize>,
 }
 
 struct Placed {
     app: usize,
     node: usize,
-    asks: [i64; 2],
+    /// The requested millicores and mebibytes.
+    /*>>requests*/ asks: [i64; 2],
     is_ready: bool,
 }
 
-/// The pods of app 0 avoid each other.
-fn draw(rng: &mut Rng) -> Drawn {
-    let mut drawn = Drawn { items: Vec::new(), free: Vec::new(), pods: Vec::new(), least: Vec::new() };
-    for place in 0..3 + rng.below(5) {
+/// Generates a random cluster. The pods of app 0 have an anti-affinity to each other.
+/*>>random_cluster*/ fn draw(rng: &mut Rng) -> Drawn {
+    let mut generated = Drawn { items: Vec::new(), free: Vec::new(), pods: Vec::new(), least: Vec::new() };
+    for index in 0..3 + rng.below(5) {
         let cores = 2 + rng.below(6);
         let gibibytes = 2 + rng.below(10);
-        let node = node(&format!("n{place}"), cores, gibibytes).label(ZONE, &format!("z{}", rng.below(3)));
-        drawn.items.push(node.spec("unschedulable", json!(rng.below(10) == 0)));
-        drawn.free.push([cores as i64 * 1_000, gibibytes as i64 * 1_024]);
+        let node = node(&format!("n{index}"), cores, gibibytes).label(ZONE, &format!("z{}", rng.below(3)));
+        generated.items.push(node.spec("unschedulable", json!(rng.below(10) == 0)));
+        generated.free.push([cores as i64 * 1_000, gibibytes as i64 * 1_024]);
     }
     for app in 0..4 {
         let name = format!("app{app}");
-        let asks = [100 + rng.below(1_200), 64 + rng.below(1_500)];
+        let requests = [100 + rng.below(1_200), 64 + rng.below(1_500)];
         for _ in 0..1 + rng.below(5) {
-            let node = rng.below(drawn.free.len() as u64) as usize;
+            let node = rng.below(generated.free.len() as u64) as usize;
             let is_ready = rng.below(8) > 0;
-            let is_avoided = app == 0 && drawn.pods.iter().any(|other| other.node == node);
-            if is_avoided || (0..2).any(|at| drawn.free[node][at] < asks[at] as i64) {
+            let is_avoided = app == 0 && generated.pods.iter().any(|other| other.node == node);
+            if is_avoided || (0..2).any(|resource| generated.free[node][resource] < requests[resource] as i64) {
                 continue;
             }
             let ready = json!([{"type": "Ready", "status": if is_ready { "True" } else { "False" }}]);
-            let pod = pod(&format!("{name}-{}", drawn.pods.len()), &format!("n{node}"), asks[0], asks[1]);
+            let pod = pod(&format!("{name}-{}", generated.pods.len()), &format!("n{node}"), requests[0], requests[1]);
             let pod = pod.at(&["status", "conditions"], ready);
-            drawn.items.push(if app == 0 { pod.avoiding(&name) } else { pod });
-            (0..2).for_each(|at| drawn.free[node][at] -= asks[at] as i64);
-            drawn.pods.push(Placed { app, node, asks: asks.map(|it| it as i64), is_ready });
+            generated.items.push(if app == 0 { pod.avoiding(&name) } else { pod });
+            (0..2).for_each(|resource| generated.free[node][resource] -= requests[resource] as i64);
+            generated.pods.push(Placed { app, node, asks: requests.map(|amount| amount as i64), is_ready });
         }
-        let replicas = drawn.pods.iter().filter(|pod| pod.app == app).count();
+        let replicas = generated.pods.iter().filter(|pod| pod.app == app).count();
         let slack = rng.below(3) as usize;
-        drawn.least.push(replicas.saturating_sub(slack));
-        drawn.items.push(match rng.below(2) {
+        generated.least.push(replicas.saturating_sub(slack));
+        generated.items.push(match rng.below(2) {
             0 => budget(&name, "maxUnavailable", json!(slack)),
-            _ => budget(&name, "minAvailable", json!(drawn.least[app])),
+            _ => budget(&name, "minAvailable", json!(generated.least[app])),
         });
     }
-    drawn
+    generated
 }
 
 #[test]
-fn as_many_fit_as_repeated_placement_places() {
+fn fits_count_equals_repeated_placement() {
     let mut total = 0;
     for seed in 0..48 {
         let mut rng = Rng::stream(seed, "fits");
         let mut items = draw(&mut rng).items;
-        let asks = [700 + rng.below(1_500), 500 + rng.below(2_500)];
-        let new = |number: usize, on: &str| match (seed % 4, pod(&format!("new-{number}"), on, asks[0], asks[1])) {
+        let requests = [700 + rng.below(1_500), 500 + rng.below(2_500)];
+        let new_pod = |number: usize, node_name: &str| match (seed % 4, pod(&format!("new-{number}"), node_name, requests[0], requests[1])) {
             (0, pod) => pod,
             (1, pod) => pod.avoiding("new"),
             (2, pod) => pod.spread_by_zone("new"),
             (_, pod) => pod.spec("nodeSelector", json!({ZONE: "z1"})),
         };
-        let fits = cluster(&items).fits(&file(new(0, ""))).unwrap();
+        let fits = cluster(&items).fits(&file(new_pod(0, ""))).unwrap();
         // Each placement is written into the dump, which is read anew.
         let mut placed = 0;
-        while let Some(on) = cluster(&[&items[..], &[new(999, "")]].concat()).why("new-999").unwrap().node {
-            items.push(new(placed, &on));
+        while let Some(node_name) = cluster(&[&items[..], &[new_pod(999, "")]].concat()).why("new-999").unwrap().node {
+            items.push(new_pod(placed, &node_name));
             placed += 1;
         }
         assert_eq!(fits.count, placed, "seed {seed}");
@@ -126,22 +127,22 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
     let mut moves = 0;
     let mut blocked = 0;
     for seed in 0..500 {
-        let Drawn { items, mut free, mut pods, least } = draw(&mut Rng::stream(seed, "repack"));
+        let Drawn { items, mut free, mut pods, least: min_ready } = draw(&mut Rng::stream(seed, "repack"));
         let repack = cluster(&items).repack();
         let mut now = 0;
         for step in repack.freed.iter().flat_map(|freed| &freed.moves) {
-            let place = number(&step.pod);
+            let index = number(&step.pod);
             let to = number(&step.to);
-            let Placed { app, asks, is_ready, .. } = pods[place];
+            let Placed { app, asks: requests, is_ready, .. } = pods[index];
             assert!(step.down >= now, "seed {seed}: two pods are away at once");
-            pods[place].is_ready = false;
+            pods[index].is_ready = false;
             let ready = pods.iter().filter(|pod| pod.app == app && pod.is_ready).count();
-            assert!(ready >= least[app], "seed {seed}: {step:?} leaves {ready} of {}", least[app]);
+            assert!(ready >= min_ready[app], "seed {seed}: {step:?} leaves {ready} of {}", min_ready[app]);
             assert!(app != 0 || !pods.iter().any(|pod| pod.app == 0 && pod.node == to), "seed {seed}: {step:?}");
-            (0..2).for_each(|at| free[to][at] -= asks[at]);
+            (0..2).for_each(|resource| free[to][resource] -= requests[resource]);
             assert!(free[to].iter().all(|left| *left >= 0), "seed {seed}: {step:?}");
-            // A pod that was not ready need not become so elsewhere.
-            pods[place] = Placed { app, node: to, asks, is_ready };
+            // An unready pod does not necessarily become ready on another node.
+            pods[index] = Placed { app, node: to, asks: requests, is_ready };
             now = step.ready;
             moves += 1;
         }

@@ -1,5 +1,4 @@
-//! Placements on dumps follow Kubernetes: the published vectors of `oracles/kube.json` written as objects, and the formulas
-//! of the default scores on a cluster of real size.
+//! Checks that placements on dumps match Kubernetes, using the published test vectors in `oracles/kube.json` converted to objects, and the default scoring formulas on a cluster of realistic size.
 
 use super::{Edit, cluster, each, node, object, pod};
 use serde_json::{Value, json};
@@ -26,26 +25,26 @@ fn labelled(nodes: &Value) -> impl Iterator<Item = Value> {
     entries(nodes).map(|(name, labels)| node(name, 4, 8).at(&["metadata", "labels"], labels.clone()))
 }
 
-/// A pod that asks for nothing.
-fn small(name: &str, on: &Value, labels: &Value) -> Value {
-    pod(name, on.as_str().unwrap_or(""), 0, 0).at(&["metadata", "labels"], labels.clone())
+/// Builds a pod that requests no resources.
+/*>>pod_without_requests*/ fn small(name: &str, node_name: &Value, labels: &Value) -> Value {
+    pod(name, node_name.as_str().unwrap_or(""), 0, 0).at(&["metadata", "labels"], labels.clone())
 }
 
 fn selector(requirements: &Value) -> Value {
-    let one = |it: &Value| json!({"key": it[0], "operator": it[1], "values": it[2]});
-    json!({"matchExpressions": each(requirements).iter().map(one).collect::<Value>()})
+    let expression = |entry: &Value| json!({"key": entry[0], "operator": entry[1], "values": entry[2]});
+    json!({"matchExpressions": each(requirements).iter().map(expression).collect::<Value>()})
 }
 
-/// The pending pod of `items` gets the vector's scores from `plugin`.
+/// Asserts that `plugin` gives the pending pod in `items` the scores that the test vector `case` expects.
 #[track_caller]
-fn scores(case: &Value, plugin: Plugin, items: &[Value]) {
+/*>>assert_scores*/ fn scores(case: &Value, plugin: Plugin, items: &[Value]) {
     let snapshot = cluster(items);
     let scheduler = snapshot.scheduler();
     let (_, template) = snapshot.pending().next().unwrap();
     let ids: Vec<_> = entries(&case["expect"]).map(|(name, _)| scheduler.cluster().node_named(name).unwrap()).collect();
     let found = scheduler.scores(template, plugin, &ids);
-    for (place, (name, expected)) in entries(&case["expect"]).enumerate() {
-        assert_eq!(*expected, found.as_ref().map_or(0, |found| found[place].normalized), "{} {name}", case["id"]);
+    for (index, (name, expected)) in entries(&case["expect"]).enumerate() {
+        assert_eq!(*expected, found.as_ref().map_or(0, |found| found[index].normalized), "{} {name}", case["id"]);
     }
 }
 
@@ -57,11 +56,11 @@ fn taints_and_node_affinity_agree_with_the_vectors() {
         scores(&case, Plugin::TaintToleration, &nodes.chain([tolerating(&case)]).collect::<Vec<_>>());
     }
     for case in vectors("TaintToleration filter") {
-        let why = cluster(&[node("n", 4, 8).spec("taints", case["taints"].clone()), tolerating(&case)]).why("new");
-        assert_eq!(why.unwrap().schedulable, case["expect"] == "fits", "{}", case["id"]);
+        let explanation = cluster(&[node("n", 4, 8).spec("taints", case["taints"].clone()), tolerating(&case)]).why("new");
+        assert_eq!(explanation.unwrap().schedulable, case["expect"] == "fits", "{}", case["id"]);
     }
     for case in vectors("NodeAffinity score") {
-        let term = |it: &Value| json!({"weight": it["weight"], "preference": selector(&it["match"])});
+        let term = |entry: &Value| json!({"weight": entry["weight"], "preference": selector(&entry["match"])});
         let terms = each(&case["preferred"]).iter().map(term).collect();
         let new = pod("new", "", 0, 0).at(&["spec", "affinity", "nodeAffinity", PREFERRED], terms);
         scores(&case, Plugin::NodeAffinity, &labelled(&case["nodes"]).chain([new]).collect::<Vec<_>>());
@@ -72,17 +71,17 @@ fn taints_and_node_affinity_agree_with_the_vectors() {
 fn affinity_between_pods_agrees_with_the_vectors() {
     let with_terms = |pod: Value, terms: &Value| {
         [("affinity", "podAffinity"), ("anti", "podAntiAffinity")].iter().fold(pod, |pod, (kind, key)| {
-            let term = |it: &Value| {
-                let term = json!({"labelSelector": selector(&it["match"]), "topologyKey": it["topology"]});
-                json!({"weight": it["weight"], "podAffinityTerm": term})
+            let term = |entry: &Value| {
+                let term = json!({"labelSelector": selector(&entry["match"]), "topologyKey": entry["topology"]});
+                json!({"weight": entry["weight"], "podAffinityTerm": term})
             };
-            let terms = each(terms).iter().filter(|it| it["kind"] == *kind).map(term).collect();
+            let terms = each(terms).iter().filter(|entry| entry["kind"] == *kind).map(term).collect();
             pod.at(&["spec", "affinity", key, PREFERRED], terms)
         })
     };
     for case in vectors("InterPodAffinity score") {
         let old =
-            |(n, it): (usize, &Value)| with_terms(small(&format!("old-{n}"), &it["node"], &it["labels"]), &it["terms"]);
+            |(n, entry): (usize, &Value)| with_terms(small(&format!("old-{n}"), &entry["node"], &entry["labels"]), &entry["terms"]);
         let new = with_terms(small("new", &Value::Null, &case["pod_labels"]), &case["pod_terms"]);
         let items = labelled(&case["nodes"]).chain(each(&case["existing"]).iter().enumerate().map(old)).chain([new]);
         scores(&case, Plugin::InterPodAffinity, &items.collect::<Vec<_>>());
@@ -92,16 +91,16 @@ fn affinity_between_pods_agrees_with_the_vectors() {
 #[test]
 fn spreads_agree_with_the_vectors() {
     let items = |case: &Value, when: &str| -> Vec<Value> {
-        let constraint = |it: &Value| {
-            json!({"maxSkew": it["max_skew"], "topologyKey": it["topology"], "minDomains": it["min_domains"],
-                "labelSelector": selector(&it["selector"]), "whenUnsatisfiable": when})
+        let constraint = |entry: &Value| {
+            json!({"maxSkew": entry["max_skew"], "topologyKey": entry["topology"], "minDomains": entry["min_domains"],
+                "labelSelector": selector(&entry["selector"]), "whenUnsatisfiable": when})
         };
         let constraints = each(&case["constraints"]).iter().map(constraint).collect();
         let new = small("new", &Value::Null, &case["pod_labels"]).spec("topologySpreadConstraints", constraints);
         let old = each(&case["pods"])
             .iter()
             .enumerate()
-            .map(|(n, it)| small(&format!("old-{n}"), &it["node"], &it["labels"]));
+            .map(|(n, entry)| small(&format!("old-{n}"), &entry["node"], &entry["labels"]));
         ["nodes", "candidate_nodes", "other_nodes"]
             .iter()
             .flat_map(|key| labelled(&case[key]))
@@ -113,18 +112,18 @@ fn spreads_agree_with_the_vectors() {
         scores(&case, Plugin::PodTopologySpread, &items(&case, "ScheduleAnyway"));
     }
     for case in vectors("PodTopologySpread filter") {
-        let why = cluster(&items(&case, "DoNotSchedule")).why("new").unwrap();
-        for bar in &why.zones[0].bars {
-            assert_eq!(bar.passed == why.rows.len(), case["expect"][&bar.nodes[0]] == "fits", "{} {bar:?}", case["id"]);
+        let explanation = cluster(&items(&case, "DoNotSchedule")).why("new").unwrap();
+        for bar in &explanation.zones[0].bars {
+            assert_eq!(bar.passed == explanation.rows.len(), case["expect"][&bar.nodes[0]] == "fits", "{} {bar:?}", case["id"]);
         }
     }
 }
 
 #[test]
 fn preemption_agrees_with_the_vectors() {
-    let ranked = |name: &str, on: &str, it: &Value| {
-        let start = format!("2026-01-01T00:00:{:02}Z", it["start_time"].as_u64().unwrap_or(0));
-        let pod = pod(name, on, it["cpu"].as_u64().unwrap(), 0).spec("priority", it["priority"].clone());
+    let ranked = |name: &str, node_name: &str, entry: &Value| {
+        let start = format!("2026-01-01T00:00:{:02}Z", entry["start_time"].as_u64().unwrap_or(0));
+        let pod = pod(name, node_name, entry["cpu"].as_u64().unwrap(), 0).spec("priority", entry["priority"].clone());
         pod.at(&["status", "startTime"], json!(start))
     };
     for case in vectors("DefaultPreemption select candidate") {
@@ -132,10 +131,10 @@ fn preemption_agrees_with_the_vectors() {
         for (name, pods) in entries(&case["nodes"]) {
             let cpu = format!("{}m", case["node_capacity_cpu"]);
             items.push(object("Node", name).at(&["status", "allocatable", "cpu"], json!(cpu)));
-            items.extend(each(pods).iter().map(|it| ranked(it["name"].as_str().unwrap(), name, it)));
+            items.extend(each(pods).iter().map(|entry| ranked(entry["name"].as_str().unwrap(), name, entry)));
         }
-        let why = cluster(&items).why("new").unwrap();
-        let remedy = why.remedies.iter().find(|it| it.change.phrase == Phrase::Preempt).unwrap();
+        let explanation = cluster(&items).why("new").unwrap();
+        let remedy = explanation.remedies.iter().find(|remedy| remedy.change.phrase == Phrase::Preempt).unwrap();
         assert!(each(&case["expect_any_of"]).contains(&json!(remedy.node)), "{} {remedy:?}", case["id"]);
     }
 }
@@ -143,17 +142,17 @@ fn preemption_agrees_with_the_vectors() {
 #[test]
 fn replicas_are_spread_by_default() {
     let next = |kind| {
-        let own = pod("web-1", "n1", 100, 64).owned_by(kind, "web");
-        cluster(&[node("n1", 16, 32), node("n2", 2, 4), own]).why("web").unwrap().node.unwrap()
+        let replica = pod("web-1", "n1", 100, 64).owned_by(kind, "web");
+        cluster(&[node("n1", 16, 32), node("n2", 2, 4), replica]).why("web").unwrap().node.unwrap()
     };
     assert_eq!(["ReplicaSet", "StatefulSet", "Job"].map(next), ["n2", "n2", "n1"]);
 }
 
-/// `LeastAllocated` plus `BalancedAllocation` of a node with the pod on it; `None` when it does not fit.
+/// Returns the sum of a node's `LeastAllocated` and `BalancedAllocation` scores, or `None` if the pod does not fit. Both arrays hold CPU and memory, and `used` includes the pod.
 fn score(size: [u64; 2], used: [u64; 2]) -> Option<u64> {
-    let least = |at: usize| Some(size[at].checked_sub(used[at])? * 100 / size[at]);
-    let share = |at: usize| used[at] as f64 / size[at] as f64;
-    Some((least(0)? + least(1)?) / 2 + ((1.0 - (share(0) - share(1)).abs() / 2.0) * 100.0) as u64)
+    let least_allocated = |resource: usize| Some(size[resource].checked_sub(used[resource])? * 100 / size[resource]);
+    let share = |resource: usize| used[resource] as f64 / size[resource] as f64;
+    Some((least_allocated(0)? + least_allocated(1)?) / 2 + ((1.0 - (share(0) - share(1)).abs() / 2.0) * 100.0) as u64)
 }
 
 #[test]
@@ -161,26 +160,26 @@ fn a_drain_among_a_thousand_nodes_places_by_the_formulas() {
     let mut rng = Rng::stream(1, "large");
     let sizes: Vec<[u64; 2]> =
         (0..1_000).map(|_| [(8 << rng.below(3)) * 1_000, (16 << rng.below(3)) * 1_024]).collect();
-    let asks: Vec<[u64; 2]> = (0..10_000).map(|_| [50 + 50 * rng.below(15), 64 + 64 * rng.below(24)]).collect();
+    let requests: Vec<[u64; 2]> = (0..10_000).map(|_| [50 + 50 * rng.below(15), 64 + 64 * rng.below(24)]).collect();
     let mut items = Vec::new();
     let mut used = vec![[0; 2]; sizes.len()];
     for (n, size) in sizes.iter().enumerate() {
         items.push(node(&format!("n{n}"), size[0] / 1_000, size[1] / 1_024).label("rack", &(n / 20).to_string()));
     }
-    for (n, ask) in asks.iter().enumerate() {
+    for (n, request) in requests.iter().enumerate() {
         // The pods of a Job are not spread by default.
         items.push(
-            pod(&format!("app{}-{n}", n / 20), &format!("n{}", n % 1_000), ask[0], ask[1]).owned_by("Job", "all"),
+            pod(&format!("app{}-{n}", n / 20), &format!("n{}", n % 1_000), request[0], request[1]).owned_by("Job", "all"),
         );
-        (0..2).for_each(|at| used[n % 1_000][at] += ask[at]);
+        (0..2).for_each(|resource| used[n % 1_000][resource] += request[resource]);
     }
     let result = cluster(&items).what_if(&Change::Drain("rack=0".into())).unwrap();
     assert_eq!(result.moves.len(), 200);
     for step in result.moves {
-        let ask = asks[step.pod.rsplit('-').next().unwrap().parse::<usize>().unwrap()];
-        let with = |n: usize| [0, 1].map(|at| used[n][at] + ask[at]);
-        let best = (20..1_000).rev().max_by_key(|n| score(sizes[*n], with(*n))).unwrap();
+        let request = requests[step.pod.rsplit('-').next().unwrap().parse::<usize>().unwrap()];
+        let usage_with_pod = |n: usize| [0, 1].map(|resource| used[n][resource] + request[resource]);
+        let best = (20..1_000).rev().max_by_key(|n| score(sizes[*n], usage_with_pod(*n))).unwrap();
         assert_eq!(step.to, format!("n{best}"), "{}", step.pod);
-        used[best] = with(best);
+        used[best] = usage_with_pod(best);
     }
 }

@@ -4,7 +4,7 @@ use super::{Edit, REQUIRED, ZONE, budget, file, list, node, object, pod};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, EXAMPLE, File, Names, Phrase, Snapshot, from_link, is_dump, shared, to_link};
 
-/// A cluster in which every word that its owners chose has `acme` in it.
+/// Builds a cluster in which every name chosen by its owners contains `acme`.
 fn private() -> File {
     let host = |name| {
         let node = node(name, 4, 8).label(ZONE, "acme-east").label("acme.com/tier", "acme-gold");
@@ -27,17 +27,17 @@ fn private() -> File {
         .at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms)
         .at(&["metadata", "annotations", "acme.com/owner"], json!("acme"))
         .at(&["status", "conditions"], json!([{"type": "Ready", "status": "False", "message": "no acme"}]));
-    let inside = |object: Value| object.at(&["metadata", "namespace"], json!("acme-prod"));
+    let in_namespace = |object: Value| object.at(&["metadata", "namespace"], json!("acme-prod"));
     list(&[
         host("acme-1").at(&["status", "addresses"], json!([{"address": "acme.internal"}])),
         host("acme-2")
             .spec("taints", json!([{"key": "acme-only", "value": "acme", "effect": "NoSchedule"}]))
             .at(&["status", "images"], json!([{"names": ["acme.com/shop:latest"], "sizeBytes": 900_000_000}])),
         object("PriorityClass", "acme-high").at(&["value"], json!(5)).at(&["description"], json!("acme")),
-        inside(pending.owned_by("AcmeRollout", "acmeshop")),
-        inside(budget("acmeshop", "minAvailable", json!(1))),
-        inside(object("ResourceQuota", "acme").spec("hard", json!({"requests.acme.com/dongle": 2}))),
-        inside(object("Secret", "acme").at(&["data"], json!({"password": "hunter2"}))),
+        in_namespace(pending.owned_by("AcmeRollout", "acmeshop")),
+        in_namespace(budget("acmeshop", "minAvailable", json!(1))),
+        in_namespace(object("ResourceQuota", "acme").spec("hard", json!({"requests.acme.com/dongle": 2}))),
+        in_namespace(object("Secret", "acme").at(&["data"], json!({"password": "hunter2"}))),
     ])
 }
 
@@ -45,44 +45,44 @@ pub fn anonymous(original: &File) -> File {
     file(shared(std::slice::from_ref(original), Names::Anonymous).unwrap())
 }
 
-/// The answers about every pod, node and workload, with nodes by their places and sentences by their phrases.
+/// Returns the query results for every pending pod, node and workload without any names: nodes appear as indices, and sentences as their phrases.
 pub fn answers(dump: &File) -> Vec<String> {
     let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
     let overview = snapshot.overview();
-    let mut all = Vec::new();
-    let place = |name: &String| overview.nodes.iter().position(|node| node.name == *name);
+    let mut results = Vec::new();
+    let node_index = |name: &String| overview.nodes.iter().position(|node| node.name == *name);
     for pending in &overview.pending {
-        let why = snapshot.why(&pending.pod).unwrap();
-        let remedies: Vec<_> = why.remedies.iter().map(|it| (it.change.phrase, it.node.as_ref().map(place))).collect();
-        let left: Vec<_> = why.rows.iter().map(|row| row.left).collect();
-        all.push(format!("{:?} {:?} {left:?} {remedies:?}", why.cause.phrase, why.node.as_ref().map(place)));
+        let explanation = snapshot.why(&pending.pod).unwrap();
+        let remedies: Vec<_> = explanation.remedies.iter().map(|remedy| (remedy.change.phrase, remedy.node.as_ref().map(node_index))).collect();
+        let remaining: Vec<_> = explanation.rows.iter().map(|row| row.left).collect();
+        results.push(format!("{:?} {:?} {remaining:?} {remedies:?}", explanation.cause.phrase, explanation.node.as_ref().map(node_index)));
     }
-    for change in overview.nodes.iter().flat_map(|it| [Change::Drain(it.name.clone()), Change::Lose(it.name.clone())]) {
+    for change in overview.nodes.iter().flat_map(|node| [Change::Drain(node.name.clone()), Change::Lose(node.name.clone())]) {
         let result = snapshot.what_if(&change).unwrap();
-        let moves: Vec<_> = result.moves.iter().map(|it| (place(&it.to), it.ready)).collect();
+        let moves: Vec<_> = result.moves.iter().map(|pod_move| (node_index(&pod_move.to), pod_move.ready)).collect();
         let setbacks: Vec<(Phrase, usize)> =
-            result.setbacks.iter().map(|it| (it.cause.phrase, it.pods.len())).collect();
-        all.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
+            result.setbacks.iter().map(|setback| (setback.cause.phrase, setback.pods.len())).collect();
+        results.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
     }
-    for fits in overview.workloads.iter().map(|it| snapshot.fits_like(&it.name).unwrap()) {
-        all.push(format!("{:?} {} {} {}", fits.summary.phrase, fits.count, fits.room, fits.summary.is_unchecked()));
+    for fits in overview.workloads.iter().map(|workload| snapshot.fits_like(&workload.name).unwrap()) {
+        results.push(format!("{:?} {} {} {}", fits.summary.phrase, fits.count, fits.room, fits.summary.is_unchecked()));
     }
-    all.push(snapshot.repack().summary.text);
-    all
+    results.push(snapshot.repack().summary.text);
+    results
 }
 
 #[test]
-fn an_anonymous_dump_has_none_of_the_owners_words() {
+fn anonymous_dump_contains_no_private_names() {
     let text = String::from_utf8(anonymous(&private()).bytes).unwrap().to_lowercase();
     assert!(["acme", "123456789012", "hunter2"].iter().all(|word| !text.contains(word)), "{text}");
     assert!(is_dump(&anonymous(&private()).bytes));
 }
 
 #[test]
-fn kept_names_come_without_secrets_environments_and_annotations() {
+fn dump_with_kept_names_omits_secrets_environments_and_annotations() {
     let text = shared(&[private()], Names::Kept).unwrap();
     assert!(text.contains("acmeshop-1"), "{text}");
-    assert!(["hunter2", "TOKEN", "acme.com/owner"].iter().all(|it| !text.contains(it)), "{text}");
+    assert!(["hunter2", "TOKEN", "acme.com/owner"].iter().all(|secret| !text.contains(secret)), "{text}");
 }
 
 #[test]
@@ -95,15 +95,15 @@ fn an_anonymous_dump_gives_the_same_answers() {
 }
 
 #[test]
-fn a_link_holds_the_cluster_and_a_cut_one_says_so() {
+fn link_round_trips_and_a_truncated_link_is_rejected() {
     let link = to_link(&shared(&[file(EXAMPLE)], Names::Kept).unwrap()).unwrap();
     assert_eq!(answers(&from_link(&format!("https://example.org/play/#{link}")).unwrap()), answers(&file(EXAMPLE)));
-    for broken in [&link[..link.len() / 2], "k1.", "k1.%%"] {
-        assert_eq!(from_link(broken).unwrap_err().to_string(), "the link was cut or changed: it holds no cluster");
+    for corrupt in [&link[..link.len() / 2], "k1.", "k1.%%"] {
+        assert_eq!(from_link(corrupt).unwrap_err().to_string(), "the link was cut or changed: it holds no cluster");
     }
 }
 
-/// This text is never changed: links of its format are stored in other people's pages.
+/// Checks a fixed link, which must never be edited: links in this format are stored in other people's pages.
 #[test]
 fn a_link_of_format_k1_opens() {
     let link = "k1.eNqNj71uwzAMhN-Fs4e4o18gSxF46hJkYCXCFmqLrCgVKAy_e0mnPyi6dNN35OmOG6CkJyqaOMMAbz108JJytPdj0mqUKq0Kw\

@@ -1,70 +1,70 @@
-//! Statuses in a dump: the cluster's own objections, nominations, resizes.
+//! Tests of statuses in a dump: failures that the cluster reports, nominated nodes, and resizes.
 
 use super::sharing::{anonymous, answers};
 use super::{Edit, budget, cause, cluster, list, node, pod, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, Detail, WhatIf};
 
-fn reporting(object: Value, kind: &str, status: &str) -> Value {
+/*>>with_condition*/ fn reporting(object: Value, kind: &str, status: &str) -> Value {
     object.at(&["status", "conditions"], json!([{"type": kind, "status": status, "message": "no way"}]))
 }
 
-fn drained(more: &[Value]) -> WhatIf {
-    let items = [&[node("n1", 4, 8), node("n2", 4, 8)], more].concat();
+fn drained(extra: &[Value]) -> WhatIf {
+    let items = [&[node("n1", 4, 8), node("n2", 4, 8)], extra].concat();
     cluster(&items).what_if(&Change::Drain("n1".into())).unwrap()
 }
 
 #[test]
-fn the_cluster_is_right_where_the_files_show_no_obstacle() {
+fn reported_failure_is_trusted_when_the_files_show_no_obstacle() {
     let running = pod("web-1", "n1", 100, 64).deployed();
     let rejected = reporting(pod("web-2", "", 100, 64).deployed(), "PodScheduled", "False");
-    for objection in [rejected, reporting(workload("Deployment", &running, 2), "ReplicaFailure", "True")] {
-        let items = [node("n1", 4, 8), running.clone(), objection];
+    for failing_object in [rejected, reporting(workload("Deployment", &running, 2), "ReplicaFailure", "True")] {
+        let items = [node("n1", 4, 8), running.clone(), failing_object];
         let snapshot = cluster(&items);
-        let words = "The cluster says \"no way\". These files do not show why.";
-        let why = snapshot.why(&snapshot.overview().pending[0].pod).unwrap();
-        assert!(!why.schedulable);
-        assert_eq!(why.cause.text.as_str(), words);
-        assert_eq!(why.cause.details().collect::<Vec<_>>(), [(Detail::ClusterSays, &["no way".to_owned()][..])]);
+        let expected_text = "The cluster says \"no way\". These files do not show why.";
+        let explanation = snapshot.why(&snapshot.overview().pending[0].pod).unwrap();
+        assert!(!explanation.schedulable);
+        assert_eq!(explanation.cause.text.as_str(), expected_text);
+        assert_eq!(explanation.cause.details().collect::<Vec<_>>(), [(Detail::ClusterSays, &["no way".to_owned()][..])]);
         assert_eq!(snapshot.fits_like("web").unwrap().count, 0);
-        assert_eq!(drained(&items[1..]).setbacks[0].cause.text, words);
+        assert_eq!(drained(&items[1..]).setbacks[0].cause.text, expected_text);
         assert_eq!(answers(&anonymous(&list(&items))), answers(&list(&items)));
     }
 }
 
 #[test]
 fn a_budget_that_expects_no_pods_or_reports_no_slack_blocks() {
-    let (web, one) = (|| pod("web-1", "n1", 100, 64), || budget("web", "maxUnavailable", json!(1)));
-    for (own, rule, words) in [
+    let (web, budget_of_one) = (|| pod("web-1", "n1", 100, 64), || budget("web", "maxUnavailable", json!(1)));
+    for (replica, rule, expected_text) in [
         (web(), budget("web", "minAvailable", Value::Null), "has neither minAvailable nor maxUnavailable"),
-        (web().owned_by("Job", "web"), one(), "default/job/web has none"),
-        (web().at(&["metadata", "ownerReferences"], json!([])), one(), "default/web-1 has none"),
+        (web().owned_by("Job", "web"), budget_of_one(), "default/job/web has none"),
+        (web().at(&["metadata", "ownerReferences"], json!([])), budget_of_one(), "default/web-1 has none"),
         (
             web(),
-            one().at(&["status", "disruptionsAllowed"], json!(0)),
+            budget_of_one().at(&["status", "disruptionsAllowed"], json!(0)),
             "says \"PodDisruptionBudget web: disruptionsAllowed=0",
         ),
     ] {
-        let result = drained(&[own, rule]);
+        let result = drained(&[replica, rule]);
         assert!(result.moves.is_empty(), "{result:?}");
-        assert!(result.setbacks[0].cause.text.contains(words), "{result:?}");
+        assert!(result.setbacks[0].cause.text.contains(expected_text), "{result:?}");
     }
     assert_eq!(drained(&[web().owned_by("Job", "web"), budget("web", "minAvailable", json!(0))]).setbacks, []);
 }
 
 #[test]
 fn an_ordered_stateful_set_creates_no_pod_behind_an_unready_one() {
-    let own = |name, on| pod(name, on, 100, 64).owned_by("StatefulSet", "db");
-    let pods = [reporting(own("db-0", "n2"), "Ready", "False"), own("db-1", "n1")];
+    let replica = |name, node_name| pod(name, node_name, 100, 64).owned_by("StatefulSet", "db");
+    let pods = [reporting(replica("db-0", "n2"), "Ready", "False"), replica("db-1", "n1")];
     assert!(drained(&pods).setbacks[0].cause.text.starts_with("It is not created before db-0 is ready"));
     let parallel = workload("StatefulSet", &pods[1], 2).spec("podManagementPolicy", json!("Parallel"));
     assert_eq!(drained(&[&pods[..], &[parallel]].concat()).setbacks, []);
-    let ready: Vec<u64> = drained(&[own("db-0", "n1"), own("db-1", "n1")]).moves.iter().map(|it| it.ready).collect();
+    let ready: Vec<u64> = drained(&[replica("db-0", "n1"), replica("db-1", "n1")]).moves.iter().map(|pod_move| pod_move.ready).collect();
     assert_eq!(ready, [40, 50]);
 }
 
 #[test]
-fn a_nominated_pod_holds_its_room_and_waits_for_its_victim() {
+fn nominated_pod_reserves_capacity_and_waits_for_its_victim() {
     let items = [
         node("n1", 4, 8),
         pod("old-1", "n1", 2_000, 64).at(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z")),
@@ -83,11 +83,11 @@ fn a_nominated_pod_holds_its_room_and_waits_for_its_victim() {
 
 #[test]
 fn a_resized_pod_holds_the_larger_amount_unless_that_is_infeasible() {
-    let held = |asked: u64, has: u64, reason: &str| {
+    let held = |requested: u64, allocated: u64, reason: &str| {
         let main = |cores| json!([{"name": "main", "resources": {"requests": {"cpu": cores}}}]);
         let status =
-            json!({"containerStatuses": main(has), "conditions": [{"type": "PodResizePending", "reason": reason}]});
-        let resized = pod("db-1", "n1", 0, 0).spec("containers", main(asked)).at(&["status"], status);
+            json!({"containerStatuses": main(allocated), "conditions": [{"type": "PodResizePending", "reason": reason}]});
+        let resized = pod("db-1", "n1", 0, 0).spec("containers", main(requested)).at(&["status"], status);
         cluster(&[node("n1", 4, 8), resized]).overview().usage[0].requested
     };
     assert_eq!([held(1, 3, ""), held(3, 1, "Deferred"), held(9, 1, "Infeasible")], [3_000, 3_000, 1_000]);

@@ -5,7 +5,7 @@ use super::{Edit, HOSTNAME, ZONE, cause, cluster, list, node, object, pod, workl
 use serde_json::{Value, json};
 use switchyard_cluster::Change;
 
-/// `a1` in zone `a` has room, `b1` in zone `b` is cordoned.
+/// Returns two nodes: `a1` in zone `a` has free capacity, and `b1` in zone `b` is cordoned.
 fn zones() -> [Value; 2] {
     [node("a1", 4, 8).label(ZONE, "a"), node("b1", 4, 8).label(ZONE, "b").spec("unschedulable", json!(true))]
 }
@@ -28,7 +28,7 @@ fn class(provisioner: &str) -> Value {
     class.at(&["volumeBindingMode"], json!("WaitForFirstConsumer"))
 }
 
-fn of_class(object: Value) -> Value {
+/*>>with_disk_class*/ fn of_class(object: Value) -> Value {
     object.spec("storageClassName", json!("disk"))
 }
 
@@ -44,7 +44,7 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
     let small = of_class(volume("pv", HOSTNAME, "a1")).spec("capacity", json!({"storage": "1Gi"}));
     let selected = waiting().at(&["metadata", "annotations", "volume.kubernetes.io/selected-node"], json!("b1"));
     let deleted = claim("data", "pv").at(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z"));
-    for (more, runs, words) in [
+    for (extra, runs, expected_text) in [
         (vec![claim("date", "pv")], false, "Its claim data does not exist."),
         (vec![deleted], false, "Its claim data is being deleted."),
         (vec![claim("data", "pv").at(&["status", "phase"], json!("Pending"))], false, "It names the volume pv,"),
@@ -59,10 +59,10 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
         (vec![waiting()], true, "Not checked: StorageClass disk."),
         (vec![claim("data", "pv")], true, "Not checked: PersistentVolume pv."),
     ] {
-        let items = [&zones()[..], &more, &[mounting(pod("db-0", "", 100, 64), "data")]].concat();
-        let why = cluster(&items).why("db-0").unwrap();
-        assert!(why.schedulable == runs, "{words}: {}", why.cause);
-        assert!(why.cause.text.contains(words), "{words}: {}", why.cause);
+        let items = [&zones()[..], &extra, &[mounting(pod("db-0", "", 100, 64), "data")]].concat();
+        let explanation = cluster(&items).why("db-0").unwrap();
+        assert!(explanation.schedulable == runs, "{expected_text}: {}", explanation.cause);
+        assert!(explanation.cause.text.contains(expected_text), "{expected_text}: {}", explanation.cause);
     }
 }
 
@@ -74,7 +74,7 @@ fn an_ephemeral_volume_is_a_new_claim() {
 }
 
 #[test]
-fn a_claim_of_one_pod_is_free_when_that_is_gone() {
+fn read_write_once_pod_claim_is_free_once_its_pod_is_gone() {
     let mut items = vec![node("n1", 4, 8), node("n2", 4, 8), object("PersistentVolume", "pv")];
     items.push(claim("data", "pv").spec("accessModes", json!(["ReadWriteOncePod"])));
     items.push(mounting(pod("db-1", "n1", 100, 64), "data"));
@@ -83,7 +83,7 @@ fn a_claim_of_one_pod_is_free_when_that_is_gone() {
 }
 
 #[test]
-fn a_stateful_set_takes_its_kept_claims_and_then_free_volumes() {
+fn stateful_set_uses_retained_claims_and_then_free_volumes() {
     let templates = json!([of_class(json!({"metadata": {"name": "data"}}))]);
     let set = workload("StatefulSet", &pod("db", "", 100, 64), 0).spec("volumeClaimTemplates", templates);
     let free = ["pv1", "pv2"].map(|name| of_class(volume(name, HOSTNAME, "a1")));
@@ -98,7 +98,7 @@ fn a_stateful_set_takes_its_kept_claims_and_then_free_volumes() {
 
 #[test]
 fn the_next_pod_of_a_stateful_set_keeps_a_shared_claim() {
-    let own = mounting(pod("db-0", "b1", 100, 64), "shared").owned_by("StatefulSet", "db");
-    let more = [workload("StatefulSet", &own, 1), own, claim("shared", "pv"), volume("pv", ZONE, "b")];
-    assert!(cause(&[&zones()[..], &more].concat(), "db").starts_with("Its claim shared ties it to 1 node."));
+    let replica = mounting(pod("db-0", "b1", 100, 64), "shared").owned_by("StatefulSet", "db");
+    let extra = [workload("StatefulSet", &replica, 1), replica, claim("shared", "pv"), volume("pv", ZONE, "b")];
+    assert!(cause(&[&zones()[..], &extra].concat(), "db").starts_with("Its claim shared ties it to 1 node."));
 }

@@ -4,20 +4,20 @@ use super::{Edit, ZONE, budget, cluster, node, pod, said};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, SetbackKind, WhatIf};
 
-/// Three nodes of 4 cpu, three pods of 1 cpu on the first, and `more`.
-fn three(more: &[Value], change: &Change) -> WhatIf {
+/// Simulates `change` on three nodes of 4 CPUs, with three 1-CPU pods on the first node and the `extra` objects.
+/*>>on_three_nodes*/ fn three(extra: &[Value], change: &Change) -> WhatIf {
     let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
     let pods = ["web-1", "web-2", "web-3"].map(|name| pod(name, "n1", 1_000, 2_048));
-    cluster(&[&nodes, &pods, more].concat()).what_if(change).unwrap()
+    cluster(&[&nodes, &pods, extra].concat()).what_if(change).unwrap()
 }
 
 fn drain(nodes: &str) -> Change {
     Change::Drain(nodes.to_owned())
 }
 
-/// Each move's node, when the pod stops serving, and when it serves again.
+/// Returns each move's target node, the time at which the pod stops serving, and the time at which it is ready again.
 fn moves(result: &WhatIf) -> Vec<(&str, u64, u64)> {
-    result.moves.iter().map(|it| (it.to.as_str(), it.down, it.ready)).collect()
+    result.moves.iter().map(|pod_move| (pod_move.to.as_str(), pod_move.down, pod_move.ready)).collect()
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn a_drain_without_a_budget_evicts_all_at_once() {
 }
 
 #[test]
-fn a_budget_lets_one_go_when_the_last_is_ready() {
+fn budget_allows_the_next_eviction_once_the_previous_replacement_is_ready() {
     let result = three(&[budget("web", "maxUnavailable", json!(1))], &drain("n1"));
     assert_eq!(moves(&result), [("n2", 0, 10), ("n3", 10, 20), ("n2", 20, 30)]);
     assert_eq!(result.seconds, 50);
@@ -39,7 +39,7 @@ fn a_budget_lets_one_go_when_the_last_is_ready() {
 }
 
 #[test]
-fn a_pod_that_tolerates_the_cordon_gets_the_room_that_a_drain_makes() {
+fn pod_that_tolerates_the_cordon_uses_capacity_freed_by_a_drain() {
     let full = [pod("db-1", "n2", 1_000, 64), pod("db-2", "n3", 1_000, 64)];
     let tolerant = pod("big-1", "", 3_500, 64).spec("tolerations", json!([{"operator": "Exists"}]));
     let result = three(&[&full[..], &[tolerant]].concat(), &drain("n1"));
@@ -52,8 +52,8 @@ fn a_pod_that_tolerates_the_cordon_gets_the_room_that_a_drain_makes() {
 #[test]
 fn percentages_of_budgets_are_rounded_up() {
     let at_once =
-        |rule| moves(&three(&[budget("web", rule, json!("34%"))], &drain("n1"))).iter().filter(|it| it.1 == 0).count();
-    // 34 % of 3 are 2.
+        |rule| moves(&three(&[budget("web", rule, json!("34%"))], &drain("n1"))).iter().filter(|pod_move| pod_move.1 == 0).count();
+    // 34 % of 3 rounds up to 2.
     assert_eq!(at_once("maxUnavailable"), 2);
     assert_eq!(at_once("minAvailable"), 1);
 }
@@ -67,11 +67,11 @@ fn a_budget_without_slack_blocks_the_drain() {
 }
 
 #[test]
-fn a_replacement_without_room_blocks_the_next_eviction() {
-    let more = [pod("db-1", "n2", 3_000, 64), pod("db-2", "n3", 3_500, 64), budget("web", "minAvailable", json!(2))];
-    let result = three(&more, &drain("n1"));
+fn unschedulable_replacement_blocks_the_next_eviction() {
+    let extra = [pod("db-1", "n2", 3_000, 64), pod("db-2", "n3", 3_500, 64), budget("web", "minAvailable", json!(2))];
+    let result = three(&extra, &drain("n1"));
     assert_eq!(said(&result.summary), "1 pod moves. 1 eviction is blocked. 1 pod stays pending.");
-    let failed: Vec<_> = result.setbacks.iter().map(|it| (it.kind, it.pods.concat())).collect();
+    let failed: Vec<_> = result.setbacks.iter().map(|setback| (setback.kind, setback.pods.concat())).collect();
     assert_eq!(
         failed,
         [(SetbackKind::Blocked, "default/web-3".into()), (SetbackKind::Pending, "default/web-2".into())]
@@ -79,13 +79,13 @@ fn a_replacement_without_room_blocks_the_next_eviction() {
 }
 
 #[test]
-fn daemons_stay_bare_pods_are_lost_and_stateful_ones_wait_for_their_end() {
-    let more = [
+fn drain_keeps_daemons_loses_bare_pods_and_awaits_stateful_termination() {
+    let extra = [
         pod("logs-1", "n2", 100, 64).owned_by("DaemonSet", "logs"),
         pod("shell", "n2", 100, 64).at(&["metadata", "ownerReferences"], json!([])),
         pod("db-0", "n2", 100, 64).owned_by("StatefulSet", "db").spec("terminationGracePeriodSeconds", json!(60)),
     ];
-    let result = three(&more, &drain("n2"));
+    let result = three(&extra, &drain("n2"));
     assert_eq!(moves(&result), [("n3", 0, 70)]);
     assert_eq!(result.setbacks[0].kind, SetbackKind::Lost);
     assert_eq!(result.setbacks[0].pods, ["default/shell"]);
@@ -112,8 +112,8 @@ fn the_pods_of_a_lost_zone_move_when_their_tolerations_run_out() {
 
 #[test]
 fn an_upgrade_takes_one_node_after_the_other() {
-    let of_pool = |name| node(name, 4, 8).label("karpenter.sh/nodepool", "main");
-    let mut items = vec![of_pool("n1"), of_pool("n2"), pod("web-1", "n1", 100, 64), pod("web-2", "n2", 100, 64)];
+    let pool_node = |name| node(name, 4, 8).label("karpenter.sh/nodepool", "main");
+    let mut items = vec![pool_node("n1"), pool_node("n2"), pod("web-1", "n1", 100, 64), pod("web-2", "n2", 100, 64)];
     let upgrade = Change::Upgrade("pool=main".into());
     let result = cluster(&items).what_if(&upgrade).unwrap();
     // Each node drains in 30 s and restarts in 120 s.
@@ -127,7 +127,7 @@ fn an_upgrade_takes_one_node_after_the_other() {
 }
 
 #[test]
-fn replicas_are_added_while_there_is_room() {
+fn scaling_adds_replicas_while_capacity_remains() {
     assert_eq!(
         said(&three(&[], &Change::Scale("web".into(), None)).summary),
         "3 new pods start. All is well after 10 s."
@@ -148,7 +148,7 @@ fn a_moved_pod_preempts_one_of_lower_priority() {
         pod("batch-1", "n2", 2_000, 64),
     ];
     let result = cluster(&items).what_if(&drain("n1")).unwrap();
-    // It starts when its victim has ended.
+    // The moved pod starts once its victim has terminated.
     assert_eq!(moves(&result), [("n2", 0, 40)]);
     assert_eq!(result.setbacks[0].pods, ["default/batch-1"]);
 }
@@ -162,7 +162,7 @@ fn unknown_nodes_and_too_many_replicas_are_refused() {
 }
 
 #[test]
-fn above_1_000_nodes_a_pod_goes_to_the_best_of_a_sample_but_finds_the_last_room() {
+fn sampling_above_1_000_nodes_still_finds_the_only_feasible_node() {
     let target = |count: usize, cores: u64| {
         let mut items: Vec<_> = (1..count).map(|number| node(&format!("n{number:04}"), cores, 8)).collect();
         items.extend([node("n9999", 64, 64), pod("web-1", "n0001", 2_000, 2_048)]);

@@ -1,31 +1,31 @@
-//! Why a pod is pending, and what would let it run.
+//! Tests of the explanation of a pending pod and of its remedies.
 
 use super::{Edit, REQUIRED, ZONE, cause, cluster, example, node, object, pod, said};
 use serde_json::{Value, json};
 use switchyard_cluster::Explanation;
 
-/// Each remedy as `change → node`.
-fn remedies(why: &Explanation) -> Vec<String> {
-    why.remedies.iter().map(|it| format!("{} → {}", it.change, it.node.as_deref().unwrap_or("new"))).collect()
+/// Formats each remedy as `change → node`.
+fn remedies(explanation: &Explanation) -> Vec<String> {
+    explanation.remedies.iter().map(|remedy| format!("{} → {}", remedy.change, remedy.node.as_deref().unwrap_or("new"))).collect()
 }
 
 #[track_caller]
-fn explains(items: &[Value], name: &str, cause: &str, changes: &[&str]) {
-    let why = cluster(items).why(name).unwrap();
-    assert_eq!(why.cause.text.as_str(), cause);
-    assert!(!why.schedulable);
-    assert_eq!(remedies(&why), changes);
+/*>>assert_explanation*/ fn explains(items: &[Value], name: &str, cause: &str, changes: &[&str]) {
+    let explanation = cluster(items).why(name).unwrap();
+    assert_eq!(explanation.cause.text.as_str(), cause);
+    assert!(!explanation.schedulable);
+    assert_eq!(remedies(&explanation), changes);
 }
 
 #[test]
-fn the_nodes_with_room_are_in_the_wrong_zone() {
-    let why = example().why("checkout-6").unwrap();
-    assert_eq!(why.cause.text, "It fits on 3 nodes, but all are in zone a, and the next replica has to go to zone c.");
-    assert_eq!(said(&why.about), "Pending for at least 14 min. checkout has 5 of 6 replicas on nodes.");
-    // One is cordoned, two have a taint, six lack cpu, none of the other three lacks memory.
-    assert_eq!(why.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [11, 9, 3, 3, 0]);
-    let c: Vec<_> = why.zones[2].bars.iter().map(|bar| (bar.passed, bar.found.as_str(), bar.replicas)).collect();
-    assert_eq!(c, [(2, "1.6", 0), (2, "1.4", 1), (1, "gpu", 0), (0, "", 0)]);
+fn explanation_names_the_zone_that_the_spread_requires() {
+    let explanation = example().why("checkout-6").unwrap();
+    assert_eq!(explanation.cause.text, "It fits on 3 nodes, but all are in zone a, and the next replica has to go to zone c.");
+    assert_eq!(said(&explanation.about), "Pending for at least 14 min. checkout has 5 of 6 replicas on nodes.");
+    // One node is cordoned, two have a taint, six lack CPU, and none of the other three lacks memory.
+    assert_eq!(explanation.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [11, 9, 3, 3, 0]);
+    let zone_c_bars: Vec<_> = explanation.zones[2].bars.iter().map(|bar| (bar.passed, bar.found.as_str(), bar.replicas)).collect();
+    assert_eq!(zone_c_bars, [(2, "1.6", 0), (2, "1.4", 1), (1, "gpu", 0), (0, "", 0)]);
     let expected = [
         "Ask for 1.6 cpu instead of 2 cpu → c1",
         "Uncordon c4 → c4",
@@ -34,7 +34,7 @@ fn the_nodes_with_room_are_in_the_wrong_zone() {
         "Raise its priority above 0, to preempt report-1 → c1",
         "Add a node like c1 (general, c) → new",
     ];
-    assert_eq!(remedies(&why), expected);
+    assert_eq!(remedies(&explanation), expected);
 }
 
 #[test]
@@ -48,13 +48,13 @@ fn a_pod_larger_than_every_node_needs_a_larger_one() {
 }
 
 #[test]
-fn cpu_on_one_node_and_memory_on_another_are_no_room() {
+fn free_cpu_and_memory_on_different_nodes_do_not_fit_a_pod() {
     let full = [pod("a-1", "n1", 3_500, 1_024), pod("b-1", "n2", 500, 7_168)];
-    let why = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8), pod("web-1", "", 2_000, 2_048)], &full[..]].concat());
-    let why = why.why("web").unwrap();
+    let snapshot = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8), pod("web-1", "", 2_000, 2_048)], &full[..]].concat());
+    let explanation = snapshot.why("web").unwrap();
     let cause = "It asks for 2Gi memory, but the 1 node that passes the earlier filters has at most 1Gi free (n2).";
-    assert_eq!(why.cause.text, cause);
-    assert_eq!(remedies(&why)[0], "Ask for 1Gi memory instead of 2Gi memory → n2");
+    assert_eq!(explanation.cause.text, cause);
+    assert_eq!(remedies(&explanation)[0], "Ask for 1Gi memory instead of 2Gi memory → n2");
 }
 
 #[test]
@@ -71,13 +71,13 @@ fn the_only_node_with_the_label_has_a_taint() {
 #[test]
 fn three_replicas_that_avoid_each_other_need_three_nodes() {
     let pods =
-        [("web-1", "n1"), ("web-2", "n2"), ("web-3", "")].map(|(name, on)| pod(name, on, 100, 64).avoiding("web"));
-    let why = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..]].concat()).why("web").unwrap();
+        [("web-1", "n1"), ("web-2", "n2"), ("web-3", "")].map(|(name, node_name)| pod(name, node_name, 100, 64).avoiding("web"));
+    let explanation = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..]].concat()).why("web").unwrap();
     assert_eq!(
-        why.cause.text,
+        explanation.cause.text,
         "It fits on 2 nodes, but would share a node with a pod that its anti-affinity avoids. On n1 it collides with web-1."
     );
-    let changes = remedies(&why);
+    let changes = remedies(&explanation);
     assert_eq!(changes[0], "Drop the required anti-affinity from all replicas, and delete all its pods → n1");
     assert_eq!(changes.last().unwrap(), "Add a node like n1 → new");
 }
@@ -99,26 +99,26 @@ fn a_volume_ties_a_pod_to_its_zone() {
 
 #[test]
 fn a_host_port_is_taken_once_on_a_node() {
-    let listening = |name, on| pod(name, on, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 443}]}]));
-    let why = cluster(&[node("n1", 4, 8), listening("edge-1", "n1"), listening("edge-2", "")]).why("edge-2").unwrap();
+    let listening = |name, node_name| pod(name, node_name, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 443}]}]));
+    let explanation = cluster(&[node("n1", 4, 8), listening("edge-1", "n1"), listening("edge-2", "")]).why("edge-2").unwrap();
     assert_eq!(
-        why.cause.text,
+        explanation.cause.text,
         "It may go to 1 node, but the host port 443/TCP is taken there. On n1, edge-1 holds the port 443/TCP."
     );
 }
 
 #[test]
 fn a_host_port_is_taken_once_on_each_address() {
-    let on = |name, node, address| {
+    let listening = |name, node, address| {
         pod(name, node, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 53, "hostIP": address}]}]))
     };
     let runs = |old, new| {
-        cluster(&[node("n1", 4, 8), on("a-1", "n1", old), on("b-1", "", new)]).why("b-1").unwrap().schedulable
+        cluster(&[node("n1", 4, 8), listening("a-1", "n1", old), listening("b-1", "", new)]).why("b-1").unwrap().schedulable
     };
-    let one = "10.0.0.1";
-    let other = "10.0.0.2";
-    let all = "0.0.0.0";
-    assert_eq!([runs(one, other), runs(one, one), runs(one, all), runs(all, one)], [true, false, false, false]);
+    let address = "10.0.0.1";
+    let other_address = "10.0.0.2";
+    let wildcard = "0.0.0.0";
+    assert_eq!([runs(address, other_address), runs(address, address), runs(address, wildcard), runs(wildcard, address)], [true, false, false, false]);
 }
 
 #[test]
@@ -166,44 +166,44 @@ fn a_priority_class_lets_a_pod_preempt_the_lowest() {
 }
 
 #[test]
-fn a_replica_is_not_told_to_preempt_its_sibling() {
+fn remedies_never_preempt_a_sibling_replica() {
     let items = [node("n1", 2, 8), pod("web-1", "n1", 2_000, 64), pod("web-2", "", 2_000, 64)];
     assert_eq!(remedies(&cluster(&items).why("web-2").unwrap()), ["Add a node like n1 → new"]);
 }
 
 #[test]
-fn a_sidecar_counts_beside_later_init_containers() {
+fn sidecar_request_is_added_to_later_init_containers() {
     // The larger of 1 + 0.5 and 2 + 0.5.
     let inits = json!([
         {"restartPolicy": "Always", "resources": {"requests": {"cpu": "500m"}}},
         {"resources": {"limits": {"cpu": 2}}},
     ]);
-    let why = cluster(&[node("n1", 2, 8), pod("web-1", "", 1_000, 64).spec("initContainers", inits)]).why("web-1");
-    assert_eq!(why.unwrap().cause.text, "It asks for 2.5 cpu, but the largest node that it may use has 2 allocatable.");
+    let explanation = cluster(&[node("n1", 2, 8), pod("web-1", "", 1_000, 64).spec("initContainers", inits)]).why("web-1");
+    assert_eq!(explanation.unwrap().cause.text, "It asks for 2.5 cpu, but the largest node that it may use has 2 allocatable.");
 }
 
 #[test]
-fn a_pod_that_has_succeeded_holds_no_room() {
+fn succeeded_pod_holds_no_resources() {
     let done = pod("job-1", "n1", 3_000, 64).at(&["status", "phase"], json!("Succeeded"));
-    let why = cluster(&[node("n1", 4, 8), done, pod("web-1", "", 3_000, 64)]).why("web-1").unwrap();
-    assert!(why.schedulable);
-    assert_eq!(why.node.as_deref(), Some("n1"));
+    let explanation = cluster(&[node("n1", 4, 8), done, pod("web-1", "", 3_000, 64)]).why("web-1").unwrap();
+    assert!(explanation.schedulable);
+    assert_eq!(explanation.node.as_deref(), Some("n1"));
 }
 
 #[test]
 fn many_nodes_that_fail_alike_are_one_bar() {
-    let one = |n: u64| node(&format!("n{n}"), 1 + n % 2, 8).spec("unschedulable", json!(n < 10));
-    let items: Vec<_> = (0..100).map(one).chain([pod("web-1", "", 3_000, 64)]).collect();
-    let why = cluster(&items).why("web-1").unwrap();
-    let bars: Vec<_> = why.zones[0].bars.iter().map(|bar| (bar.nodes.len(), bar.passed, bar.found.as_str())).collect();
+    let make_node = |n: u64| node(&format!("n{n}"), 1 + n % 2, 8).spec("unschedulable", json!(n < 10));
+    let items: Vec<_> = (0..100).map(make_node).chain([pod("web-1", "", 3_000, 64)]).collect();
+    let explanation = cluster(&items).why("web-1").unwrap();
+    let bars: Vec<_> = explanation.zones[0].bars.iter().map(|bar| (bar.nodes.len(), bar.passed, bar.found.as_str())).collect();
     assert_eq!(bars, [(90, 1, "≤2"), (10, 0, "")]);
-    assert_eq!(why.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [90, 0]);
+    assert_eq!(explanation.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [90, 0]);
 }
 
 #[test]
-fn a_name_means_one_pod_or_is_refused() {
-    let of = |namespace| pod("web-1", "", 100, 64).at(&["metadata", "namespace"], json!(namespace));
-    let snapshot = cluster(&[node("n1", 4, 8), of("red"), of("blue")]);
+fn pod_name_must_match_exactly_one_pod() {
+    let pod_in = |namespace| pod("web-1", "", 100, 64).at(&["metadata", "namespace"], json!(namespace));
+    let snapshot = cluster(&[node("n1", 4, 8), pod_in("red"), pod_in("blue")]);
     assert_eq!(snapshot.why("blue/web-1").unwrap().pod, "blue/web-1");
     assert_eq!(snapshot.why("web-1").unwrap_err().to_string(), "\"web-1\" is ambiguous: red/web-1, blue/web-1");
     assert!(snapshot.why("mail").unwrap_err().to_string().starts_with("there is no pod or workload \"mail\""));
