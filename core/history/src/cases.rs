@@ -1,7 +1,6 @@
-//! Exercises about histories and stores: a case in JSON, its answer in JSON.
+//! Solvers for exercises on histories and stores. Each takes a case as JSON and returns the answer as JSON.
 //!
-//! Nothing is computed here: a case becomes a [`History`](crate::History) or commands of a [`store`](crate::store). Where a
-//! search reaches its bound, the answer is null.
+//! This module only converts a case into a [`History`](crate::History) or into commands for a [`store`](crate::store). If a search exhausts its work budget, the answer is null.
 
 mod json_input;
 mod linear;
@@ -12,12 +11,12 @@ mod scripts;
 use json_input::JsonInput;
 use serde_json::Value as Json;
 
-/// Why a case cannot be solved.
+/// An error in the input of an exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// Where in the case, such as `steps[2][0]`; empty for all of it.
+    /// The JSON path of the error, such as `steps[2][0]`. Empty if the error concerns the whole case.
     pub path: String,
-    /// What is wrong there, and what was expected.
+    /// A description of the error and of the expected input.
     pub message: String,
 }
 
@@ -36,26 +35,26 @@ const KINDS: &[(&str, Solver)] = &[
     ("etcd/script", scripts::etcd),
 ];
 
-/// The kinds of exercise that [`solve`] takes.
+/// Returns the kinds of exercise that [`solve`] accepts.
 pub fn kinds() -> impl Iterator<Item = &'static str> {
     KINDS.iter().map(|(kind, _)| *kind)
 }
 
-/// The answer to one case: an object.
+/// Solves one case and returns the answer as a JSON object.
 ///
 /// # Errors
-/// When the kind is not among [`kinds`], or a given field is missing or makes no sense.
+/// Returns an error if `kind` is not among [`kinds`], or if an input field is missing or invalid.
 pub fn solve(kind: &str, case: &Json) -> Result<Json, Problem> {
     solve_observed(kind, case, &|_, _| ())
 }
 
-/// Gets an object and the key that is looked up in it.
+/// A callback that receives a JSON object and the key being looked up in it.
 type OnLookup<'a> = &'a dyn Fn(&Json, &str);
 
-/// The same for a caller that reports the fields that are never read.
+/// Solves a case like [`solve`], and calls `on_lookup` for each field lookup so that the caller can report unused fields.
 #[doc(hidden)]
 pub fn solve_observed(kind: &str, case: &Json, on_lookup: OnLookup) -> Result<Json, Problem> {
     let case = JsonInput::case(case, on_lookup);
-    let found = KINDS.iter().find(|(known, _)| *known == kind);
+    let found = KINDS.iter().find(|(name, _)| *name == kind);
     found.ok_or_else(|| case.problem(format!("there is no kind {}", crate::Value::from(kind))))?.1(&case)
 }

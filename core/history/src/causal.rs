@@ -1,13 +1,11 @@
 //! Causal consistency in its 3 variants, by the bad patterns of Bouajjani, Enea, Guerraoui and Hamza, *On Verifying Causal
 //! Consistency* (POPL 2017).
 //!
-//! The causal order is each client's order and each write before its reads. A *rival* of a read is another write of its
-//! key in its past; to be overwritten, it has to come before the write that the read returns.
+//! The causal order consists of each client's program order, plus an edge from each write to its reads. A *competing write* of a read is another write of the same key in the read's causal past. To count as overwritten, it has to come before the write that the read returns.
 //!
-//! - All three: the causal order has no cycle, no read of the initial value has a rival, and no rival comes causally
-//!   after the write that is returned.
-//! - Convergence: no cycle either with the rivals of all reads put first.
-//! - Memory: none with the rivals of one client's reads put first, again and again as that widens their past.
+//! - All three variants: the causal order is acyclic, no read of the initial value has a competing write, and no competing write is causally after the returned write.
+//! - Convergence: the order stays acyclic when the competing writes of all reads are ordered before the returned writes.
+//! - Memory: the order stays acyclic when that is done for one client's reads, repeatedly as the new edges enlarge their causal past.
 
 use crate::graph::Graph;
 use crate::traced::TracedHistory;
@@ -16,24 +14,24 @@ use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};
 use std::collections::BTreeMap;
 
-/// A meaning of "causal". The last two imply the first, and not one another.
+/// A variant of causal consistency. `Convergent` and `Memory` each imply `Weak`, but not each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Causal {
     /// CC: each read is explained by some order of its causal past.
     Weak,
-    /// CCv: all reads by one order of the writes, as with last writer wins.
+    /// CCv: all reads are explained by one order of the writes, as with last-writer-wins.
     Convergent,
-    /// CM: each client's reads by one order of its own.
+    /// CM: all reads of a client are explained by one order, which may differ between clients.
     Memory,
 }
 
-/// Judges causal consistency.
+/// Checks `history` for the given variant of causal consistency.
 ///
 /// # Errors
-/// At a value that is written twice, or an operation that is neither read nor write.
-pub fn check(history: &History, meaning: Causal, mut work: Work) -> Result<Verdict, Error> {
+/// Returns an error if a value is written twice, or if an operation is neither a read nor a write.
+pub fn check(history: &History, variant: Causal, mut work: Work) -> Result<Verdict, Error> {
     let traced = TracedHistory::new(history)?;
-    let found = match Checker::new(&traced).check(meaning, &mut work) {
+    let found = match Checker::new(&traced).check(variant, &mut work) {
         Ok(()) => Ok(None),
         Err(Stop::Found(finding)) => Ok(Some(finding)),
         Err(Stop::Exhausted) => Err(Exhausted),
@@ -54,7 +52,7 @@ impl From<Exhausted> for Stop {
 
 struct Checker<'t> {
     traced: &'t TracedHistory,
-    /// An edge's number is the operation that it leaves.
+    /// The causal order. Each edge is labelled with the index of its source operation.
     causal_order: Graph,
     session_of: Vec<usize>,
     /// The writes of each key, by session.
@@ -69,12 +67,12 @@ impl<'t> Checker<'t> {
         let mut causal_order = Graph::new(traced.reads.len());
         let mut session_of = vec![0; traced.reads.len()];
         let mut writes = vec![BTreeMap::new(); traced.key_count];
-        for (number, session) in traced.sessions.iter().enumerate() {
+        for (session_index, session) in traced.sessions.iter().enumerate() {
             session.windows(2).for_each(|pair| causal_order.add(pair[0], pair[1], pair[0]));
             for &operation in session {
-                session_of[operation] = number;
+                session_of[operation] = session_index;
                 if let Some(key) = traced.written_keys[operation] {
-                    writes[key].entry(number).or_insert_with(Vec::new).push(operation);
+                    writes[key].entry(session_index).or_insert_with(Vec::new).push(operation);
                 }
                 for write in traced.reads[operation].iter().filter_map(|(_, write)| *write) {
                     causal_order.add(write, operation, write);
@@ -84,14 +82,14 @@ impl<'t> Checker<'t> {
         Self { traced, causal_order, session_of, writes }
     }
 
-    fn check(&self, meaning: Causal, work: &mut Work) -> Result<(), Stop> {
+    fn check(&self, variant: Causal, work: &mut Work) -> Result<(), Stop> {
         if let Some(finding) = &self.traced.thin_air {
             return Err(Stop::Found(finding.clone()));
         }
         let clocks = self.clocks(&self.causal_order, work)?;
         let mut arbitration = self.causal_order.clone();
         self.order_competing_writes(0..clocks.len(), &clocks, &mut arbitration, work)?;
-        match meaning {
+        match variant {
             Causal::Weak => Ok(()),
             Causal::Convergent => check_acyclic(&arbitration, work),
             Causal::Memory => {
@@ -102,20 +100,20 @@ impl<'t> Checker<'t> {
 
     fn check_memory(&self, session: &[usize], causal: &Clocks, work: &mut Work) -> Result<(), Stop> {
         work.spend(16 * causal.len())?;
-        let mut seen = self.causal_order.clone();
+        let mut session_order = self.causal_order.clone();
         let mut widened = None;
         while self.order_competing_writes(
             session.iter().copied(),
             widened.as_ref().unwrap_or(causal),
-            &mut seen,
+            &mut session_order,
             work,
         )? {
-            widened = Some(self.clocks(&seen, work)?);
+            widened = Some(self.clocks(&session_order, work)?);
         }
         Ok(())
     }
 
-    /// Adds an edge from each session's last rival to the write that is returned; true when one of them is news.
+    /// Adds, for each read, an edge from each session's last competing write to the write that the read returns. Returns whether any edge was not already implied by `clocks`.
     fn order_competing_writes(
         &self,
         reads: impl Iterator<Item = usize>,
@@ -123,24 +121,24 @@ impl<'t> Checker<'t> {
         graph: &mut Graph,
         work: &mut Work,
     ) -> Result<bool, Stop> {
-        let knows = |later: usize, earlier: usize| clocks[later][self.session_of[earlier]] as usize > earlier;
-        let mut is_news = false;
-        for (read, &(key, source)) in reads.flat_map(|read| self.traced.reads[read].iter().map(move |of| (read, of))) {
+        let is_after = |later: usize, earlier: usize| clocks[later][self.session_of[earlier]] as usize > earlier;
+        let mut has_new_edge = false;
+        for (read, &(key, source)) in reads.flat_map(|read| self.traced.reads[read].iter().map(move |access| (read, access))) {
             work.spend(8 * self.writes[key].len())?;
             for writes in self.writes[key].values() {
-                let past = &writes[..writes.partition_point(|&write| knows(read, write))];
-                let Some(&rival) = past.last().filter(|&&rival| Some(rival) != source) else { continue };
-                match source.filter(|&source| !knows(rival, source)) {
-                    None => return Err(Stop::Found(Finding::Missed { read, missed: rival })),
-                    Some(source) if knows(source, rival) => {}
+                let past = &writes[..writes.partition_point(|&write| is_after(read, write))];
+                let Some(&competing) = past.last().filter(|&&competing| Some(competing) != source) else { continue };
+                match source.filter(|&source| !is_after(competing, source)) {
+                    None => return Err(Stop::Found(Finding::Missed { read, missed: competing })),
+                    Some(source) if is_after(source, competing) => {}
                     Some(source) => {
-                        graph.add(rival, source, rival);
-                        is_news = true;
+                        graph.add(competing, source, competing);
+                        has_new_edge = true;
                     }
                 }
             }
         }
-        Ok(is_news)
+        Ok(has_new_edge)
     }
 
     fn clocks(&self, graph: &Graph, work: &mut Work) -> Result<Clocks, Stop> {
@@ -154,7 +152,7 @@ impl<'t> Checker<'t> {
             clock[self.session_of[operation]] = operation as u32 + 1;
             for next in graph.successors(operation) {
                 work.spend(width / 4)?;
-                clocks[next].iter_mut().zip(&clock).for_each(|(theirs, ours)| *theirs = (*theirs).max(*ours));
+                clocks[next].iter_mut().zip(&clock).for_each(|(successor_entry, entry)| *successor_entry = (*successor_entry).max(*entry));
             }
             clocks[operation] = clock;
         }

@@ -1,4 +1,4 @@
-//! The table of all consistency models that can be asked for by name.
+//! The table of all consistency models that can be selected by name.
 
 use crate::transactions::{self, Isolation};
 use crate::{Consistency, Error, History, Question, Verdict, judge};
@@ -7,33 +7,33 @@ use crate::{Consistency, Error, History, Question, Verdict, judge};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Criterion {
-    /// One that [`judge()`] checks.
+    /// A model that [`judge()`] checks.
     Plain(Consistency),
     /// Adya's PL-1.
     ReadUncommitted,
-    /// Linearizability, by its name for transactions.
+    /// Strict serializability, which is linearizability for transactions.
     StrictSerializable,
 }
 
 impl Criterion {
-    /// Every model: those of single operations, then the isolation levels from the weakest.
+    /// Returns all models: first those for single operations, then the isolation levels from weakest to strongest.
     pub fn all() -> impl Iterator<Item = Self> {
         let plain = |isolation: bool| {
             let all = Consistency::ALL.into_iter().map(|(_, consistency, _)| consistency);
-            all.filter(move |it| matches!(it, Consistency::Isolation(_)) == isolation).map(Self::Plain)
+            all.filter(move |model| matches!(model, Consistency::Isolation(_)) == isolation).map(Self::Plain)
         };
         let between = [Self::Plain(Consistency::EVENTUAL), Self::ReadUncommitted];
         plain(false).chain(between).chain(plain(true)).chain([Self::StrictSerializable])
     }
 
-    /// The model with this name, or with Elle's name for it.
+    /// Looks up a model by its name, or by its name in the Elle checker.
     pub fn named(name: &str) -> Option<Self> {
         let name = if name == "strong-serializable" { Self::StrictSerializable.words().0 } else { name };
-        Self::all().find(|it| it.words().0 == name).or_else(|| Consistency::named(name).map(Self::Plain))
+        Self::all().find(|model| model.words().0 == name).or_else(|| Consistency::named(name).map(Self::Plain))
     }
 
-    /// Its name, and the adjective for a history that satisfies it.
-    pub fn words(self) -> (&'static str, &'static str) {
+    /// Returns the model's name, and the adjective for a history that satisfies it.
+    /*>>name_and_adjective*/ pub fn words(self) -> (&'static str, &'static str) {
         match self {
             Self::Plain(consistency) => consistency.words(),
             Self::ReadUncommitted => ("read-uncommitted", "read uncommitted"),
@@ -41,7 +41,7 @@ impl Criterion {
         }
     }
 
-    /// The nearest [`Consistency`], whose verdicts are explained in the same way.
+    /// Returns the closest [`Consistency`], whose verdicts are explained in the same way.
     pub fn consistency(self) -> Consistency {
         match self {
             Self::Plain(consistency) => consistency,
@@ -53,7 +53,7 @@ impl Criterion {
     /// Checks a history against this model, within the bounds of `question`.
     ///
     /// # Errors
-    /// At the first operation for which the model is not defined.
+    /// Returns an error if the model is not defined for an operation. The error points to the first such operation.
     pub fn judge(self, history: &History, question: &Question) -> Result<Verdict, Error> {
         match self {
             Self::ReadUncommitted => transactions::read_uncommitted(history, question.work),

@@ -1,4 +1,4 @@
-//! A verdict in English. Operations are named by client and line, and every value is shown without control characters.
+//! Rendering of a verdict as English text. Operations are identified by client and line, and values are shown without control characters.
 
 mod findings;
 
@@ -7,38 +7,39 @@ use crate::verdict::{Alternative, Caveat, Mismatch, Obstacle, Point};
 use crate::{Access, Action, Consistency, History, Holds, Model, Outcome, Place, Value, Verdict};
 use std::collections::BTreeMap;
 
-/// An order is shown whole up to this length; of a longer one before a misfit, so many last operations.
+/// Maximum length of an order that is shown in full.
 const ORDER_MAX: usize = 20;
+/// Number of final operations shown from a longer order that ends at a mismatch.
 const TAIL: usize = 8;
-/// The most accesses of a transaction that are shown.
+/// Maximum number of accesses shown for a transaction.
 const ACCESSES_MAX: usize = 6;
 
-/// Lines for a reader: the answer first, then what it rests on.
+/// Describes `verdict` as lines of text: the result first, then the evidence.
 pub fn describe(history: &History, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
     describe_as(history, consistency, consistency.words().1, verdict)
 }
 
-/// The same with another word for a history that satisfies the model, such as "strictly serializable".
-pub fn describe_as(history: &History, consistency: Consistency, called: &str, verdict: &Verdict) -> Vec<String> {
+/// Describes `verdict` like [`describe`], with a custom `adjective` for a history that satisfies the model, such as "strictly serializable".
+pub fn describe_as(history: &History, consistency: Consistency, adjective: &str, verdict: &Verdict) -> Vec<String> {
     let mut pairs = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
-    let describer = Describer { history, shares_lines: pairs.any(|(one, next)| one.line == next.line && one != next) };
-    let capital: String = called.chars().take(1).flat_map(char::to_uppercase).chain(called.chars().skip(1)).collect();
+    let describer = Describer { history, shares_lines: pairs.any(|(current, next)| current.line == next.line && current != next) };
+    let capitalized: String = adjective.chars().take(1).flat_map(char::to_uppercase).chain(adjective.chars().skip(1)).collect();
     let mut lines = vec![match (verdict.holds, &verdict.misfit) {
-        (Holds::Yes, _) => format!("{capital}."),
-        (Holds::Unknown, _) => format!("Unknown whether the history is {called}."),
-        (Holds::No, None) => format!("Not {called}."),
-        (Holds::No, Some(misfit)) if consistency == Consistency::Linearizable => {
-            format!("Not {called}: {} fits nowhere.", describer.name(misfit.operation))
+        (Holds::Yes, _) => format!("{capitalized}."),
+        (Holds::Unknown, _) => format!("Unknown whether the history is {adjective}."),
+        (Holds::No, None) => format!("Not {adjective}."),
+        (Holds::No, Some(mismatch)) if consistency == Consistency::Linearizable => {
+            format!("Not {adjective}: {} fits nowhere.", describer.name(mismatch.operation))
         }
-        (Holds::No, Some(misfit)) => {
-            format!("Not {called}: the longest order ends before {}.", describer.name(misfit.operation))
+        (Holds::No, Some(mismatch)) => {
+            format!("Not {adjective}: the longest order ends before {}.", describer.name(mismatch.operation))
         }
     }];
     lines.push(describer.summary());
     lines.extend(verdict.caveat.map(|caveat| self::caveat(history, caveat).to_owned()));
-    let mut paragraph = |more: Vec<String>| lines.extend((!more.is_empty()).then(String::new).into_iter().chain(more));
+    let mut paragraph = |new_lines: Vec<String>| lines.extend((!new_lines.is_empty()).then(String::new).into_iter().chain(new_lines));
     paragraph(describer.order(verdict));
-    paragraph(verdict.misfit.iter().flat_map(|misfit| describer.mismatch(misfit)).collect());
+    paragraph(verdict.misfit.iter().flat_map(|mismatch| describer.mismatch(mismatch)).collect());
     verdict.findings.iter().for_each(|finding| paragraph(describer.finding(finding)));
     lines
 }
@@ -56,13 +57,13 @@ fn caveat(history: &History, caveat: Caveat) -> &'static str {
     }
 }
 
-fn pluralise(number: usize, what: &str) -> String {
-    format!("{number} {what}{}", if number == 1 { "" } else { "s" })
+fn pluralise(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 struct Describer<'h> {
     history: &'h History,
-    /// True where a line does not tell operations apart, as in JSON on one line.
+    /// Whether several operations share a line, as in single-line JSON, so that locations need a column.
     shares_lines: bool,
 }
 
@@ -83,55 +84,55 @@ impl Describer<'_> {
 
     fn order(&self, verdict: &Verdict) -> Vec<String> {
         let length = verdict.order.len();
-        let fit = pluralise(verdict.order.len(), "operation");
+        let count_text = pluralise(verdict.order.len(), "operation");
         let (hidden, head) = match verdict.holds {
             _ if length == 0 => return Vec::new(),
-            Holds::Yes if length > ORDER_MAX => return vec![format!("One order of {fit} explains every answer.")],
+            Holds::Yes if length > ORDER_MAX => return vec![format!("One order of {count_text} explains every answer.")],
             Holds::Yes => (0, "This order explains every answer:".to_owned()),
             _ if length > ORDER_MAX => {
-                (length - TAIL, format!("Up to there {fit} have a valid order, which ends with:"))
+                (length - TAIL, format!("Up to there {count_text} have a valid order, which ends with:"))
             }
             _ => (0, "Up to there this order explains the answers:".to_owned()),
         };
         let mut states = BTreeMap::new();
         let mut rows = Vec::new();
-        for (place, &Point { operation: index, .. }) in verdict.order.iter().enumerate() {
+        for (position, &Point { operation: index, .. }) in verdict.order.iter().enumerate() {
             let operation = &self.history.operations[index];
             let state = states.entry(&operation.key).or_insert_with(|| self.history.start(&operation.key));
             self.history.model.apply(state, operation);
-            if place >= hidden {
-                rows.push((place + 1, self.name(index), self.state(&operation.key, state)));
+            if position >= hidden {
+                rows.push((position + 1, self.name(index), self.state(&operation.key, state)));
             }
         }
         let width = rows.iter().map(|(_, name, _)| name.chars().count()).max().unwrap_or(0);
         let digits = length.to_string().len();
-        let rows = rows.into_iter().map(|(place, name, state)| format!("  {place:>digits$}. {name:width$}  {state}"));
+        let rows = rows.into_iter().map(|(position, name, state)| format!("  {position:>digits$}. {name:width$}  {state}"));
         [head].into_iter().chain(rows).collect()
     }
 
-    fn mismatch(&self, misfit: &Mismatch) -> Vec<String> {
-        let key = &self.history.operations[misfit.operation].key;
-        let states: Vec<_> = misfit.states.iter().map(|state| self.state(key, state)).collect();
+    fn mismatch(&self, mismatch: &Mismatch) -> Vec<String> {
+        let key = &self.history.operations[mismatch.operation].key;
+        let states: Vec<_> = mismatch.states.iter().map(|state| self.state(key, state)).collect();
         let ends =
             (!states.is_empty()).then(|| format!("Orders that come this far end with {}.", states.join(", or ")));
         let mut lines = Vec::from_iter(ends);
-        let Some(needs) = &misfit.needs else { return lines };
-        let needs = self.state(key, needs);
-        lines.push(if misfit.alternatives.is_empty() {
-            format!("It needs {needs}, and no operation produces that.")
+        let Some(required) = &mismatch.needs else { return lines };
+        let required = self.state(key, required);
+        lines.push(if mismatch.alternatives.is_empty() {
+            format!("It needs {required}, and no operation produces that.")
         } else {
-            format!("It needs {needs}. Where could that come from?")
+            format!("It needs {required}. Where could that come from?")
         });
-        for &Alternative { source, obstacle } in &misfit.alternatives {
-            let why = match obstacle {
+        for &Alternative { source, obstacle } in &mismatch.alternatives {
+            let reason = match obstacle {
                 Obstacle::Failed => "that one failed".to_owned(),
                 Obstacle::TooLate => "that one was called only after the answer".to_owned(),
                 Obstacle::Between(other) => format!("{} has to lie between the two", self.name(other)),
                 Obstacle::OtherAnswers => "every such order leaves another answer unexplained".to_owned(),
             };
             lines.push(format!(
-                "  From {}? No: {why}.",
-                source.map_or("the initial state".to_owned(), |it| self.name(it))
+                "  From {}? No: {reason}.",
+                source.map_or("the initial state".to_owned(), |index| self.name(index))
             ));
         }
         lines
@@ -151,7 +152,7 @@ impl Describer<'_> {
         }
     }
 
-    /// Such as `B's read x → 2 (line 12)`.
+    /// Describes the operation at `index`, for example as `B's read x → 2 (line 12)`.
     fn name(&self, index: usize) -> String {
         let operation = &self.history.operations[index];
         let mut text = match &self.history.clients[operation.client] {
@@ -166,15 +167,15 @@ impl Describer<'_> {
             Action::Write(value) | Action::Append(value) | Action::Add(value) => format!(" {value}"),
             Action::Remove(value) | Action::Contains(value) => format!(" {value}"),
             Action::Cas(from, to) => format!(" from {from} to {to}"),
-            Action::Transaction(all) => format!(" [{}]", accesses(all)),
+            Action::Transaction(parts) => format!(" [{}]", accesses(parts)),
             Action::Read | Action::Take | Action::Len | Action::Acquire | Action::Release => String::new(),
         };
         let always_answers = matches!(operation.action, Action::Read | Action::Take);
         if let Some(answer) = operation.answer().filter(|answer| always_answers || **answer != Value::Nil) {
             text += &format!(" → {answer}");
         }
-        let open = if operation.answered.is_none() { ", no answer" } else { "" };
-        format!("{text} ({}{open})", self.location(index))
+        let no_response_note = if operation.answered.is_none() { ", no answer" } else { "" };
+        format!("{text} ({}{no_response_note})", self.location(index))
     }
 
     fn location(&self, index: usize) -> String {
@@ -183,24 +184,24 @@ impl Describer<'_> {
     }
 }
 
-/// A key that is a number would be taken for a value.
+/// Formats a key. Numeric keys get a `#` prefix so that they are not mistaken for values.
 fn key_name(key: &Value) -> String {
     if matches!(key, Value::Int(_)) { format!("#{key}") } else { key.to_string() }
 }
 
-fn accesses(all: &[Access]) -> String {
-    let shown = all.iter().take(ACCESSES_MAX).map(|access| match access {
+fn accesses(parts: &[Access]) -> String {
+    let shown = parts.iter().take(ACCESSES_MAX).map(|access| match access {
         Access::Read(key, value) => format!("read {} → {value}", key_name(key)),
         Access::Write(key, value) => format!("write {} = {value}", key_name(key)),
         Access::Append(key, value) => format!("append {} {value}", key_name(key)),
     });
-    shown.chain((all.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
+    shown.chain((parts.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
 }
 
-/// A number of the history's units, as its file would have it.
+/// Formats a duration in the history's time units as a decimal number, on the scale of the source file.
 fn duration(history: &History, units: i64) -> String {
     let decimals = history.decimals as usize;
     let digits = format!("{units:0width$}", width = decimals + 1);
-    let (whole, fraction) = digits.split_at(digits.len() - decimals);
-    format!("{whole}.{}", fraction.trim_end_matches('0')).trim_end_matches('.').to_owned()
+    let (integer, fraction) = digits.split_at(digits.len() - decimals);
+    format!("{integer}.{}", fraction.trim_end_matches('0')).trim_end_matches('.').to_owned()
 }

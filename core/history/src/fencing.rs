@@ -1,8 +1,6 @@
 //! Fencing tokens (Kleppmann, *How to do distributed locking*, 2016).
 //!
-//! Each grant of a lock has a higher token than the grants before it, and a write carries its client's last token. A
-//! resource must not take a write once it has taken one with a higher token. A late write that arrives before the new
-//! holder's first is no violation: that is still one order.
+//! Each grant of a lock has a higher token than the earlier grants, and a write carries its client's latest token. A resource must not accept a write after accepting one with a higher token. A late write that arrives before the new holder's first write is not a violation, because the tokens are still in order.
 
 use crate::verdict::Finding;
 use crate::{Action, Error, History, Value, Verdict};
@@ -11,10 +9,10 @@ use std::collections::BTreeMap;
 /// Operations with their tokens, by key and in the order of their calls.
 type Tokens<'h> = BTreeMap<&'h Value, Vec<(usize, i64)>>;
 
-/// Judges fencing. A write that was refused is a failed one, and a client that never held a lock has the token 0.
+/// Checks that fencing tokens are respected. A rejected write counts as failed, and a client that never held a lock has token 0.
 ///
 /// # Errors
-/// At a grant whose answer is no token.
+/// Returns an error if a lock grant returns something other than an integer token.
 pub fn check(history: &History) -> Result<Verdict, Error> {
     let mut grants = Tokens::new();
     let mut writes = Tokens::new();
@@ -48,7 +46,7 @@ fn find_duplicate(grants: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
     grants.iter().find_map(|&grant| Some([seen.insert(grant.1, grant)?, grant]))
 }
 
-/// An operation, and one with a lower token that was called after its answer.
+/// Finds an operation and a second one that has a lower token, although it was called after the first had returned.
 fn find_decrease(history: &History, tokens: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
     let operations = &history.operations;
     let mut by_answer = tokens.to_vec();

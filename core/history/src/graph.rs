@@ -1,13 +1,13 @@
-//! Directed graphs over numbers: an order that keeps all edges, components, shortest paths. Nothing here recurses.
+//! Directed graphs with integer nodes: topological order, strongly connected components and shortest paths. None of the algorithms recurses.
 
 use crate::work::{Exhausted, Work};
 use std::collections::{BTreeMap, VecDeque};
 
-/// Edges have numbers of the caller's choice, by which paths are told.
+/// A directed graph. Each edge has an integer label chosen by the caller, and paths are returned as lists of labels.
 #[derive(Clone)]
 pub(crate) struct Graph {
-    /// For each node its edges: where to, and the number.
-    out: Vec<Vec<(usize, usize)>>,
+    /// The outgoing edges of each node, as `(target, label)`.
+    /*>>outgoing*/ out: Vec<Vec<(usize, usize)>>,
 }
 
 impl Graph {
@@ -15,15 +15,15 @@ impl Graph {
         Self { out: vec![Vec::new(); nodes] }
     }
 
-    pub(crate) fn add(&mut self, from: usize, to: usize, number: usize) {
-        self.out[from].push((to, number));
+    pub(crate) fn add(&mut self, from: usize, to: usize, label: usize) {
+        self.out[from].push((to, label));
     }
 
     pub(crate) fn successors(&self, node: usize) -> impl Iterator<Item = usize> {
         self.out[node].iter().map(|(to, _)| *to)
     }
 
-    /// The nodes by falling time of finishing, depth first: without a cycle, every edge points forward.
+    /// Returns the nodes in decreasing order of depth-first finishing time. If the graph is acyclic, this is a topological order.
     pub(crate) fn reverse_postorder(&self) -> Vec<usize> {
         let mut seen = vec![false; self.out.len()];
         let mut finished = Vec::with_capacity(self.out.len());
@@ -49,7 +49,7 @@ impl Graph {
         finished
     }
 
-    /// The strongly connected component of each node (Kosaraju). No edge leads to a lower one.
+    /// Returns the strongly connected component of each node (Kosaraju's algorithm). No edge leads to a lower-numbered component.
     pub(crate) fn components(&self) -> Vec<usize> {
         let mut reversed = Self::new(self.out.len());
         for (from, to) in self.edges().map(|(from, to, _)| (from, to)) {
@@ -69,39 +69,39 @@ impl Graph {
         components
     }
 
-    /// The numbers of the edges of some cycle, the shortest through its first edge.
+    /// Returns the edge labels of some cycle, which is the shortest one through its first edge.
     pub(crate) fn cycle(&self, work: &mut Work) -> Result<Option<Vec<usize>>, Exhausted> {
         work.spend(8 * (self.out.len() + self.edges().count()))?;
         let components = self.components();
-        let Some((from, to, number)) = self.edges().find(|(from, to, _)| components[*from] == components[*to]) else {
+        let Some((from, to, label)) = self.edges().find(|(from, to, _)| components[*from] == components[*to]) else {
             return Ok(None);
         };
-        Ok(self.path((to, from), &components, work)?.map(|back| [vec![number], back].concat()))
+        Ok(self.path((to, from), &components, work)?.map(|return_path| [vec![label], return_path].concat()))
     }
 
-    /// The numbers of the edges of a shortest path. `components` are this graph's: what lies beyond the goal is left out.
+    /// Returns the edge labels of a shortest path from `start` to `goal`. `components` must be this graph's; components after the goal's are skipped.
     pub(crate) fn path(
         &self,
         (start, goal): (usize, usize),
         components: &[usize],
         work: &mut Work,
     ) -> Result<Option<Vec<usize>>, Exhausted> {
-        let mut came = BTreeMap::new();
+        let mut came_from = BTreeMap::new();
         let mut queue = VecDeque::from([start]);
         while let Some(mut node) = queue.pop_front() {
             if node == goal {
                 let mut path = Vec::new();
-                while let Some(&(before, number)) = came.get(&node) {
-                    path.push(number);
-                    node = before;
+                while let Some(&(previous, label)) = came_from.get(&node) {
+                    path.push(label);
+                    node = previous;
                 }
                 path.reverse();
                 return Ok(Some(path));
             }
             work.spend(8 + 4 * self.out[node].len())?;
-            for &(to, number) in &self.out[node] {
-                if to != start && components[to] <= components[goal] && !came.contains_key(&to) {
-                    came.insert(to, (node, number));
+            for &(to, label) in &self.out[node] {
+                if to != start && components[to] <= components[goal] && !came_from.contains_key(&to) {
+                    came_from.insert(to, (node, label));
                     queue.push_back(to);
                 }
             }
@@ -110,6 +110,6 @@ impl Graph {
     }
 
     fn edges(&self) -> impl Iterator<Item = (usize, usize, usize)> {
-        self.out.iter().enumerate().flat_map(|(from, out)| out.iter().map(move |&(to, number)| (from, to, number)))
+        self.out.iter().enumerate().flat_map(|(from, edges)| edges.iter().map(move |&(to, label)| (from, to, label)))
     }
 }

@@ -1,76 +1,75 @@
-//! A history: every operation with its client, its call and its answer.
+//! The history data type: a list of operations, each with its client, call and response.
 //!
-//! An operation without an answer may have happened or not, at any time after its call. A failed one is known not to
-//! have happened.
+//! An operation without a response may or may not have taken effect, at any time after its call. A failed operation is known not to have taken effect.
 
 use crate::{Model, Value};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// What some clients did to some objects of one kind.
+/// A record of the operations that clients performed on objects of one kind.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct History {
-    /// What kind of object each key is.
+    /// The kind of object stored under each key.
     pub model: Model,
-    /// What each key holds at first; a map gives each key its own.
+    /// The initial value of every key. A map specifies a separate value for each key.
     pub initial: Value,
     /// The names of the clients.
     pub clients: Vec<Value>,
-    /// Invariant: in the order of their calls, and the answered ones of a client do not overlap.
+    /// The operations. Invariant: they are sorted by call time, and a client's completed operations do not overlap.
     pub operations: Vec<Operation>,
-    /// How many of the last digits of a time stand behind the point.
+    /// Number of decimal places in timestamps, which are stored as fixed-point integers.
     pub decimals: u32,
 }
 
-/// One bar from call to answer.
+/// One client operation, from its call to its response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Operation {
-    /// Invariant: a place in [`History::clients`].
+    /// The calling client. Invariant: a valid index into [`History::clients`].
     pub client: usize,
-    /// The word that the source has for the action, such as `get` or `read`.
+    /// The action's name in the source file, such as `get` or `read`.
     pub name: &'static str,
-    /// The object; nil where there is only one.
+    /// The key of the object, or nil if there is only one object.
     pub key: Value,
-    /// What was asked.
+    /// The requested action.
     pub action: Action,
-    /// What came of it.
+    /// The result of the operation.
     pub outcome: Outcome,
-    /// When it was asked.
+    /// The time of the call.
     pub called: i64,
-    /// Invariant: not before `called`, and none exactly when the outcome is unknown.
+    /// The time of the response. Invariant: not before `called`, and `None` exactly when the outcome is unknown.
     pub answered: Option<i64>,
-    /// Where the call stands in its file.
+    /// The position of the call in the source file.
     pub place: Place,
 }
 
-/// What a client can ask.
+/// An action that a client can request.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Action {
-    /// Answers all that the object holds.
+    /// Returns the object's entire value.
     Read,
-    /// Replaces it.
+    /// Replaces the object's value.
     Write(Value),
-    /// Replaces the first value by the second; answers false if another is there.
+    /// Compare-and-set: replaces the first value by the second, and returns false if the object holds a different value.
     Cas(Value, Value),
-    /// Lengthens a text by a text, or a list by an item.
+    /// Appends a string to a string, or an item to a list.
     Append(Value),
     /// Enqueues, pushes, adds to a set or to a counter.
     Add(Value),
-    /// Dequeues or pops; answers nil if there is nothing.
+    /// Dequeues or pops an item. Returns nil if the object is empty.
     Take,
-    /// Takes a member out of a set.
+    /// Removes a member from a set.
     Remove(Value),
-    /// Answers whether a set has a member.
+    /// Returns whether a set contains a member.
     Contains(Value),
-    /// Answers how many items there are.
+    /// Returns the number of items.
     Len,
-    /// Takes a lock; answers false if it is held, and may answer a fencing token.
+    /// Acquires a lock. Returns false if the lock is held, and may return a fencing token otherwise.
     Acquire,
     /// Frees a lock.
     Release,
-    /// Several accesses as one; the reads carry what they returned.
+    /// Performs several accesses as one transaction. Each read carries the value that it returned.
     Transaction(Vec<Access>),
 }
 
@@ -78,54 +77,54 @@ pub enum Action {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Access {
-    /// The key had the value.
+    /// A read of the key that returned the value.
     Read(Value, Value),
-    /// The key gets the value.
+    /// A write of the value to the key.
     Write(Value, Value),
-    /// The key's list gets one more item.
+    /// An append of the value to the key's list.
     Append(Value, Value),
 }
 
-/// How an operation ended.
+/// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Outcome {
-    /// It happened, with this answer: nil for an action that has none.
+    /// The operation took effect and returned this value, which is nil for an action without a result.
     Ok(Value),
-    /// It did not happen.
+    /// The operation did not take effect.
     Failed,
-    /// It may have happened or not.
+    /// The operation may or may not have taken effect.
     Unknown,
 }
 
-/// A line and a column, both from 1.
+/// A position in a source file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Place {
-    /// The line.
+    /// The line number, starting at 1.
     pub line: usize,
-    /// The character in it.
+    /// The column in characters, starting at 1.
     pub column: usize,
 }
 
-/// Why a text is no history, or a history cannot be asked some question.
+/// An error from parsing a history, or from applying a check that is not defined for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Error {
-    /// Where.
+    /// The position of the error in the source file.
     pub place: Place,
-    /// What is wrong there, and what was expected.
+    /// A description of the error and of the expected input.
     pub message: String,
 }
 
 impl History {
-    /// What `key` holds before the first write.
+    /// Returns the value of `key` before the first write.
     pub fn initial_of(&self, key: &Value) -> &Value {
         match &self.initial {
-            Value::Map(keys) => keys.iter().find(|(known, _)| known == key).map_or(&Value::Nil, |(_, value)| value),
-            all => all,
+            Value::Map(keys) => keys.iter().find(|(candidate, _)| candidate == key).map_or(&Value::Nil, |(_, value)| value),
+            shared => shared,
         }
     }
 
-    /// The state in which [`Model::apply`] finds the object `key` at first.
+    /// Returns the initial state of the object `key`, in the form that [`Model::apply`] expects.
     pub fn start(&self, key: &Value) -> Value {
         if self.model != Model::Transactions {
             return self.model.canonical_state(self.initial_of(key));
@@ -137,7 +136,7 @@ impl History {
 }
 
 impl Operation {
-    /// The answer, if it happened for sure.
+    /// Returns the response, if the operation is known to have taken effect.
     pub fn answer(&self) -> Option<&Value> {
         match &self.outcome {
             Outcome::Ok(answer) => Some(answer),
@@ -145,12 +144,12 @@ impl Operation {
         }
     }
 
-    /// True when this was answered before `other` was called.
+    /// Returns whether this operation returned before `other` was called.
     pub fn precedes(&self, other: &Self) -> bool {
         self.answered.is_some_and(|answered| answered < other.called)
     }
 
-    /// The parts of a transaction; none of anything else.
+    /// Returns the accesses of a transaction, or an empty slice for any other action.
     pub fn accesses(&self) -> &[Access] {
         match &self.action {
             Action::Transaction(accesses) => accesses,
@@ -162,7 +161,7 @@ impl Operation {
         self.outcome == Outcome::Ok(Value::Flag(false))
     }
 
-    /// True when it changes no state in which it fits.
+    /// Returns whether the operation leaves unchanged every state that is consistent with its response.
     pub(crate) fn is_read_only(&self) -> bool {
         match &self.action {
             Action::Read | Action::Contains(_) | Action::Len => true,
@@ -196,11 +195,11 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// Gives names their numbers, in the order of first mention.
+/// An interner that numbers names in order of first appearance.
 #[derive(Default)]
 pub(crate) struct NameInterner {
     numbers: BTreeMap<Value, usize>,
-    pub(crate) all: Vec<Value>,
+    /*>>names*/ pub(crate) all: Vec<Value>,
 }
 
 impl NameInterner {

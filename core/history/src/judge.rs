@@ -7,19 +7,19 @@ use crate::transactions::{self, Isolation};
 use crate::verdict::Caveat;
 use crate::{Access, Action, Error, History, Holds, Model, Operation, Value, Verdict, Work, fencing, order};
 
-/// Up to so many transactions, a search adds an order or a misfit to what cycles say, or decides what they leave open.
+/// Maximum number of transactions for which a search supplements cycle detection, by adding an order or a mismatch, or by deciding a case that cycles leave open.
 const SEARCHED_MAX: usize = 200;
 
 /// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consistency {
-    /// One order that keeps real time. Of transactions, that is strict serializability.
+    /// A total order that respects real time explains all responses. For transactions, this is strict serializability.
     Linearizable,
-    /// One order that keeps each client's.
+    /// A total order that respects each client's order explains all responses.
     Sequential,
-    /// Causes before their effects.
+    /// Causal consistency: causes are ordered before their effects.
     Causal(Causal),
-    /// Some session guarantees, together.
+    /// All of the listed session guarantees hold.
     Session(&'static [Guarantee]),
     /// Reads lag within [`Question::bound`].
     BoundedStaleness,
@@ -50,48 +50,47 @@ impl Consistency {
         ("serializable", Self::Isolation(Isolation::Serializable), "serializable"),
     ];
 
-    /// Eventual consistency, which every answer satisfies. It is a claim about replicas, which a history does not show: a
-    /// caller that has not seen them converge passes no [`Work`], and the verdict is unknown.
+    /// Eventual consistency, which every response satisfies. It is a property of replicas, which a history does not show. A caller that has not observed the replicas converge passes a [`Work`] budget of zero, which makes the verdict unknown.
     pub const EVENTUAL: Self = Self::Session(&[]);
 
-    /// The model of a name in [`Self::ALL`], or of Elle's name for it. Without predicates, repeatable read is serializable.
+    /// Looks up a model by its name in [`Self::ALL`] or in the Elle checker. Repeatable read maps to serializable, because they are equal without predicate reads.
     pub fn named(name: &str) -> Option<Self> {
         let name = match name {
             "strict-serializable" | "strong-serializable" => "linearizable",
             "repeatable-read" => "serializable",
             name => name,
         };
-        Self::ALL.iter().find(|(known, ..)| *known == name).map(|(_, consistency, _)| *consistency)
+        Self::ALL.iter().find(|(candidate, ..)| *candidate == name).map(|(_, consistency, _)| *consistency)
     }
 
-    /// Its name, and the adjective for a history that satisfies it.
-    pub fn words(self) -> (&'static str, &'static str) {
+    /// Returns the model's name, and the adjective for a history that satisfies it.
+    /*>>name_and_adjective*/ pub fn words(self) -> (&'static str, &'static str) {
         if self == Self::EVENTUAL {
             return ("eventual", "eventually consistent");
         }
-        let found = Self::ALL.iter().find(|(_, known, _)| *known == self);
-        found.map_or(("session", "consistent with these session guarantees"), |(name, _, called)| (name, called))
+        let found = Self::ALL.iter().find(|(_, candidate, _)| *candidate == self);
+        found.map_or(("session", "consistent with these session guarantees"), |(name, _, adjective)| (name, adjective))
     }
 }
 
-/// What is asked about a history.
+/// The parameters of a consistency check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Question {
     /// The model to check.
     pub consistency: Consistency,
-    /// The bound of bounded staleness.
+    /// The permitted lag for [`Consistency::BoundedStaleness`].
     pub bound: Bound,
-    /// When to give up.
+    /// The work budget after which the check gives up.
     pub work: Work,
 }
 
 impl Question {
-    /// The usual question: serializability of appends to lists, fencing of writes under a lock, else linearizability.
+    /// Returns the default check for `history`: serializability for list appends, fencing for writes under a lock, and otherwise linearizability.
     pub fn about(history: &History) -> Self {
         let has = |test: fn(&Operation) -> bool| history.operations.iter().any(test);
         let consistency = if has_lists(history) {
             Consistency::Isolation(Isolation::Serializable)
-        } else if has(|it| it.action == Action::Acquire) && has(|it| matches!(it.action, Action::Write(_))) {
+        } else if has(|operation| operation.action == Action::Acquire) && has(|operation| matches!(operation.action, Action::Write(_))) {
             Consistency::Fencing
         } else {
             Consistency::Linearizable
@@ -100,10 +99,10 @@ impl Question {
     }
 }
 
-/// Answers a question about a history.
+/// Checks `history` against the consistency model in `question`.
 ///
 /// # Errors
-/// At the first operation for which the model is not defined.
+/// Returns an error if the model is not defined for an operation. The error points to the first such operation.
 pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     let work = question.work;
     let verdict = match question.consistency {
@@ -115,7 +114,7 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
         Consistency::Sequential => return order::sequential(history, work),
         Consistency::BoundedStaleness => return staleness::check(history, question.bound, work),
         Consistency::Fencing => return fencing::check(history),
-        Consistency::Causal(meaning) => causal::check(history, meaning, work),
+        Consistency::Causal(variant) => causal::check(history, variant, work),
         Consistency::Isolation(level) => transactions::check(history, None, level, work),
         Consistency::Session(guarantees) => {
             let by_call: Vec<_> = (0..history.operations.len()).collect();
@@ -128,9 +127,9 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     if verdict.as_ref().is_ok_and(|verdict| verdict.caveat.is_none()) {
         return verdict;
     }
-    let is_open = verdict.as_ref().is_ok_and(|verdict| verdict.holds == Holds::Unknown);
+    let is_undecided = verdict.as_ref().is_ok_and(|verdict| verdict.holds == Holds::Unknown);
     if let Consistency::Isolation(level) = question.consistency
-        && is_open
+        && is_undecided
         && history.operations.len() <= SEARCHED_MAX
         && let Ok(serial) = search_serializable(history, work)
         && (serial.holds == Holds::Yes || (serial.holds == Holds::No && level == Isolation::Serializable))
@@ -145,27 +144,26 @@ pub(crate) fn has_lists(history: &History) -> bool {
     history.operations.iter().flat_map(Operation::accesses).any(|access| matches!(access, Access::Append(..)))
 }
 
-/// Strict serializability. Cycles decide lists of any length. The search knows no bounds on what is written, and explains
-/// a short history better.
-fn strict(history: &History, work: Work) -> Result<Verdict, Error> {
+/// Checks strict serializability. Cycle detection decides list-append histories of any length. The search places no restrictions on the written values, and explains a short history better.
+/*>>check_strict_serializable*/ fn strict(history: &History, work: Work) -> Result<Verdict, Error> {
     let is_short = history.operations.len() <= SEARCHED_MAX;
-    let by_cycles = || transactions::strictly_serializable(history, work).ok().filter(|it| it.holds != Holds::Unknown);
-    let is_plain = shows_initial_versions(history);
-    let cycles = if is_plain && (!is_short || has_lists(history)) { by_cycles() } else { None };
+    let by_cycles = || transactions::strictly_serializable(history, work).ok().filter(|verdict| verdict.holds != Holds::Unknown);
+    let can_use_cycles = shows_initial_versions(history);
+    let cycles = if can_use_cycles && (!is_short || has_lists(history)) { by_cycles() } else { None };
     let searched = match cycles {
         Some(cycles) if !is_short => return Ok(cycles),
         Some(_) => order::linearizable(history, Work(work.0 / 10))?,
         None => order::linearizable(history, work)?,
     };
     Ok(match (searched.holds, cycles) {
-        (Holds::Unknown, cycles) => cycles.or_else(|| (is_plain && is_short).then(by_cycles)?).unwrap_or(searched),
+        (Holds::Unknown, cycles) => cycles.or_else(|| (can_use_cycles && is_short).then(by_cycles)?).unwrap_or(searched),
         (Holds::No, Some(cycles)) => Verdict { findings: cycles.findings, ..searched },
         _ => searched,
     })
 }
 
-/// True when a read tells the initial version from every other, as cycles need it.
-fn shows_initial_versions(history: &History) -> bool {
+/// Returns whether reads can distinguish a key's initial version from all its other versions, which cycle detection requires.
+/*>>has_distinct_initial_versions*/ fn shows_initial_versions(history: &History) -> bool {
     history.operations.iter().flat_map(Operation::accesses).all(|access| {
         let initial = history.initial_of(access.key());
         match access {
@@ -176,16 +174,16 @@ fn shows_initial_versions(history: &History) -> bool {
     })
 }
 
-/// Serializability by search: sequential consistency where each transaction has a client of its own.
+/// Checks serializability by search, as sequential consistency with a separate client for each transaction.
 fn search_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
-    let mut apart = history.clone();
-    apart.clients = vec![Value::Nil; apart.operations.len()];
-    apart.operations.iter_mut().enumerate().for_each(|(client, operation)| operation.client = client);
-    let mut verdict = order::sequential(&apart, Work(work.0 / 4))?;
-    // Its alternatives argue with the order of clients.
-    verdict.misfit.iter_mut().for_each(|misfit| {
-        misfit.needs = None;
-        misfit.alternatives = Vec::new();
+    let mut independent = history.clone();
+    independent.clients = vec![Value::Nil; independent.operations.len()];
+    independent.operations.iter_mut().enumerate().for_each(|(client, operation)| operation.client = client);
+    let mut verdict = order::sequential(&independent, Work(work.0 / 4))?;
+    // The alternatives in a mismatch are based on client order, which does not apply here.
+    verdict.misfit.iter_mut().for_each(|mismatch| {
+        mismatch.needs = None;
+        mismatch.alternatives = Vec::new();
     });
     Ok(verdict)
 }

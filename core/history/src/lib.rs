@@ -1,7 +1,6 @@
-//! Consistency checkers for histories: the operations of clients, with their calls and answers.
+//! Consistency checkers for histories, which record the calls and responses of client operations.
 //!
-//! The same history gives the same verdict everywhere. Nothing here knows a clock, a thread, a file or the simulator,
-//! and every search ends at a bound of [`Work`] with the verdict "unknown".
+//! The same history gives the same verdict on every platform. This crate uses no clock, thread, file or simulator, and every search stops with the verdict "unknown" when its [`Work`] budget runs out.
 //!
 //! ```
 //! use switchyard_history::{Holds, Question, judge, read};
@@ -19,7 +18,7 @@
 //!
 //! # The map
 //!
-//! In the order of import: a module uses those above it, never those below.
+//! Modules are listed in dependency order: each uses only those above it.
 //!
 //! | module | what it is |
 //! | --- | --- |
@@ -62,7 +61,7 @@ pub use history::{Access, Action, Error, History, Operation, Outcome, Place};
 pub use judge::{Consistency, Question, judge};
 pub use model::Model;
 pub use read::{Reading, read, read_all};
-// The released names.
+// Aliases kept for compatibility with earlier releases.
 pub use describe::{describe as tell, describe_as as tell_as};
 pub use value::Value;
 pub use verdict::{Holds, Verdict};

@@ -1,7 +1,6 @@
-//! Sequential models: what one object answers when it is asked one thing at a time.
+//! Sequential specifications: how an object responds when operations are applied one at a time.
 //!
-//! A state is a [`Value`]: that of a register, the items of a queue, whether a lock is held. [`Model::apply`] is the
-//! definition, and whatever a search does to be fast has to agree with it.
+//! A state is a [`Value`], such as a register's content, a queue's items, or whether a lock is held. [`Model::apply`] is the reference definition, and every optimisation in a search has to agree with it.
 
 use crate::{Access, Action, Operation, Value};
 use serde::Serialize;
@@ -18,11 +17,11 @@ pub enum Model {
     Queue,
     /// Last in, first out.
     Stack,
-    /// Members, each once, in no order.
+    /// An unordered collection of distinct members.
     Set,
-    /// A sum.
+    /// An integer that clients add to.
     Counter,
-    /// Free or held; any client may release it.
+    /// A lock that is free or held. Any client may release it.
     Lock,
     /// All keys as one object, changed by transactions.
     Transactions,
@@ -41,7 +40,7 @@ impl Model {
         ("transactions", Self::Transactions),
     ];
 
-    /// The model of a name, be it ours or that of Knossos, Elle or porcupine.
+    /// Looks up a model by its name in this crate, Knossos, Elle or porcupine.
     pub fn named(name: &str) -> Option<Self> {
         match &*name.replace('_', "-") {
             "cas-register" | "cas" | "etcd" => Some(Self::Register),
@@ -49,17 +48,17 @@ impl Model {
             "fifo-queue" => Some(Self::Queue),
             "mutex" => Some(Self::Lock),
             "multi-register" | "rw-register" | "list-append" => Some(Self::Transactions),
-            name => Self::ALL.iter().find(|(known, _)| *known == name).map(|(_, model)| *model),
+            name => Self::ALL.iter().find(|(candidate, _)| *candidate == name).map(|(_, model)| *model),
         }
     }
 
-    /// Its name in [`Self::ALL`].
+    /// Returns the model's name in [`Self::ALL`].
     pub fn name(self) -> &'static str {
         Self::ALL[self as usize].0
     }
 
-    /// True when an object of this kind can be asked that.
-    pub fn knows(self, action: &Action) -> bool {
+    /// Returns whether this kind of object supports `action`.
+    /*>>supports*/ pub fn knows(self, action: &Action) -> bool {
         use Action::{Acquire, Add, Append, Cas, Contains, Len, Read, Release, Remove, Take, Transaction, Write};
         match self {
             Self::Register => matches!(action, Read | Write(_) | Cas(..)),
@@ -72,11 +71,11 @@ impl Model {
         }
     }
 
-    /// Lets `operation` happen. False when its answer is not the one that `state` gives; `state` is then of no use.
+    /// Applies `operation` to `state`. Returns `false` if the recorded response is inconsistent with `state`, which must then be discarded.
     pub fn apply(self, state: &mut Value, operation: &Operation) -> bool {
         let answer = operation.answer();
-        let answers = |given: &Value| answer.is_none_or(|answer| answer == given);
-        // A set need not say whether it changed, but what it says must be true.
+        let returns = |expected: &Value| answer.is_none_or(|answer| answer == expected);
+        // A set operation need not report whether it changed the set, but a reported flag must be correct.
         let reports = |changed: bool| answer != Some(&Value::Flag(!changed));
         let succeeds = |possible: bool| answer.is_none() || possible != operation.was_refused();
         match (&operation.action, state) {
@@ -96,24 +95,24 @@ impl Model {
                 append(state, value);
                 true
             }
-            (Action::Add(Value::Int(more)), Value::Int(sum)) => {
-                *sum = sum.wrapping_add(*more);
+            (Action::Add(Value::Int(delta)), Value::Int(sum)) => {
+                *sum = sum.wrapping_add(*delta);
                 true
             }
             (Action::Add(member), Value::List(members)) if self == Self::Set => {
-                reports(members.binary_search(member).map_err(|place| members.insert(place, member.clone())).is_err())
+                reports(members.binary_search(member).map_err(|index| members.insert(index, member.clone())).is_err())
             }
             (Action::Add(item), Value::List(items)) => {
                 items.push(item.clone());
                 true
             }
-            (Action::Take, Value::List(items)) if self == Self::Queue && !items.is_empty() => answers(&items.remove(0)),
-            (Action::Take, Value::List(items)) => answers(&items.pop().unwrap_or_default()),
+            (Action::Take, Value::List(items)) if self == Self::Queue && !items.is_empty() => returns(&items.remove(0)),
+            (Action::Take, Value::List(items)) => returns(&items.pop().unwrap_or_default()),
             (Action::Remove(member), Value::List(members)) => {
-                reports(members.binary_search(member).map(|place| members.remove(place)).is_ok())
+                reports(members.binary_search(member).map(|index| members.remove(index)).is_ok())
             }
-            (Action::Contains(member), Value::List(members)) => answers(&Value::Flag(members.contains(member))),
-            (Action::Len, Value::List(items)) => answers(&Value::Int(items.len() as i64)),
+            (Action::Contains(member), Value::List(members)) => returns(&Value::Flag(members.contains(member))),
+            (Action::Len, Value::List(items)) => returns(&Value::Int(items.len() as i64)),
             (Action::Acquire, Value::Flag(held)) => succeeds(!std::mem::replace(held, true)),
             (Action::Release, Value::Flag(held)) => succeeds(std::mem::replace(held, false)),
             (Action::Transaction(accesses), Value::Map(keys)) => {
@@ -123,7 +122,7 @@ impl Model {
         }
     }
 
-    /// The one spelling of `value` as a state.
+    /// Returns the canonical representation of `value` as a state of this model.
     pub(crate) fn canonical_state(self, value: &Value) -> Value {
         match (self, value) {
             (Self::KeyValue, value) if value.is_empty() => Value::Nil,
@@ -147,9 +146,9 @@ impl Model {
 
 fn append(state: &mut Value, value: &Value) {
     match (&mut *state, value) {
-        (Value::Nil, Value::Text(more)) if more.is_empty() => {}
+        (Value::Nil, Value::Text(suffix)) if suffix.is_empty() => {}
         (Value::Nil, Value::Text(_)) => *state = value.clone(),
-        (Value::Text(text), Value::Text(more)) => *text += more,
+        (Value::Text(text), Value::Text(suffix)) => *text += suffix,
         (Value::Text(text), other) => *text += &other.to_string(),
         _ => push(state, value),
     }
@@ -163,9 +162,9 @@ fn push(state: &mut Value, item: &Value) {
     }
 }
 
-fn access_fits(keys: &mut [(Value, Value)], access: &Access) -> bool {
-    let Ok(place) = keys.binary_search_by(|(key, _)| key.cmp(access.key())) else { return false };
-    let state = &mut keys[place].1;
+/*>>apply_access*/ fn access_fits(keys: &mut [(Value, Value)], access: &Access) -> bool {
+    let Ok(index) = keys.binary_search_by(|(key, _)| key.cmp(access.key())) else { return false };
+    let state = &mut keys[index].1;
     match access {
         Access::Read(_, value) => return state == value || (state.is_empty() && value.is_empty()),
         Access::Write(_, value) => *state = value.clone(),

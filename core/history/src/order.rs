@@ -1,10 +1,8 @@
-//! Linearizability and sequential consistency: one order of all operations has to explain every answer.
+//! Linearizability and sequential consistency: one total order of all operations has to explain every response.
 //!
-//! *Linearizable* (Herlihy and Wing 1990): the order keeps a before b when a was answered before b was called. That is
-//! local, so each key is searched alone (Horn and Kroening 2015). *Sequential* (Lamport 1979): it keeps only each
-//! client's order. That is not local: every key can pass and the whole fail.
+//! *Linearizable* (Herlihy and Wing 1990): the order puts a before b if a returned before b was called. This property is local, so each key is searched separately (Horn and Kroening 2015). *Sequential* (Lamport 1979): the order only respects each client's order. This property is not local: every key can pass while the whole history fails.
 //!
-//! An answer and a call at the same instant count as concurrent, unless they are one client's on one key.
+//! A response and a call at the same instant count as concurrent, unless they have the same client and key.
 
 mod prefixes;
 mod automaton;
@@ -21,91 +19,89 @@ use key::KeySearch;
 use search::{DeadEnd, Search, SearchOutcome};
 use std::collections::BTreeMap;
 
-/// The work that a key gets for each of its operations in the first round: enough for a search with few wrong turns.
-const FIRST_ROUND: u64 = 64;
+/// The work budget per operation that each key gets in the first round, which is enough for a search with little backtracking.
+/*>>FIRST_ROUND_WORK*/ const FIRST_ROUND: u64 = 64;
 
-/// What an order has to keep.
+/// The precedence relation that an order has to respect.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum OrderConstraints {
     RealTime,
     ClientOrder,
 }
 
-/// Judges linearizability.
+/// Checks whether `history` is linearizable.
 ///
-/// The keys take turns with doubling shares of the work, so a hard one does not hide a plain violation on another. Of
-/// the violations that one round finds, the earliest is told. When the work runs out and a violation is certain
-/// all the same, it is told without an order, and with the caveat: an earlier one may exist.
+/// Keys are searched round-robin with doubling work budgets, so a hard key does not hide a simple violation on another. The earliest violation found in a round is reported. If the budget runs out but a violation is already certain, it is reported without an order and with a caveat, because an earlier one may exist.
 ///
 /// # Errors
-/// At an operation that the model does not know.
+/// Returns an error if the history's model does not support an operation.
 pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error> {
     let mut keys: BTreeMap<(u64, &Value), Vec<usize>> = BTreeMap::new();
     for index in relevant_operations(history)? {
         let key = &history.operations[index].key;
         keys.entry((key.sort_prefix(), key)).or_insert_with(|| Vec::with_capacity(16)).push(index);
     }
-    let mut open: Vec<_> = keys.values().map(|chosen| (&chosen[..], None::<KeySearch>)).collect();
+    let mut undecided: Vec<_> = keys.values().map(|indices| (&indices[..], None::<KeySearch>)).collect();
     let mut order = Vec::with_capacity(history.operations.len());
-    let mut share = FIRST_ROUND;
-    let answered = |end: &DeadEnd| history.operations[end.operation].answered;
-    while !open.is_empty() {
-        let mut first: Option<DeadEnd> = None;
-        for (chosen, key) in std::mem::take(&mut open) {
-            let mut key = key.unwrap_or_else(|| {
-                KeySearch::new(history, called_by(history, chosen, first.as_ref().and_then(answered)))
+    let mut work_per_operation = FIRST_ROUND;
+    let answered = |dead_end: &DeadEnd| history.operations[dead_end.operation].answered;
+    while !undecided.is_empty() {
+        let mut earliest: Option<DeadEnd> = None;
+        for (indices, search) in std::mem::take(&mut undecided) {
+            let mut search = search.unwrap_or_else(|| {
+                KeySearch::new(history, called_by(history, indices, earliest.as_ref().and_then(answered)))
             });
-            match key.take_turn(&mut work, share) {
+            match search.take_turn(&mut work, work_per_operation) {
                 Some(SearchOutcome::Found(found)) => order.extend(points(history, &found)),
-                Some(SearchOutcome::Stuck(end)) => first = first.into_iter().chain([end]).min_by_key(answered),
-                None => open.push((chosen, Some(key))),
+                Some(SearchOutcome::Stuck(dead_end)) => earliest = earliest.into_iter().chain([dead_end]).min_by_key(answered),
+                None => undecided.push((indices, Some(search))),
             }
         }
-        if let Some(first) = first {
-            let misfit = Some(mismatch::explain(history, &first, OrderConstraints::RealTime));
-            return Ok(Verdict { order: points(history, &first.prefix), misfit, ..Verdict::from_holds(Holds::No) });
+        if let Some(earliest) = earliest {
+            let mismatch = Some(mismatch::explain(history, &earliest, OrderConstraints::RealTime));
+            return Ok(Verdict { order: points(history, &earliest.prefix), misfit: mismatch, ..Verdict::from_holds(Holds::No) });
         }
-        if work.0 == 0 && !open.is_empty() {
-            let wall = open
+        if work.0 == 0 && !undecided.is_empty() {
+            let blocker = undecided
                 .iter()
-                .filter_map(|(_, key)| key.as_ref()?.blocker)
-                .min_by_key(|&wall| history.operations[wall].answered);
-            let holds = if wall.is_some() { Holds::No } else { Holds::Unknown };
-            let misfit = wall.map(|wall| mismatch::explain_unreached(history, wall));
-            return Ok(Verdict { holds, misfit, ..Verdict::unknown(Caveat::OutOfWork) });
+                .filter_map(|(_, search)| search.as_ref()?.blocker)
+                .min_by_key(|&blocker| history.operations[blocker].answered);
+            let holds = if blocker.is_some() { Holds::No } else { Holds::Unknown };
+            let mismatch = blocker.map(|blocker| mismatch::explain_unreached(history, blocker));
+            return Ok(Verdict { holds, misfit: mismatch, ..Verdict::unknown(Caveat::OutOfWork) });
         }
-        share = share.saturating_mul(2);
+        work_per_operation = work_per_operation.saturating_mul(2);
     }
     order.sort_by_cached_key(|point| point.at.unwrap_or_default());
     Ok(Verdict { order, ..Verdict::from_holds(Holds::Yes) })
 }
 
-/// Judges sequential consistency.
+/// Checks whether `history` is sequentially consistent.
 ///
 /// # Errors
-/// At an operation that the model does not know.
+/// Returns an error if the history's model does not support an operation.
 pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
     // Real time narrows the search, and most linearizations keep each client's order too.
     let linear = linearizable(history, Work(work.0 / 4))?;
     if linear.holds == Holds::Yes && keeps_client_order(history, &linear.order) {
         return Ok(linear);
     }
-    let timeless = |order: &[usize]| order.iter().map(|&operation| Point { operation, at: None }).collect();
+    let untimed_points = |order: &[usize]| order.iter().map(|&operation| Point { operation, at: None }).collect();
     Ok(
         match Search::new(history, &relevant_operations(history)?, OrderConstraints::ClientOrder)
             .run(&mut work, Work(0))
         {
-            Some(SearchOutcome::Found(order)) => Verdict { order: timeless(&order), ..Verdict::from_holds(Holds::Yes) },
-            Some(SearchOutcome::Stuck(end)) => {
-                let misfit = Some(mismatch::explain(history, &end, OrderConstraints::ClientOrder));
-                Verdict { order: timeless(&end.prefix), misfit, ..Verdict::from_holds(Holds::No) }
+            Some(SearchOutcome::Found(order)) => Verdict { order: untimed_points(&order), ..Verdict::from_holds(Holds::Yes) },
+            Some(SearchOutcome::Stuck(dead_end)) => {
+                let mismatch = Some(mismatch::explain(history, &dead_end, OrderConstraints::ClientOrder));
+                Verdict { order: untimed_points(&dead_end.prefix), misfit: mismatch, ..Verdict::from_holds(Holds::No) }
             }
             None => Verdict::unknown(Caveat::OutOfWork),
         },
     )
 }
 
-/// The operations that an order must have, and those without an answer that could make a difference.
+/// Returns the indices of the successful operations, and of the operations without a response that could change the state.
 fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
     let mut relevant = Vec::with_capacity(history.operations.len());
     for (index, operation) in history.operations.iter().enumerate() {
@@ -123,20 +119,19 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
     Ok(relevant)
 }
 
-/// Those of `chosen` that can take part in a violation up to `time`. Beside a known violation only an earlier one matters.
-fn called_by<'h>(history: &History, chosen: &'h [usize], time: Option<i64>) -> &'h [usize] {
-    time.map_or(chosen, |time| &chosen[..chosen.partition_point(|&index| history.operations[index].called <= time)])
+/// Returns the prefix of `indices` that was called no later than `time`. Once a violation is known, only an earlier one matters.
+fn called_by<'h>(history: &History, indices: &'h [usize], time: Option<i64>) -> &'h [usize] {
+    time.map_or(indices, |time| &indices[..indices.partition_point(|&index| history.operations[index].called <= time)])
 }
 
-/// Puts each operation in the middle between the earliest and the latest moment that `order` leaves it. Both bounds
-/// rise along the order, so their middles do.
+/// Assigns each operation a linearization point midway between the earliest and latest times that `order` allows. Both bounds are non-decreasing along the order, so the midpoints are too.
 fn points(history: &History, order: &[usize]) -> Vec<Point> {
     let mut earliest = i64::MIN;
-    let place = |&operation: &usize| {
+    let earliest_point = |&operation: &usize| {
         earliest = earliest.max(history.operations[operation].called);
         Point { operation, at: Some(earliest) }
     };
-    let mut points: Vec<_> = order.iter().map(place).collect();
+    let mut points: Vec<_> = order.iter().map(earliest_point).collect();
     let mut latest = None;
     for point in points.iter_mut().rev() {
         latest = latest.into_iter().chain(history.operations[point.operation].answered).min();
@@ -145,7 +140,7 @@ fn points(history: &History, order: &[usize]) -> Vec<Point> {
     points
 }
 
-/// False only where two keys meet at one instant.
+/// Returns whether a linearization respects each client's order. It can fail to only where operations on two keys touch at one instant.
 fn keeps_client_order(history: &History, order: &[Point]) -> bool {
     let mut latest = vec![0; history.clients.len()];
     order.iter().all(|point| {

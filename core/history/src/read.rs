@@ -1,4 +1,4 @@
-//! Readers of history files. The content says which format it is, and the operations say which model.
+//! Parsers for history files. The format is detected from the content, and the model is inferred from the operations.
 //!
 //! | begins with | is |
 //! | --- | --- |
@@ -15,47 +15,48 @@ mod drain;
 
 use crate::{Access, Action, Error, History, Model, Operation, Place, Value};
 
-/// The longest text that is read. Its values take up to twenty times as much memory.
+/// Maximum input size in bytes. The parsed values take up to twenty times as much memory.
 const BYTES_MAX: usize = if usize::BITS < 64 { 64_000_000 } else { 256_000_000 };
 const START: Place = Place { line: 1, column: 1 };
+/// Maximum number of skipped lines that [`Reading::note`] lists.
+const LISTED_LINES_MAX: usize = 5;
 
-/// A history, and what its file has besides.
+/// A parsed history, with the lines of its file that were skipped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Reading {
-    /// What the clients did.
+    /// The parsed history.
     pub history: History,
-    /// The lines that are no part of it: the nemesis, other messages of a log, titles and totals of a table. Ascending.
+    /// The ascending numbers of the skipped lines: events of the nemesis (Jepsen's fault injector), other log messages, and a table's titles and totals.
     pub left_out: Vec<usize>,
 }
 
 impl Reading {
-    /// A sentence about [`Self::left_out`], unless that is empty.
+    /// Returns a sentence that describes [`Self::left_out`], or `None` if no line was skipped.
     pub fn note(&self) -> Option<String> {
-        let lines: Vec<_> = self.left_out.iter().take(5).map(usize::to_string).collect();
+        let lines: Vec<_> = self.left_out.iter().take(LISTED_LINES_MAX).map(usize::to_string).collect();
         let lines = lines.join(", ");
-        let more = if self.left_out.len() > 5 { ", …" } else { "" };
+        let ellipsis = if self.left_out.len() > LISTED_LINES_MAX { ", …" } else { "" };
         match self.left_out.len() {
             0 => None,
             1 => Some(format!("Line {lines} is not a client operation, and is left out.")),
-            count => Some(format!("{count} lines are not client operations, and are left out: {lines}{more}.")),
+            count => Some(format!("{count} lines are not client operations, and are left out: {lines}{ellipsis}.")),
         }
     }
 }
 
-/// Reads a history. Its model and its initial value are guesses, which a caller who knows better replaces.
+/// Parses a history. Its model and initial value are inferred, and the caller may override them.
 ///
 /// # Errors
-/// With line and column, when the text is no history or has no operation. Events of Jepsen's nemesis alone are a
-/// history without operations.
+/// Returns an error with line and column if `text` is not a history or has no operations. A file with only events of Jepsen's nemesis is accepted as an empty history.
 pub fn read(text: &str) -> Result<History, Error> {
     read_all(text).map(|reading| reading.history)
 }
 
-/// Reads a history, and says which lines are no part of it.
+/// Parses a history, and also reports which lines were skipped.
 ///
 /// # Errors
-/// As [`read()`].
+/// Returns an error in the same cases as [`read()`].
 pub fn read_all(text: &str) -> Result<Reading, Error> {
     if text.len() > BYTES_MAX {
         return Err(START.error(format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000)));
@@ -80,25 +81,25 @@ pub fn read_all(text: &str) -> Result<Reading, Error> {
     Ok(Reading { history, left_out })
 }
 
-/// The lines of a table that have words and no operation, but for comments and the last above the operations, its header.
+/// Returns the lines of a table that contain text but no operation. Comments and the header (the last such line above the operations) are excluded.
 fn skipped_lines(text: &str, history: &History) -> Vec<usize> {
     let mut rows: Vec<_> = history.operations.iter().map(|operation| operation.place.line).collect();
     rows.sort_unstable();
-    let has_words = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with('#');
-    let others =
-        (1..).zip(text.lines()).filter(|(number, line)| has_words(line) && rows.binary_search(number).is_err());
-    let mut others: Vec<_> = others.map(|(number, _)| number).collect();
-    if let Some(header) = others.partition_point(|number| Some(number) < rows.first()).checked_sub(1) {
-        others.remove(header);
+    let has_text = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with('#');
+    let skipped =
+        (1..).zip(text.lines()).filter(|(number, line)| has_text(line) && rows.binary_search(number).is_err());
+    let mut skipped: Vec<_> = skipped.map(|(number, _)| number).collect();
+    if let Some(header) = skipped.partition_point(|number| Some(number) < rows.first()).checked_sub(1) {
+        skipped.remove(header);
     }
-    others
+    skipped
 }
 
 impl Value {
     /// Reads one value in EDN or JSON.
     ///
     /// # Errors
-    /// When the text is not exactly one.
+    /// Returns an error if `text` is not exactly one value.
     pub fn read(text: &str) -> Result<Self, Error> {
         edn::parse_single(text, START)
     }
@@ -113,7 +114,7 @@ fn with_operations(history: History) -> Result<History, Error> {
 
 fn infer_model(operations: &[Operation]) -> Model {
     let has = |test: &dyn Fn(&Operation) -> bool| operations.iter().any(test);
-    let reads_a_number = |it: &Operation| it.action == Action::Read && matches!(it.answer(), Some(Value::Int(_)));
+    let reads_a_number = |operation: &Operation| operation.action == Action::Read && matches!(operation.answer(), Some(Value::Int(_)));
     let implied = operations.iter().find_map(|operation| match (&operation.action, operation.name) {
         (Action::Transaction(_), _) => Some(Model::Transactions),
         (Action::Acquire | Action::Release, _) => Some(Model::Lock),
@@ -129,10 +130,9 @@ fn infer_model(operations: &[Operation]) -> Model {
     }
 }
 
-/// Files do not say how a register starts. Those of Jepsen start empty, those of textbooks and of Knossos at 0: it is 0
-/// when something finds a 0 and nothing finds the register empty.
+/// Infers a register's initial value, which files do not specify. Jepsen's registers start empty, while those of textbooks and Knossos start at 0. The result is 0 if some operation observes 0 and none observes an empty register.
 fn infer_initial(history: &History) -> Value {
-    let found = || {
+    let observed = || {
         history.operations.iter().filter(|operation| operation.answer().is_some()).flat_map(|operation| {
             let single = match &operation.action {
                 Action::Read => operation.answer(),
@@ -146,6 +146,6 @@ fn infer_initial(history: &History) -> Value {
         })
     };
     let is_register = matches!(history.model, Model::Register | Model::KeyValue | Model::Transactions);
-    let starts_at_zero = found().any(|value| *value == Value::Int(0)) && !found().any(Value::is_empty);
+    let starts_at_zero = observed().any(|value| *value == Value::Int(0)) && !observed().any(Value::is_empty);
     if is_register && starts_at_zero { Value::Int(0) } else { Value::Nil }
 }

@@ -1,8 +1,6 @@
 //! Session guarantees (Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*, 1994).
 //!
-//! A read shows the state after some *set* of writes, applied in the store's order. Each guarantee only forces writes
-//! into that set, so the smallest set decides: the writes that the read returns and all that is forced with them. The
-//! read is wrong when that set has a later write of one of its keys. Each guarantee may hold alone and not all together.
+//! A read observes the state after some *set* of writes, applied in the store's order. Each guarantee only forces writes into that set, so it suffices to check the smallest set: the writes that the read returns and all writes forced with them. The read is invalid if that set has a later write of one of its keys. The guarantees may each hold alone and still not hold together.
 
 use crate::traced::TracedHistory;
 use crate::verdict::Finding;
@@ -12,42 +10,41 @@ use crate::{Error, History, Verdict, Work};
 /// A session guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guarantee {
-    /// The set has the client's earlier writes.
+    /// A read observes its client's earlier writes.
     ReadYourWrites,
-    /// It has all that the client has read before.
+    /// A read observes all writes that its client has read before.
     MonotonicReads,
-    /// A write brings the earlier writes of its client, and the store keeps them first.
+    /// A read that observes a write also observes the writer's earlier writes, and the store orders those first.
     MonotonicWrites,
-    /// A write brings what its client had read before it, and the store keeps that first.
+    /// A read that observes a write also observes what the writer had read before it, and the store orders that first.
     WritesFollowReads,
 }
 
 use Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 
 impl Guarantee {
-    /// All four; with one set for all of them, they are causal consistency.
+    /// All four guarantees. When one set of writes satisfies all of them, they amount to causal consistency.
     pub const ALL: [Self; 4] = [ReadYourWrites, MonotonicReads, MonotonicWrites, WritesFollowReads];
 }
 
-/// Judges whether one set for each read satisfies all of `guarantees`. `order` has the places of the writes in the
-/// history, in the order that the store keeps in the end.
+/// Checks whether each read has one set of writes that satisfies all `guarantees`. `order` lists the history indices of the writes in the store's final order.
 ///
 /// # Errors
-/// At a value that is written twice, an operation that is neither read nor write, or a write that `order` lacks.
+/// Returns an error if a value is written twice, an operation is neither a read nor a write, or a write is missing from `order`.
 pub fn check(history: &History, order: &[usize], guarantees: &[Guarantee], mut work: Work) -> Result<Verdict, Error> {
     let traced = TracedHistory::new(history)?;
     let mut rank = vec![None; history.operations.len()];
-    for (place, &write) in order.iter().enumerate() {
+    for (position, &write) in order.iter().enumerate() {
         if let Some(rank) = rank.get_mut(write) {
-            *rank = Some(place);
+            *rank = Some(position);
         }
     }
     if let Some(write) = (0..rank.len()).find(|&write| traced.written_keys[write].is_some() && rank[write].is_none()) {
         return Err(history.operations[write].place.error("the store's order lacks a write: expected all of them"));
     }
     let mut positions = vec![(0, 0); rank.len()];
-    for (number, session) in traced.sessions.iter().enumerate() {
-        session.iter().enumerate().for_each(|(place, &operation)| positions[operation] = (number, place));
+    for (session_index, session) in traced.sessions.iter().enumerate() {
+        session.iter().enumerate().for_each(|(position, &operation)| positions[operation] = (session_index, position));
     }
     let checker = Checker { traced: &traced, guarantees, rank, positions };
     Ok(Verdict::from_findings(match traced.thin_air.clone().or_else(|| checker.find_reordered()) {
@@ -59,26 +56,26 @@ pub fn check(history: &History, order: &[usize], guarantees: &[Guarantee], mut w
 struct Checker<'a> {
     traced: &'a TracedHistory,
     guarantees: &'a [Guarantee],
-    /// The place of each write in the store's order.
+    /// The position of each write in the store's order.
     rank: Vec<Option<usize>>,
-    /// The session of each operation, and its place there.
+    /// The session of each operation, and its position in that session.
     positions: Vec<(usize, usize)>,
 }
 
-/// A set of writes, as far as a read can tell.
+/// A set of writes, reduced to what a read can observe.
 struct WriteSet {
     /// The last write of each key.
     latest: Vec<Option<usize>>,
-    /// For each session, how many of its first operations have brought what they bring.
+    /// The number of leading operations in each session whose implied writes have been added.
     followed: Vec<usize>,
 }
 
 impl Checker<'_> {
-    /// The writes that `operation` stands for: itself if `own` is guaranteed, and those that it read if `read` is.
-    fn implied_writes(&self, operation: usize, [own, read]: [Guarantee; 2]) -> impl Iterator<Item = usize> {
-        let own = self.traced.written_keys[operation].filter(|_| self.guarantees.contains(&own)).map(|_| operation);
-        let reads = if self.guarantees.contains(&read) { &self.traced.reads[operation][..] } else { &[] };
-        own.into_iter().chain(reads.iter().filter_map(|(_, write)| *write))
+    /// Returns the writes that `operation` implies: itself if `write_guarantee` is being checked, and the writes that it read if `read_guarantee` is.
+    fn implied_writes(&self, operation: usize, write_guarantee: Guarantee, read_guarantee: Guarantee) -> impl Iterator<Item = usize> {
+        let written = self.traced.written_keys[operation].filter(|_| self.guarantees.contains(&write_guarantee)).map(|_| operation);
+        let reads = if self.guarantees.contains(&read_guarantee) { &self.traced.reads[operation][..] } else { &[] };
+        written.into_iter().chain(reads.iter().filter_map(|(_, write)| *write))
     }
 
     fn find_reordered(&self) -> Option<Finding> {
@@ -91,8 +88,8 @@ impl Checker<'_> {
                 {
                     return Some(Finding::Reordered { earlier, later });
                 }
-                let brought = self.implied_writes(later, [MonotonicWrites, WritesFollowReads]);
-                last = brought.chain(last).max_by_key(|&write| self.rank[write]);
+                let implied = self.implied_writes(later, MonotonicWrites, WritesFollowReads);
+                last = implied.chain(last).max_by_key(|&write| self.rank[write]);
             }
         }
         None
@@ -100,7 +97,7 @@ impl Checker<'_> {
 
     fn find_missed(&self, work: &mut Work) -> Result<Option<Finding>, Exhausted> {
         for session in &self.traced.sessions {
-            // What the session's past forces only grows; what a read adds to it stays with that read.
+            // The writes forced by the session's past only accumulate, while those added for one read apply only to that read.
             let mut past =
                 WriteSet { latest: vec![None; self.traced.key_count], followed: vec![0; self.traced.sessions.len()] };
             for &read in session {
@@ -112,7 +109,7 @@ impl Checker<'_> {
                 if let Some(missed) = returned.iter().find_map(newer) {
                     return Ok(Some(Finding::Missed { read, missed }));
                 }
-                self.add(&mut past, self.implied_writes(read, [ReadYourWrites, MonotonicReads]).collect(), work)?;
+                self.add(&mut past, self.implied_writes(read, ReadYourWrites, MonotonicReads).collect(), work)?;
             }
         }
         Ok(None)
@@ -125,13 +122,13 @@ impl Checker<'_> {
             if let Some(key) = self.traced.written_keys[write] {
                 set.latest[key] = set.latest[key].into_iter().chain([write]).max_by_key(|&write| self.rank[write]);
             }
-            let (session, place) = self.positions[write];
-            if follows && set.followed[session] < place {
+            let (session, position) = self.positions[write];
+            if follows && set.followed[session] < position {
                 let earlier =
-                    &self.traced.sessions[session][std::mem::replace(&mut set.followed[session], place)..place];
+                    &self.traced.sessions[session][std::mem::replace(&mut set.followed[session], position)..position];
                 work.spend(earlier.len())?;
                 writes.extend(
-                    earlier.iter().flat_map(|&other| self.implied_writes(other, [MonotonicWrites, WritesFollowReads])),
+                    earlier.iter().flat_map(|&other| self.implied_writes(other, MonotonicWrites, WritesFollowReads)),
                 );
             }
         }

@@ -1,7 +1,6 @@
-//! Stores as state machines: a command goes in, an answer comes out.
+//! Models of data stores as state machines that take a command and return a response.
 //!
-//! None has a clock or a network. The caller supplies what time it is, when a lease or a session ends, and which
-//! replicas a message reached; so each can sit on a replicated log, in a simulation or under an exercise.
+//! None of them has a clock or a network. The caller supplies the time, the end of a lease or session, and the replicas that a message reached. Each can therefore run on a replicated log, in a simulation or in an exercise.
 
 pub mod etcd;
 pub mod zookeeper;

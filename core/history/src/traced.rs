@@ -1,7 +1,6 @@
 //! A history of registers in which every read is traced to its write.
 //!
-//! That needs the values of a key to be written once. With repeated values, causal consistency alone is NP-complete
-//! (Bouajjani, Enea, Guerraoui and Hamza 2017).
+//! Tracing requires that each value of a key is written only once. With repeated values, even checking causal consistency is NP-complete (Bouajjani, Enea, Guerraoui and Hamza 2017).
 
 use crate::history::NameInterner;
 use crate::verdict::Finding;
@@ -9,15 +8,14 @@ use crate::{Access, Action, Error, History, Outcome, Value};
 use std::collections::BTreeMap;
 
 pub(crate) struct TracedHistory {
-    /// The operations of each client that happened. A write without an answer is among them if it was read. It may
-    /// take effect after its client went on, and is then a session of its own.
+    /// Each client's operations that took effect. A write without a response is included if it was read. If its client continued, the write may have taken effect later, so it forms a separate session.
     pub(crate) sessions: Vec<Vec<usize>>,
-    /// For each operation the key that it writes.
+    /// The key that each operation writes.
     pub(crate) written_keys: Vec<Option<usize>>,
-    /// For each operation the keys that it reads, each with the write that it returns: none for the initial value.
+    /// The keys that each operation reads, each with the write whose value it returns (`None` for the initial value).
     pub(crate) reads: Vec<Vec<(usize, Option<usize>)>>,
     pub(crate) key_count: usize,
-    /// The first read that has no write.
+    /// The first read of a value that was never written.
     pub(crate) thin_air: Option<Finding>,
 }
 
@@ -31,12 +29,12 @@ impl TracedHistory {
         let mut happened: Vec<_> = history.operations.iter().map(|operation| operation.answer().is_some()).collect();
         for (read, operation) in history.operations.iter().enumerate() {
             let Some(answer) = operation.answer() else { continue };
-            let single = (operation.action == Action::Read).then_some((&operation.key, answer));
-            let several = operation.accesses().iter().filter_map(|access| match access {
+            let plain_read = (operation.action == Action::Read).then_some((&operation.key, answer));
+            let transaction_reads = operation.accesses().iter().filter_map(|access| match access {
                 Access::Read(key, value) => Some((key, value)),
                 _ => None,
             });
-            for (key, value) in single.into_iter().chain(several) {
+            for (key, value) in plain_read.into_iter().chain(transaction_reads) {
                 let source = writers.get(&(key, value)).copied();
                 match source {
                     Some(write) => happened[write] = true,
@@ -48,10 +46,10 @@ impl TracedHistory {
         }
         let mut written_keys = vec![None; count];
         let mut sessions = vec![Vec::new(); history.clients.len()];
-        let mut goes_on = vec![false; history.clients.len()];
+        let mut has_later_operation = vec![false; history.clients.len()];
         for (index, operation) in history.operations.iter().enumerate().rev().filter(|(index, _)| happened[*index]) {
             written_keys[index] = matches!(operation.action, Action::Write(_)).then(|| keys.intern(&operation.key));
-            if std::mem::replace(&mut goes_on[operation.client], true) && operation.answered.is_none() {
+            if std::mem::replace(&mut has_later_operation[operation.client], true) && operation.answered.is_none() {
                 sessions.push(vec![index])
             } else {
                 sessions[operation.client].push(index)
@@ -67,7 +65,7 @@ fn is_initial(history: &History, key: &Value, value: &Value) -> bool {
     history.model.canonical_state(value) == history.model.canonical_state(history.initial_of(key))
 }
 
-/// Who wrote each value of each key.
+/// Returns the index of the operation that wrote each key-value pair.
 fn writers(history: &History) -> Result<BTreeMap<(&Value, &Value), usize>, Error> {
     let mut writers = BTreeMap::new();
     for (index, operation) in history.operations.iter().enumerate() {

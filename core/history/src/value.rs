@@ -1,34 +1,33 @@
-//! Values that are written and read: the data of EDN and JSON, with one order over all of it.
+//! The values that operations write and read: EDN and JSON data, with a total order.
 //!
-//! Values are compared and never computed with, so a fraction is kept as its text, a keyword as its name and a set as a
-//! list.
+//! Values are compared rather than used in arithmetic, so a fraction is stored as its text, a keyword as its name and a set as a list.
 
 use serde::{Serialize, Serializer};
 use std::fmt;
 
-/// The most characters of a value that a sentence shows.
+/// Maximum number of characters of a value shown in a message.
 const SHOWN_MAX: usize = 60;
 
 /// A key, a value or the name of a client.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Value {
-    /// Nothing.
+    /// The absence of a value: `nil` or `null`.
     #[default]
     Nil,
-    /// True or false.
+    /// A boolean.
     Flag(bool),
-    /// A whole number.
+    /// An integer.
     Int(i64),
     /// A string or a keyword.
     Text(String),
-    /// Values in a row.
+    /// A sequence of values.
     List(Vec<Value>),
-    /// Values by their keys.
+    /// A map, stored as key-value pairs.
     Map(Vec<(Value, Value)>),
 }
 
 impl Value {
-    /// The items of a list; none of anything else.
+    /// Returns the items of a list, or an empty slice for any other value.
     pub fn items(&self) -> &[Self] {
         match self {
             Self::List(items) => items,
@@ -48,7 +47,7 @@ impl Value {
         fields.iter().find(|(key, _)| key.as_text() == Some(name)).map(|(_, value)| value)
     }
 
-    /// A field of a map, which is left with nil in its place.
+    /// Takes the field `name` out of a map, leaving nil behind.
     pub(crate) fn take_field(&mut self, name: &str) -> Self {
         let Self::Map(fields) = self else { return Self::Nil };
         let field = fields.iter_mut().find(|(key, _)| key.as_text() == Some(name));
@@ -64,18 +63,18 @@ impl Value {
         }
     }
 
-    /// An abbreviated key: it never contradicts the order of values, and settles most comparisons of texts.
+    /// Returns an abbreviated sort key, which is consistent with the order of values and decides most string comparisons.
     pub(crate) fn sort_prefix(&self) -> u64 {
         match self {
             Self::Nil | Self::Flag(_) | Self::Int(_) => 0,
             Self::Text(text) => {
-                text.bytes().zip((0..8).rev()).map(|(byte, place)| u64::from(byte) << (8 * place)).sum()
+                text.bytes().zip((0..8).rev()).map(|(byte, index)| u64::from(byte) << (8 * index)).sum()
             }
             Self::List(_) | Self::Map(_) => u64::MAX,
         }
     }
 
-    /// The [`Work`](crate::Work) of a copy: a unit for every four bytes.
+    /// Returns the [`Work`](crate::Work) cost of copying the value: one unit for every four bytes.
     pub(crate) fn copy_cost(&self) -> usize {
         8 + match self {
             Self::Text(text) => text.len() / 4,
@@ -100,8 +99,8 @@ impl Value {
 
 fn write_all<'a>(out: &mut String, [open, close]: [char; 2], values: impl Iterator<Item = &'a Value>) {
     out.push(open);
-    for (place, value) in values.enumerate() {
-        if place > 0 {
+    for (index, value) in values.enumerate() {
+        if index > 0 {
             out.push(' ');
         }
         value.write(out);
@@ -109,14 +108,14 @@ fn write_all<'a>(out: &mut String, [open, close]: [char; 2], values: impl Iterat
     out.push(close);
 }
 
-/// A text that cannot be taken for another kind of value needs no quotes.
+/// Returns whether `text` can be shown without quotes, because it cannot be mistaken for another kind of value.
 fn is_word(text: &str) -> bool {
     text.starts_with(char::is_alphabetic)
-        && text.chars().all(|letter| letter.is_alphanumeric() || "-_/".contains(letter))
+        && text.chars().all(|ch| ch.is_alphanumeric() || "-_/".contains(ch))
         && !matches!(text, "nil" | "true" | "false")
 }
 
-/// Short, and without control characters. A long value keeps both of its ends: appends differ at the last.
+/// Formats the value briefly and without control characters. A long value keeps both ends, because appended values differ at the end.
 impl fmt::Display for Value {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text = String::new();
@@ -131,7 +130,7 @@ impl fmt::Display for Value {
     }
 }
 
-/// As JSON has it; a map is a list of pairs, since its keys need not be texts.
+/// Serializes the value as plain JSON. A map becomes a list of pairs, because its keys need not be strings.
 impl Serialize for Value {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {

@@ -1,27 +1,26 @@
-//! Verdicts: the results of the checkers, as plain data from which bars, points and arrows can be drawn.
+//! The results of the consistency checkers, as plain data from which a timeline can be drawn.
 //!
-//! Every `usize` here is a place in [`History::operations`](crate::History::operations). There are no sentences: those
-//! come from [`describe`](crate::describe()).
+//! Operations are identified by their index in [`History::operations`](crate::History::operations). Verdicts contain no text; [`describe`](crate::describe()) produces that.
 
 use crate::Value;
 use crate::work::Exhausted;
 use serde::Serialize;
 
-// The released name.
+// Alias kept for compatibility with earlier releases.
 pub use self::Mismatch as Misfit;
 
-/// The answer to one question about one history.
+/// The result of checking one history against one consistency model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Verdict {
-    /// The answer in a word.
+    /// Whether the history satisfies the model.
     pub holds: Holds,
-    /// An order that explains every answer; beside a misfit, the longest beginning of one, on the misfit's key.
+    /// An order that explains every response. If there is a mismatch, this is the longest valid prefix of an order, on the mismatch's key.
     pub order: Vec<Point>,
-    /// Where no order is left.
+    /// The operation that no valid order can include.
     pub misfit: Option<Mismatch>,
     /// Other violations: one example of each kind.
     pub findings: Vec<Finding>,
-    /// What the verdict rests on, or why there is none.
+    /// An assumption behind the verdict, or the reason why it is unknown.
     pub caveat: Option<Caveat>,
 }
 
@@ -29,66 +28,66 @@ pub struct Verdict {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Holds {
-    /// It does.
+    /// The history satisfies the model.
     Yes,
-    /// It does not.
+    /// The history violates the model.
     No,
-    /// The checker cannot tell; the caveat says why.
+    /// The checker could not decide. [`Verdict::caveat`] gives the reason.
     Unknown,
 }
 
-/// A limit of a verdict.
+/// A limitation of a verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Caveat {
-    /// The bound on the work was reached.
+    /// The work budget ran out.
     OutOfWork,
-    /// Registers do not show in which order the store keeps their versions, and neither do reads of a list that disagree.
+    /// The store's version order is undetermined, because registers and conflicting list reads do not reveal it.
     VersionsOpen,
-    /// The store's order of writes was taken to be that of their calls.
+    /// The store was assumed to order writes by their call times.
     WritesByCall,
 }
 
-/// The moment at which an operation takes effect.
+/// The point at which an operation takes effect in an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Point {
-    /// Which.
+    /// The operation's index in the history.
     pub operation: usize,
-    /// Between its call and its answer, and never before the point ahead of it. None in an order that ignores time.
+    /// A time between the operation's call and response, never earlier than the preceding point. `None` in an order that ignores real time.
     pub at: Option<i64>,
 }
 
-/// The operation that fits nowhere.
+/// An operation whose response no valid order explains.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mismatch {
-    /// Under linearizability the first whose answer leaves no order; otherwise one that the longest order lacks.
+    /// The operation's index. Under linearizability this is the first whose response rules out every order; otherwise it is one that the longest order lacks.
     pub operation: usize,
-    /// Some of the states in which the orders that come this far leave its object.
+    /// Some of the states of the operation's object after the orders that get this far.
     pub states: Vec<Value>,
-    /// The value that it needs to find, where one write could provide that.
+    /// The value that the operation requires, if a single write could provide it.
     pub needs: Option<Value>,
-    /// The nearest operations that provide it, each with what speaks against it. Empty when none does.
+    /// The nearest sources of the required value, each with the reason why it is ruled out. Empty if there are none.
     pub alternatives: Vec<Alternative>,
 }
 
-/// Another order: the misfit takes its value from `source`.
+/// A ruled-out explanation in which the mismatched operation gets its value from `source`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Alternative {
-    /// None is the initial value.
+    /// The index of the writing operation, or `None` for the initial value.
     pub source: Option<usize>,
-    /// Why that cannot be.
+    /// The reason why this source is impossible.
     pub obstacle: Obstacle,
 }
 
-/// What rules out an alternative.
+/// The reason why an [`Alternative`] is impossible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Obstacle {
-    /// The source failed.
+    /// The source operation failed.
     Failed,
-    /// The source has to come after the misfit.
+    /// The source has to come after the mismatched operation.
     TooLate,
-    /// This operation has to lie between the two, and leaves or shows another value.
+    /// The operation at this index has to come between the source and the mismatched operation, and writes or observes a different value.
     Between(usize),
     /// No single operation is to blame: each such order leaves some other answer unexplained.
     OtherAnswers,
@@ -103,7 +102,7 @@ pub enum Finding {
     ThinAir { read: usize },
     /// `read` must see `missed`, but returns an older value.
     Missed { read: usize, missed: usize },
-    /// The store keeps `later` before `earlier`, which its client had written or read by then.
+    /// The store orders `later` before `earlier`, although the client of `later` had already written or read `earlier`.
     Reordered { earlier: usize, later: usize },
     /// Each of `operations` has to come before the next, and the last before the first.
     Circle { operations: Vec<usize> },
@@ -111,23 +110,22 @@ pub enum Finding {
     Stale { read: usize, missed: usize, versions: usize, behind: i64 },
     /// The grant `later` has no higher token than `earlier`.
     TokenNotHigher { earlier: usize, later: usize },
-    /// `write` was taken with `token` after `newer` had been with `highest`.
+    /// `write` was accepted with `token` after `newer` had been accepted with the higher token `highest`.
     NotFenced { write: usize, token: i64, newer: usize, highest: i64 },
-    /// Transactions show `anomaly` by `edges`: a cycle, or the one dependency that must not be. Where an edge of a cycle ends
-    /// at another transaction than the next begins with, real time leads from the one to the other.
+    /// `edges` demonstrate `anomaly`: they are a cycle, or a single forbidden dependency. Where an edge of a cycle ends at a different transaction from the one at which the next begins, real time orders the two.
     Anomaly { anomaly: Anomaly, edges: Vec<Edge> },
 }
 
-/// What transactions can do to each other (Adya 1999), and what lists can show beyond that.
+/// An isolation anomaly: one of Adya's (1999), or a further one that lists can reveal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Anomaly {
-    /// A cycle of writes.
+    /// A cycle of write-write dependencies.
     G0,
     /// An aborted write was read.
     G1a,
     /// A write was read that its own transaction replaced.
     G1b,
-    /// A cycle of writes and reads.
+    /// A cycle of write-write and write-read dependencies.
     G1c,
     /// Two reads of a list, of which neither is a prefix of the other.
     IncompatibleOrder,
@@ -135,7 +133,7 @@ pub enum Anomaly {
     Duplicate,
     /// A read contradicts what its own transaction wrote.
     Internal,
-    /// A version was read, and a later one than the next written.
+    /// A transaction read a version and then wrote one that is not its immediate successor.
     LostUpdate,
     /// A cycle with exactly one anti-dependency.
     GSingle,
@@ -147,35 +145,35 @@ pub enum Anomaly {
     G2,
 }
 
-/// One transaction has to come before another.
+/// A dependency that orders one transaction before another.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Edge {
-    /// The earlier.
+    /// The index of the earlier transaction.
     pub from: usize,
-    /// The later.
+    /// The index of the later transaction.
     pub to: usize,
-    /// Why.
+    /// The kind of dependency.
     pub dependency: Dependency,
-    /// On which key.
+    /// The key that causes the dependency.
     pub key: Value,
 }
 
-/// Why one transaction comes before another.
+/// The kind of a dependency between two transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Dependency {
-    /// The later overwrites what the earlier wrote.
+    /// The later transaction overwrites what the earlier one wrote.
     Ww,
-    /// The later reads what the earlier wrote.
+    /// The later transaction reads what the earlier one wrote.
     Wr,
-    /// The later overwrites what the earlier read: an anti-dependency.
+    /// The later transaction overwrites what the earlier one read: an anti-dependency.
     Rw,
-    /// Both read; it orders nothing, and only names two reads that disagree.
+    /// Both transactions read. This implies no order, and only identifies two reads that disagree.
     Rr,
 }
 
 impl Finding {
-    /// The steps of a cycle that are real time: the first of each pair was answered before the second was called.
+    /// Returns the real-time steps of a cycle. In each pair, the first transaction returned before the second was called.
     pub fn real_time(&self) -> Vec<(usize, usize)> {
         let Self::Anomaly { anomaly: Anomaly::G0 | Anomaly::G1c | Anomaly::GSingle | Anomaly::G2, edges } = self else {
             return Vec::new();
@@ -184,7 +182,7 @@ impl Finding {
         steps.filter(|(earlier, later)| earlier != later).collect()
     }
 
-    /// What Elle calls this anomaly, such as `G-single-realtime`; none for a finding that is not about transactions.
+    /// Returns Elle's name for the anomaly, such as `G-single-realtime`, or `None` if the finding is not about transactions.
     pub fn elle_name(&self) -> Option<String> {
         let Self::Anomaly { anomaly, .. } = self else { return None };
         let name = match anomaly {

@@ -1,14 +1,14 @@
-//! The bound on a search. It counts steps and not seconds, so a verdict is the same on every machine.
+//! The work budget of a search. It counts steps rather than seconds, so a verdict is the same on every machine.
 
-/// How much a checker may still do. A unit is a few nanoseconds, or four bytes that stay in memory.
+/// A checker's remaining work budget. One unit is a few nanoseconds of computation, or four bytes of retained memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Work(pub u64);
 
-/// The work ran out before the answer was known.
+/// An error that means that the work budget ran out before the result was known.
 pub(crate) struct Exhausted;
 
 impl Work {
-    /// About a second, and at most some hundred megabytes.
+    /// The default budget: about a second, and at most a few hundred megabytes.
     pub const DEFAULT: Self = Self(100_000_000);
 
     pub(crate) fn spend(&mut self, units: usize) -> Result<(), Exhausted> {

@@ -1,7 +1,6 @@
 //! The workloads of Maelstrom: their histories, their checkers, and the files that it writes.
 //!
-//! [`check`] gives 2 verdicts. One follows Maelstrom's rules. The strict one also demands what those let pass, such as a
-//! value in every final read. Requests, clients and the network are the host's business, and are not known here.
+//! [`check`] gives two verdicts. One follows Maelstrom's rules. The strict one adds checks that Maelstrom omits, such as that a value appears in every final read. Requests, clients and the network are handled by the caller, not by this module.
 //!
 //! ```
 //! use serde_json::json;
@@ -58,13 +57,13 @@ pub use report::{Finding, Latencies, Missing, Report, Rules};
 
 use crate::{Criterion, Work};
 
-/// What the clients ask of the nodes.
+/// A Maelstrom workload: the service that clients request from the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Workload {
-    /// Every payload comes back.
+    /// An echo service that returns every payload.
     Echo,
-    /// No id is given out twice.
+    /// An ID generator that never issues an ID twice.
     UniqueIds,
     /// Every message reaches every node.
     Broadcast,
@@ -72,7 +71,7 @@ pub enum Workload {
     GSet,
     /// A grow-only counter.
     GCounter,
-    /// A counter that also goes down.
+    /// A counter that can be incremented and decremented.
     PnCounter,
     /// Linearizable registers with compare-and-set.
     LinKv,
@@ -99,26 +98,26 @@ impl Workload {
         ("txn-list-append", Self::TxnListAppend),
     ];
 
-    /// The workload of a name in [`Self::ALL`].
+    /// Looks up a workload by its name in [`Self::ALL`].
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.iter().find(|(known, _)| *known == name).map(|(_, workload)| *workload)
+        Self::ALL.iter().find(|(candidate, _)| *candidate == name).map(|(_, workload)| *workload)
     }
 
-    /// Its name in [`Self::ALL`].
+    /// Returns the workload's name in [`Self::ALL`].
     pub fn name(self) -> &'static str {
         Self::ALL[self as usize].0
     }
 }
 
-/// What is demanded of a run besides its workload's own rules.
+/// Requirements on a run in addition to its workload's rules.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Options {
-    /// The isolation levels of transactions, from [`Options::consistency_model`]. The strongest counts.
+    /// The required isolation levels, from [`Options::consistency_model`]. Only the strongest is checked.
     pub consistency_models: Vec<Criterion>,
-    /// The least share of operations that must be `ok`; `total` is 1.
+    /// The minimum fraction of operations that must be `ok`. Maelstrom's `total` availability is 1.
     pub availability: Option<f64>,
-    /// The bound on each search.
+    /// The work budget for each search.
     pub work: Work,
 }
 
@@ -129,23 +128,22 @@ impl Default for Options {
 }
 
 impl Options {
-    /// The isolation levels that transactions can be held to, from the weakest.
+    /// The names of the supported isolation levels, from weakest to strongest.
     pub const CONSISTENCY_MODELS: [&str; 5] =
         ["read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strict-serializable"];
 
-    /// The level of a name in [`Self::CONSISTENCY_MODELS`], or of Elle's other name for one.
+    /// Looks up an isolation level by its name in [`Self::CONSISTENCY_MODELS`], or by an alias that Elle uses.
     pub fn consistency_model(name: &str) -> Option<Criterion> {
         Criterion::named(name).filter(|model| Self::CONSISTENCY_MODELS.contains(&model.words().0))
     }
 }
 
-/// Judges a history. An entry's index is its place in `history`.
+/// Checks `history` against the rules of `workload`. Findings refer to entries by their index in `history`.
 ///
-/// A call that is never completed counts as `info`, and so does an `ok` whose value has not the shape of the table above;
-/// the strict verdict rejects the latter.
+/// A call that never completes counts as `info`. So does an `ok` whose value does not have the shape listed in the module documentation, which the strict verdict also rejects.
 pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report {
     let calls = calls::pair_calls(history);
-    let part = match workload {
+    let result = match workload {
         Workload::Echo => echo::check(&calls),
         Workload::UniqueIds => unique_ids::check(&calls),
         Workload::Broadcast | Workload::GSet => set::check(&calls),
@@ -155,5 +153,5 @@ pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report
         Workload::TxnRwRegister | Workload::TxnListAppend => txn::check(workload, &calls, options),
     };
     let availability = stats::check_availability(&calls, options.availability);
-    Report::of([("workload", part), ("stats", stats::check_counts(&calls)), ("availability", availability)])
+    Report::of([("workload", result), ("stats", stats::check_counts(&calls)), ("availability", availability)])
 }

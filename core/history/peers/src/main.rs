@@ -1,7 +1,6 @@
-//! Times three checkers on the same histories, in turns, and stops if they disagree.
+//! Benchmarks this project's linearizability checker against two others on the same histories, in alternation, and panics if they disagree.
 //!
-//! The argument is a folder with `jepsen/*.log` and `kv/*.txt`. Reading is not timed. Ours gives its whole verdict, with
-//! the order and the explanation; the peers give yes or no.
+//! The argument is a folder with `jepsen/*.log` and `kv/*.txt`. Parsing is not timed. Our checker produces a full verdict with an order and an explanation, while the peers only return a boolean.
 
 mod models;
 
@@ -23,22 +22,22 @@ fn main() -> Result<(), Box<dyn Error>> {
     let texts: Vec<_> = paths.iter().map(fs::read_to_string).collect::<Result<_, _>>()?;
     let logs: Vec<_> = texts.iter().filter(|text| !text.is_empty()).map(|text| read(text)).collect::<Result<_, _>>()?;
     println!("median of {ROUNDS} rounds in ms; the ratio with its least and its most");
-    let theirs: Vec<_> = logs.iter().map(models::operations::<Register>).collect();
+    let peer_input: Vec<_> = logs.iter().map(models::operations::<Register>).collect();
     let name = format!("{} etcd logs", logs.len());
-    compare(&name, &logs, "porcupine-rs", &|at| porcupine_rs::check_operations(&theirs[at]));
-    let theirs: Vec<_> = theirs.iter().map(|operations| models::actions(operations)).collect();
-    compare(&name, &logs, "todc-utils", &|at| todc_utils::WGLChecker::<Register>::is_linearizable(theirs[at].clone()));
+    compare(&name, &logs, "porcupine-rs", &|index| porcupine_rs::check_operations(&peer_input[index]));
+    let peer_input: Vec<_> = peer_input.iter().map(|operations| models::actions(operations)).collect();
+    compare(&name, &logs, "todc-utils", &|index| todc_utils::WGLChecker::<Register>::is_linearizable(peer_input[index].clone()));
     for name in ["c01-ok", "c01-bad", "c10-ok", "c10-bad", "c50-ok", "c50-bad"] {
         let history = read(&fs::read_to_string(folder.join(format!("kv/{name}.txt")))?)?;
-        let theirs = models::operations::<KeyValue>(&history);
-        compare(name, &[history], "porcupine-rs", &|_| porcupine_rs::check_operations(&theirs));
+        let peer_input = models::operations::<KeyValue>(&history);
+        compare(name, &[history], "porcupine-rs", &|_| porcupine_rs::check_operations(&peer_input));
     }
     Ok(())
 }
 
-fn compare(name: &str, histories: &[History], peer: &str, theirs: &dyn Fn(usize) -> bool) {
-    let ours = |at: usize| {
-        let holds = order::linearizable(&histories[at], Work::DEFAULT).expect("registers and appends").holds;
+fn compare(name: &str, histories: &[History], peer: &str, peer_check: &dyn Fn(usize) -> bool) {
+    let our_check = |index: usize| {
+        let holds = order::linearizable(&histories[index], Work::DEFAULT).expect("registers and appends").holds;
         assert_ne!(holds, Holds::Unknown, "{name}");
         holds == Holds::Yes
     };
@@ -47,20 +46,28 @@ fn compare(name: &str, histories: &[History], peer: &str, theirs: &dyn Fn(usize)
         let verdicts: Vec<_> = (0..histories.len()).map(check).collect();
         (verdicts, start.elapsed().as_secs_f64() * 1e3)
     };
-    let mut columns = [const { Vec::new() }; 3];
-    let mut good = 0;
+    let mut our_times = Vec::new();
+    let mut peer_times = Vec::new();
+    let mut ratios = Vec::new();
+    let mut linearizable_count = 0;
     for _ in 0..ROUNDS {
-        let (our_verdicts, our_ms) = timed(&ours);
-        let (their_verdicts, their_ms) = timed(theirs);
+        let (our_verdicts, our_ms) = timed(&our_check);
+        let (their_verdicts, their_ms) = timed(peer_check);
         assert_eq!(our_verdicts, their_verdicts, "{name}");
-        good = our_verdicts.iter().filter(|holds| **holds).count();
-        columns.iter_mut().zip([our_ms, their_ms, their_ms / our_ms]).for_each(|(column, it)| column.push(it));
+        linearizable_count = our_verdicts.iter().filter(|holds| **holds).count();
+        our_times.push(our_ms);
+        peer_times.push(their_ms);
+        ratios.push(their_ms / our_ms);
     }
-    columns.iter_mut().for_each(|column| column.sort_by(f64::total_cmp));
-    let [ours, theirs, ratio] = columns.each_ref().map(|column| column[ROUNDS / 2]);
-    let least = columns[2][0];
-    let most = columns[2][ROUNDS - 1];
+    for samples in [&mut our_times, &mut peer_times, &mut ratios] {
+        samples.sort_by(f64::total_cmp);
+    }
+    let our_median = our_times[ROUNDS / 2];
+    let peer_median = peer_times[ROUNDS / 2];
+    let ratio = ratios[ROUNDS / 2];
+    let min_ratio = ratios[0];
+    let max_ratio = ratios[ROUNDS - 1];
     println!(
-        "{name:14} {good:3} hold  ours {ours:8.3}  {peer:12} {theirs:9.3}  {ratio:7.1}x ({least:.1} to {most:.1})"
+        "{name:14} {linearizable_count:3} hold  ours {our_median:8.3}  {peer:12} {peer_median:9.3}  {ratio:7.1}x ({min_ratio:.1} to {max_ratio:.1})"
     );
 }

@@ -1,19 +1,19 @@
-//! The register and the key-value store as the peers want them, with states as plain as those of their own tests.
+//! Register and key-value models for the third-party checkers, with states as simple as those in their own tests.
 //!
-//! Failed operations and reads without an answer are left out, which only helps a search.
+//! Failed operations and reads without a response are omitted, which can only make a search easier.
 
 use porcupine_rs::{Model, Operation};
 use std::collections::BTreeMap;
 use switchyard_history::{self as ours, Action, History, Outcome, Value};
 
-/// A model that can say an operation of ours in its own terms.
+/// A third-party model to whose operation type our operations can be converted.
 pub trait Translated: Model {
     fn translate(operation: &ours::Operation) -> Self::Op;
 }
 
 pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
-    let matters =
-        |it: &&ours::Operation| it.answer().is_some() || (it.outcome == Outcome::Unknown && it.action != Action::Read);
+    let is_relevant =
+        |operation: &&ours::Operation| operation.answer().is_some() || (operation.outcome == Outcome::Unknown && operation.action != Action::Read);
     let translate = |operation: &ours::Operation| Operation {
         client_id: Some(operation.client as u32),
         call_time: operation.called,
@@ -21,16 +21,16 @@ pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
         op: M::translate(operation),
         metadata: None,
     };
-    history.operations.iter().filter(matters).map(translate).collect()
+    history.operations.iter().filter(is_relevant).map(translate).collect()
 }
 
 pub fn actions(operations: &[Operation<Register>]) -> todc_utils::History<Step> {
     use todc_utils::Action::{Call, Response};
-    let both = |(number, it): (usize, &Operation<Register>)| {
-        [(it.call_time, number, Call(it.op)), (it.return_time, number, Response(it.op))]
+    let call_and_response = |(number, operation): (usize, &Operation<Register>)| {
+        [(operation.call_time, number, Call(operation.op)), (operation.return_time, number, Response(operation.op))]
     };
-    let mut events: Vec<_> = operations.iter().enumerate().flat_map(both).collect();
-    events.sort_by_key(|(at, ..)| *at);
+    let mut events: Vec<_> = operations.iter().enumerate().flat_map(call_and_response).collect();
+    events.sort_by_key(|(time, ..)| *time);
     todc_utils::History::from_actions(events.into_iter().map(|(_, number, action)| (number, action)).collect())
 }
 

@@ -1,4 +1,4 @@
-//! Cases of the weaker models and of transactions.
+//! Solvers for exercises on session guarantees, causal consistency, staleness and transaction anomalies.
 
 use super::linear::holds;
 use super::{JsonInput, Problem};
@@ -12,18 +12,18 @@ use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
 pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
-    let mut built = Builder::new(Model::Register, Value::Nil);
+    let mut builder = Builder::new(Model::Register, Value::Nil);
     let mut writes: BTreeMap<Value, Vec<usize>> = BTreeMap::new();
     for (_, session) in case.field("sessions")?.fields()? {
-        built.next_client();
+        builder.next_client();
         for step in session.items()? {
-            let [word, key, value] = step.tuple()?;
-            if is_write(&word)? {
-                writes.entry(value.value()).or_default().push(built.history.operations.len());
-                built.add(&step, key.text()?.into(), Action::Write(value.required_value("a value")?), Value::Nil);
+            let [verb_input, key, value] = step.tuple()?;
+            if is_write(&verb_input)? {
+                writes.entry(value.value()).or_default().push(builder.history.operations.len());
+                builder.add(&step, key.text()?.into(), Action::Write(value.required_value("a value")?), Value::Nil);
             } else {
                 let reads = key.fields()?.into_iter().map(|(key, value)| Access::Read(key.into(), value.value()));
-                built.add(&step, Value::Nil, Action::Transaction(reads.collect()), Value::Nil);
+                builder.add(&step, Value::Nil, Action::Transaction(reads.collect()), Value::Nil);
             }
         }
     }
@@ -32,93 +32,94 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
         _ => Err(value.expected_error("a value that is written once")),
     };
     let order: Vec<_> = case.field("order")?.items()?.iter().map(write).collect::<Result<_, _>>()?;
-    let keeps = |guarantees: &[Guarantee]| {
-        built
-            .locate_error(crate::session::check(&built.history, &order, guarantees, Work::DEFAULT))
-            .map(|it| holds(&it))
+    let satisfies = |guarantees: &[Guarantee]| {
+        builder
+            .locate_error(crate::session::check(&builder.history, &order, guarantees, Work::DEFAULT))
+            .map(|verdict| holds(&verdict))
     };
     Ok(json!({
-        "readYourWrites": keeps(&[Guarantee::ReadYourWrites])?,
-        "monotonicReads": keeps(&[Guarantee::MonotonicReads])?,
-        "monotonicWrites": keeps(&[Guarantee::MonotonicWrites])?,
-        "writesFollowReads": keeps(&[Guarantee::WritesFollowReads])?,
-        "together": keeps(&Guarantee::ALL)?,
+        "readYourWrites": satisfies(&[Guarantee::ReadYourWrites])?,
+        "monotonicReads": satisfies(&[Guarantee::MonotonicReads])?,
+        "monotonicWrites": satisfies(&[Guarantee::MonotonicWrites])?,
+        "writesFollowReads": satisfies(&[Guarantee::WritesFollowReads])?,
+        "together": satisfies(&Guarantee::ALL)?,
     }))
 }
 
 pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
-    let mut built = Builder::new(Model::Register, Value::Int(0));
+    let mut builder = Builder::new(Model::Register, Value::Int(0));
     for process in case.field("processes")?.items()? {
-        built.next_client();
+        builder.next_client();
         for step in process.items()? {
-            let [word, key, value] = step.tuple()?;
+            let [verb_input, key, value] = step.tuple()?;
             let key = key.required_value("a key")?;
             let value = value.required_value("a value")?;
-            if is_write(&word)? {
-                built.add(&step, key, Action::Write(value), Value::Nil)
+            if is_write(&verb_input)? {
+                builder.add(&step, key, Action::Write(value), Value::Nil)
             } else {
-                built.add(&step, key, Action::Read, value)
+                builder.add(&step, key, Action::Read, value)
             };
         }
     }
-    let keeps = |it| built.locate_error(crate::causal::check(&built.history, it, Work::DEFAULT)).map(|it| holds(&it));
-    let causal = keeps(Causal::Weak)?;
-    let convergent = keeps(Causal::Convergent)?;
-    let memory = keeps(Causal::Memory)?;
+    let satisfies = |variant| builder.locate_error(crate::causal::check(&builder.history, variant, Work::DEFAULT)).map(|verdict| holds(&verdict));
+    let causal = satisfies(Causal::Weak)?;
+    let convergent = satisfies(Causal::Convergent)?;
+    let memory = satisfies(Causal::Memory)?;
     let sequential = if convergent == false || memory == false {
         Json::Bool(false)
     } else {
-        holds(&built.locate_error(order::sequential(&built.history, Work::DEFAULT))?)
+        holds(&builder.locate_error(order::sequential(&builder.history, Work::DEFAULT))?)
     };
     Ok(json!({"causal": causal, "convergent": convergent, "memory": memory, "sequential": sequential}))
 }
 
 pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
-    let mut built = Builder::new(Model::Register, Value::Nil);
-    built.next_client();
-    let mut free_ms = i64::MIN;
+    let mut builder = Builder::new(Model::Register, Value::Nil);
+    builder.next_client();
+    let mut previous_end_ms = i64::MIN;
     for step in case.field("writes")?.items()? {
         let [value, called, answered] = step.tuple()?;
         let called = called.integer()?;
         let answered = answered.integer()?;
-        if called < std::mem::replace(&mut free_ms, answered) || answered < called {
+        if called < std::mem::replace(&mut previous_end_ms, answered) || answered < called {
             return Err(step.problem("expected a call after the last answer, and an answer after the call"));
         }
-        let write = built.add(&step, Value::Nil, Action::Write(value.required_value("a value")?), Value::Nil);
+        let write = builder.add(&step, Value::Nil, Action::Write(value.required_value("a value")?), Value::Nil);
         write.called = called;
         write.answered = Some(answered);
     }
     for step in case.field("reads")?.items()? {
         let [started, value] = step.tuple()?;
-        built.next_client();
-        let read = built.add(&step, Value::Nil, Action::Read, value.value());
-        (read.called, read.answered) = (started.integer()?, Some(started.integer()?));
+        builder.next_client();
+        let read = builder.add(&step, Value::Nil, Action::Read, value.value());
+        read.called = started.integer()?;
+read.answered = Some(read.called);
     }
-    built.history.operations.sort_by_key(|operation| operation.called);
-    let lags = built.locate_error(crate::staleness::lags(&built.history, Work::DEFAULT))?;
+    builder.history.operations.sort_by_key(|operation| operation.called);
+    let lags = builder.locate_error(crate::staleness::lags(&builder.history, Work::DEFAULT))?;
     let mut lags = lags.ok_or_else(|| case.problem("the reads miss too many writes to count them"))?;
-    lags.sort_by_key(|lag| built.history.operations[lag.read].place.line);
+    lags.sort_by_key(|lag| builder.history.operations[lag.read].place.line);
     let (versions, behind): (Vec<_>, Vec<_>) = lags.iter().map(|lag| (lag.versions, lag.behind)).unzip();
     Ok(json!({"versions": versions, "behindMs": behind}))
 }
 
 pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
-    let mut built = Builder::new(Model::Transactions, Value::Nil);
+    let mut builder = Builder::new(Model::Transactions, Value::Nil);
     for transaction in case.field("transactions")?.items()? {
         let ops = transaction.field("ops")?;
         let status = transaction.field("status")?;
         let access = |step: &JsonInput| {
-            let [word, key, value] = step.tuple()?;
+            let [verb_input, key, value] = step.tuple()?;
             let key = key.text()?.into();
-            Ok(if is_write(&word)? {
+            Ok(if is_write(&verb_input)? {
                 Access::Write(key, value.required_value("a value")?)
             } else {
                 Access::Read(key, value.value())
             })
         };
         let accesses = ops.items()?.iter().map(access).collect::<Result<_, _>>()?;
-        built.next_client();
-        let added = built.add(&transaction, Value::Nil, Action::Transaction(accesses), Value::Nil);
+        builder.next_client();
+        let added = builder.add(&transaction, Value::Nil, Action::Transaction(accesses), Value::Nil);
         match status.optional().map(JsonInput::text).transpose()? {
             None | Some("committed") => {}
             Some("aborted") => added.outcome = Outcome::Failed,
@@ -129,40 +130,40 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
     for (key, values) in case.field("versions")?.fields()? {
         order.insert(key.into(), values.items()?.iter().map(JsonInput::value).collect());
     }
-    let verdict = built.locate_error(transactions::check(
-        &built.history,
+    let verdict = builder.locate_error(transactions::check(
+        &builder.history,
         Some(&order),
         Isolation::Serializable,
         Work::DEFAULT,
     ))?;
     if let Some(Finding::ThinAir { read }) = verdict.findings.first() {
-        return Err(built.steps[*read].problem("a value is read that no operation wrote"));
+        return Err(builder.steps[*read].problem("a value is read that no operation wrote"));
     }
-    let shows = |wanted| {
+    let has_anomaly = |wanted| {
         let is_found =
-            verdict.findings.iter().any(|it| matches!(it, Finding::Anomaly { anomaly, .. } if *anomaly == wanted));
+            verdict.findings.iter().any(|finding| matches!(finding, Finding::Anomaly { anomaly, .. } if *anomaly == wanted));
         (is_found || verdict.caveat.is_none()).then_some(is_found)
     };
     Ok(json!({
-        "G0": shows(Anomaly::G0),
-        "G1a": shows(Anomaly::G1a),
-        "G1b": shows(Anomaly::G1b),
-        "G1c": shows(Anomaly::G1c),
-        "GSingle": shows(Anomaly::GSingle),
-        "G2": shows(Anomaly::G2),
-        "lostUpdate": shows(Anomaly::LostUpdate),
-        "writeSkew": shows(Anomaly::WriteSkew),
+        "G0": has_anomaly(Anomaly::G0),
+        "G1a": has_anomaly(Anomaly::G1a),
+        "G1b": has_anomaly(Anomaly::G1b),
+        "G1c": has_anomaly(Anomaly::G1c),
+        "GSingle": has_anomaly(Anomaly::GSingle),
+        "G2": has_anomaly(Anomaly::G2),
+        "lostUpdate": has_anomaly(Anomaly::LostUpdate),
+        "writeSkew": has_anomaly(Anomaly::WriteSkew),
     }))
 }
 
-pub(super) fn is_write(word: &JsonInput) -> Result<bool, Problem> {
-    match words::verb(word.text()?) {
+pub(super) fn is_write(verb_input: &JsonInput) -> Result<bool, Problem> {
+    match words::verb(verb_input.text()?) {
         Ok((verb @ (Verb::Read | Verb::Write), _)) => Ok(verb == Verb::Write),
-        _ => Err(word.expected_error("read or write")),
+        _ => Err(verb_input.expected_error("read or write")),
     }
 }
 
-/// A history without time, client by client. The line of an operation is the place of its step in `steps`.
+/// A builder that creates a history without timestamps, client by client. An operation's line number is the index of its step in `steps`.
 struct Builder<'a> {
     history: History,
     steps: Vec<JsonInput<'a>>,
@@ -183,7 +184,7 @@ impl<'a> Builder<'a> {
         let client = self.history.clients.len() - 1;
         let name = if matches!(action, Action::Write(_)) { "write" } else { "read" };
         let outcome = Outcome::Ok(answer);
-        let place = Place { line, column: 0 };
+        let position = Place { line, column: 0 };
         self.steps.push(step.clone());
         self.history.operations.push(Operation {
             client,
@@ -193,7 +194,7 @@ impl<'a> Builder<'a> {
             outcome,
             called: 0,
             answered: Some(0),
-            place,
+            place: position,
         });
         &mut self.history.operations[line]
     }

@@ -1,4 +1,4 @@
-//! A JSON value of a case with its path, which errors name.
+//! A value in an exercise's JSON input, together with its path for error messages.
 
 use super::{OnLookup, Problem};
 use crate::Value;
@@ -16,7 +16,7 @@ impl<'a> JsonInput<'a> {
         Self { json, path: String::new(), on_lookup }
     }
 
-    /// A field that is missing is null.
+    /// Returns the field `name` of an object. A missing field is null.
     pub(super) fn field(&self, name: &str) -> Result<Self, Problem> {
         let fields = self.json.as_object().ok_or_else(|| self.expected_error("an object"))?;
         let dot = if self.path.is_empty() { "" } else { "." };
@@ -29,21 +29,21 @@ impl<'a> JsonInput<'a> {
         fields.keys().map(|name| Ok((name.as_str(), self.field(name)?))).collect()
     }
 
-    /// The first items of a list; those that it lacks are null.
+    /// Returns the first `N` items of a list, padded with nulls.
     pub(super) fn tuple<const N: usize>(&self) -> Result<[Self; N], Problem> {
         self.json.as_array().ok_or_else(|| self.expected_error("a list"))?;
-        Ok(std::array::from_fn(|place| self.item(place)))
+        Ok(std::array::from_fn(|index| self.item(index)))
     }
 
     pub(super) fn items(&self) -> Result<Vec<Self>, Problem> {
         self.items_at_most(usize::MAX)
     }
 
-    /// For lists whose answers can grow with the square of their length.
-    pub(super) fn items_at_most(&self, most: usize) -> Result<Vec<Self>, Problem> {
+    /// Returns the items of a list that has at most `limit` of them. Use this where the answer can grow quadratically with the length.
+    pub(super) fn items_at_most(&self, limit: usize) -> Result<Vec<Self>, Problem> {
         match self.json.as_array().ok_or_else(|| self.expected_error("a list"))?.len() {
-            length if length > most => Err(self.problem(format!("expected at most {most} items, not {length}"))),
-            length => Ok((0..length).map(|place| self.item(place)).collect()),
+            length if length > limit => Err(self.problem(format!("expected at most {limit} items, not {length}"))),
+            length => Ok((0..length).map(|index| self.item(index)).collect()),
         }
     }
 
@@ -55,7 +55,7 @@ impl<'a> JsonInput<'a> {
         self.json.as_str().ok_or_else(|| self.expected_error("a text"))
     }
 
-    /// A text that answers may repeat many times.
+    /// Returns a string of limited length, for names that an answer may repeat many times.
     pub(super) fn name(&self) -> Result<&'a str, Problem> {
         self.json
             .as_str()
@@ -86,7 +86,7 @@ impl<'a> JsonInput<'a> {
         value(self.json)
     }
 
-    /// A value that has to be there.
+    /// Returns the value, or an error that mentions `expected` if it is null.
     pub(super) fn required_value(&self, expected: &str) -> Result<Value, Problem> {
         self.optional().map(Self::value).ok_or_else(|| self.expected_error(expected))
     }
@@ -102,8 +102,8 @@ impl<'a> JsonInput<'a> {
         Problem { path: self.path.clone(), message: message.into() }
     }
 
-    fn item(&self, place: usize) -> Self {
-        Self { json: self.json.get(place).unwrap_or(&Json::Null), path: format!("{}[{place}]", self.path), ..*self }
+    fn item(&self, index: usize) -> Self {
+        Self { json: self.json.get(index).unwrap_or(&Json::Null), path: format!("{}[{index}]", self.path), ..*self }
     }
 }
 
@@ -112,11 +112,12 @@ fn value(json: &Json) -> Value {
         Json::Null => Value::Nil,
         Json::Bool(flag) => Value::Flag(*flag),
         Json::Number(number) => {
-            let whole = number.as_f64().filter(|it| it.trunc() == *it && it.abs() < 9e15).map(|it| it as i64);
-            number.as_i64().or(whole).map_or_else(|| Value::Text(number.to_string()), Value::Int)
+            // An `f64` represents integers exactly only up to about 9e15.
+            let integer = number.as_f64().filter(|float| float.trunc() == *float && float.abs() < 9e15).map(|float| float as i64);
+            number.as_i64().or(integer).map_or_else(|| Value::Text(number.to_string()), Value::Int)
         }
         Json::String(text) => text.as_str().into(),
         Json::Array(items) => Value::List(items.iter().map(value).collect()),
-        Json::Object(fields) => Value::Map(fields.iter().map(|(key, it)| (key.as_str().into(), value(it))).collect()),
+        Json::Object(fields) => Value::Map(fields.iter().map(|(key, field)| (key.as_str().into(), value(field))).collect()),
     }
 }

@@ -1,7 +1,6 @@
 //! `history/check`: is a list of calls and returns linearizable, and is it sequentially consistent?
 //!
-//! An event is `[client, "call", operation, argument]` or `[client, "ret", answer]`; `"fail"` and `"info"` end a call as
-//! they do for Jepsen. In a key-value store the argument begins with the key: `key`, `[key, value]`, `[key, from, to]`.
+//! An event is `[client, "call", operation, argument]` or `[client, "ret", answer]`; `"fail"` and `"info"` complete a call as in Jepsen. In a key-value store the argument begins with the key: `key`, `[key, value]`, `[key, from, to]`.
 
 use super::{JsonInput, Problem};
 use crate::read::events::{Call, HistoryBuilder};
@@ -9,7 +8,7 @@ use crate::read::words::{self, Verb};
 use crate::{Error, History, Holds, Model, Outcome, Place, Value, Verdict, Work, order};
 use serde_json::{Value as Json, json};
 
-/// Sequential consistency is not local, and out of reach for many long histories: each gets some hundredths of a second.
+/// The work budget for sequential consistency, a few hundredths of a second. It cannot be checked key by key, and is intractable for many long histories.
 const SEQUENTIAL_WORK: Work = Work(Work::DEFAULT.0 / 20);
 
 pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
@@ -32,34 +31,34 @@ pub(super) fn holds(verdict: &Verdict) -> Json {
     json!((verdict.holds != Holds::Unknown).then_some(verdict.holds == Holds::Yes))
 }
 
-/// The line of an operation is the number of its event.
+/// Builds a history from `events`. An operation's line number is the index of its call event.
 fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
-    let mut paired = HistoryBuilder::default();
+    let mut builder = HistoryBuilder::default();
     for (line, event) in events.iter().enumerate() {
-        let [client, kind, third, argument, more] = event.tuple()?;
+        let [client, kind, verb_or_result, argument, second_argument] = event.tuple()?;
         let client = client.required_value("a client")?;
-        let at = line as i64;
+        let time = line as i64;
         let added = match kind.text()? {
             "call" => {
-                let verb = words::verb(third.text()?).map_err(|message| third.problem(message))?;
-                let argument = match more.optional() {
-                    Some(more) => Value::List(vec![argument.value(), more.value()]),
+                let verb = words::verb(verb_or_result.text()?).map_err(|message| verb_or_result.problem(message))?;
+                let argument = match second_argument.optional() {
+                    Some(second_argument) => Value::List(vec![argument.value(), second_argument.value()]),
                     None => argument.value(),
                 };
                 let (key, argument) = split_key(model, verb.0, argument);
-                paired.call(&client, Call { verb, key, argument, place: Place { line, column: 0 } }, at)
+                builder.call(&client, Call { verb, key, argument, place: Place { line, column: 0 } }, time)
             }
-            "ret" => paired.answer(&client, Outcome::Ok(third.value()), at),
-            "fail" => paired.answer(&client, Outcome::Failed, at),
-            "info" => paired.answer(&client, Outcome::Unknown, at),
+            "ret" => builder.answer(&client, Outcome::Ok(verb_or_result.value()), time),
+            "fail" => builder.answer(&client, Outcome::Failed, time),
+            "info" => builder.answer(&client, Outcome::Unknown, time),
             _ => return Err(kind.expected_error("call or ret")),
         };
         added.map_err(|message| event.problem(message))?;
     }
-    Ok(paired.finish(model))
+    Ok(builder.finish(model))
 }
 
-/// The key of a call, and what is left of its argument.
+/// Splits a call's argument into the key and the remaining argument.
 fn split_key(model: Model, verb: Verb, argument: Value) -> (Value, Value) {
     match (model, verb, argument.items()) {
         (Model::KeyValue, _, [key]) => (key.clone(), Value::Nil),

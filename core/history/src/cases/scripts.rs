@@ -1,4 +1,4 @@
-//! Scripts for ZooKeeper and etcd.
+//! Solvers for exercises that run a script of commands against the ZooKeeper or etcd model.
 
 use super::{JsonInput, Problem};
 use crate::Value;
@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 use std::cmp::Ordering::{Equal, Greater, Less};
 use std::collections::BTreeMap;
 
-/// Every step can list the nodes of all steps before it.
+/// Maximum number of steps in a ZooKeeper script. Each step can list the nodes of all earlier steps, so the output can grow quadratically.
 const STEPS_MAX: usize = 1_000;
 
 pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
@@ -18,14 +18,14 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
     let mut results = Vec::new();
     let mut events = Vec::new();
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
-        let [session, word, path, more] = step.tuple()?;
+        let [session, verb, path, options] = step.tuple()?;
         let session = sessions.intern(&session.required_value("a session")?);
-        if word.text()? == "close" {
+        if verb.text()? == "close" {
             tree.close(session, &mut events);
             results.push(json!("ok"));
             continue;
         }
-        let command = command(&word, &more)?;
+        let command = command(&verb, &options)?;
         results.push(match tree.apply((session, path.name()?), command, &mut events) {
             Ok(Answer::Created(path)) => json!(path),
             Ok(Answer::Deleted) => json!("ok"),
@@ -36,17 +36,17 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
             Err(refusal) => json!(format!("{refusal:?}")),
         });
     }
-    let events = events.iter().map(|it| json!([sessions.all[it.session], format!("{:?}", it.change), it.path]));
+    let events = events.iter().map(|event| json!([sessions.all[event.session], format!("{:?}", event.change), event.path]));
     Ok(json!({"results": results, "events": events.collect::<Vec<_>>()}))
 }
 
-fn command(word: &JsonInput, more: &JsonInput) -> Result<Command, Problem> {
+fn command(verb: &JsonInput, options: &JsonInput) -> Result<Command, Problem> {
     // ZooKeeper spells "any version" as -1.
-    let version = || Ok(more.optional().map(JsonInput::integer).transpose()?.filter(|version| *version != -1));
-    Ok(match word.text()? {
+    let version = || Ok(options.optional().map(JsonInput::integer).transpose()?.filter(|version| *version != -1));
+    Ok(match verb.text()? {
         "create" => {
             let mut mode = Mode::default();
-            for flag in more.optional().map_or(Ok(Vec::new()), JsonInput::items)? {
+            for flag in options.optional().map_or(Ok(Vec::new()), JsonInput::items)? {
                 match flag.text()? {
                     "ephemeral" => mode.ephemeral = true,
                     "sequential" => mode.sequential = true,
@@ -60,43 +60,43 @@ fn command(word: &JsonInput, more: &JsonInput) -> Result<Command, Problem> {
         "exists" => Command::Exists,
         "get" => Command::Get,
         "children" => Command::Children,
-        _ => return Err(word.expected_error("create, delete, set, exists, get, children or close")),
+        _ => return Err(verb.expected_error("create, delete, set, exists, get, children or close")),
     })
 }
 
-/// A step that etcd refuses, such as a put with a lease that has ended, leaves the revision as it is.
+/// Runs an etcd script. A step that etcd rejects, such as a put with an expired lease, leaves the revision unchanged.
 pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
     let mut store = Etcd::default();
     let mut results = Vec::new();
     for step in case.field("steps")?.items()? {
-        let [word, first, then, otherwise] = step.tuple()?;
+        let [verb, argument, then, otherwise] = step.tuple()?;
         let requests = |list: &JsonInput| list.items()?.iter().map(request).collect::<Result<_, _>>();
-        let command = match word.text()? {
-            "grant" => etcd::Command::Grant(first.integer()?),
-            "expire" | "revoke" => etcd::Command::Revoke(first.integer()?),
+        let command = match verb.text()? {
+            "grant" => etcd::Command::Grant(argument.integer()?),
+            "expire" | "revoke" => etcd::Command::Revoke(argument.integer()?),
             "txn" => {
-                let compares = first.items()?.iter().map(compare).collect::<Result<_, _>>()?;
+                let compares = argument.items()?.iter().map(compare).collect::<Result<_, _>>()?;
                 let otherwise = otherwise.optional().map_or(Ok(Vec::new()), requests)?;
                 etcd::Command::Transaction(compares, requests(&then)?, otherwise)
             }
             "put" | "delete" | "get" => etcd::Command::Single(request(&step)?),
-            _ => return Err(word.expected_error("put, delete, grant, expire or txn")),
+            _ => return Err(verb.expected_error("put, delete, grant, expire or txn")),
         };
         let succeeded = store.apply(command).is_ok_and(|answer| answer.succeeded);
-        results.push(if word.json == "txn" { json!([succeeded, store.revision()]) } else { json!(store.revision()) });
+        results.push(if verb.json == "txn" { json!([succeeded, store.revision()]) } else { json!(store.revision()) });
     }
     let entry = |entry: &etcd::Entry| {
         let etcd::Entry { value, create_revision, mod_revision, version, .. } = entry;
         json!({"value": value, "createRevision": create_revision, "modRevision": mod_revision, "version": version})
     };
-    let keys: BTreeMap<_, _> = store.keys().iter().map(|(key, kept)| (key, entry(kept))).collect();
+    let keys: BTreeMap<_, _> = store.keys().iter().map(|(key, stored)| (key, entry(stored))).collect();
     Ok(json!({"results": results, "keys": keys}))
 }
 
 fn request(step: &JsonInput) -> Result<Request, Problem> {
-    let [word, key, value, lease] = step.tuple()?;
+    let [verb, key, value, lease] = step.tuple()?;
     let key = key.text()?.to_owned();
-    Ok(match word.text()? {
+    Ok(match verb.text()? {
         "put" => {
             // etcd spells "no lease" as 0.
             let lease = lease.optional().map(JsonInput::integer).transpose()?.filter(|lease| *lease != 0);
@@ -104,12 +104,12 @@ fn request(step: &JsonInput) -> Result<Request, Problem> {
         }
         "delete" => Request::Delete(key),
         "get" => Request::Get(key),
-        _ => return Err(word.expected_error("put, delete or get")),
+        _ => return Err(verb.expected_error("put, delete or get")),
     })
 }
 
-fn compare(given: &JsonInput) -> Result<Compare, Problem> {
-    let [key, field, relation, value] = given.tuple()?;
+fn compare(input: &JsonInput) -> Result<Compare, Problem> {
+    let [key, field, relation, value] = input.tuple()?;
     let target = match field.text()? {
         "value" => Target::Value(value.required_value("a value")?),
         "createRevision" => Target::CreateRevision(value.integer()?),

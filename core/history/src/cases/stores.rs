@@ -1,4 +1,4 @@
-//! Cases of version vectors, quorums and the lock.
+//! Solvers for exercises on version vectors, quorums and a lock with leases.
 
 use super::histories::is_write;
 use super::{JsonInput, Problem};
@@ -8,9 +8,9 @@ use crate::store::version_vector::{Clock, Rule, Siblings};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Every put can have a clock with an entry for every put before it, and read all of them.
+/// Maximum number of puts. Each put can read all earlier puts and have a clock entry for each of them.
 const PUTS_MAX: usize = 300;
-/// Every step can copy its value to every node.
+/// Maximum number of nodes. Each step can copy its value to every node.
 const NODES_MAX: usize = 100;
 const STEPS_MAX: usize = 2_000;
 
@@ -33,10 +33,10 @@ pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
 }
 
 pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
-    let given = case.field("nodes")?;
-    let nodes: Vec<_> = given.items_at_most(NODES_MAX)?.iter().map(JsonInput::name).collect::<Result<_, _>>()?;
+    let nodes_input = case.field("nodes")?;
+    let nodes: Vec<_> = nodes_input.items_at_most(NODES_MAX)?.iter().map(JsonInput::name).collect::<Result<_, _>>()?;
     if nodes.iter().collect::<BTreeSet<_>>().len() < nodes.len() {
-        return Err(given.expected_error("each node once"));
+        return Err(nodes_input.expected_error("each node once"));
     }
     let size = |name| {
         let size = case.field(name)?;
@@ -44,17 +44,17 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
         within.ok_or_else(|| size.expected_error(&format!("a whole number from 1 to {}", nodes.len())))
     };
     let reached = |list: &JsonInput| -> Result<BTreeSet<_>, Problem> {
-        let place = |node: &JsonInput| {
-            nodes.iter().position(|known| node.json == known).ok_or_else(|| node.expected_error("a node"))
+        let node_index = |node: &JsonInput| {
+            nodes.iter().position(|name| node.json == name).ok_or_else(|| node.expected_error("a node"))
         };
-        list.items()?.iter().map(place).collect()
+        list.items()?.iter().map(node_index).collect()
     };
     let mut store = Quorum::new(nodes.len(), size("r")?, size("w")?);
     let mut acknowledged = Vec::new();
     let mut reads = Vec::new();
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
-        let [word, first, second, third] = step.tuple()?;
-        if is_write(&word)? {
+        let [verb, first, second, third] = step.tuple()?;
+        if is_write(&verb)? {
             let value = if first.json.is_number() { first.value() } else { first.name()?.into() };
             acknowledged.push(store.write(&Stamped { timestamp: second.integer()?, value }, &reached(&third)?).is_ok());
         } else {
@@ -75,13 +75,13 @@ pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     let mut results = Vec::new();
     let mut last_ms = 0;
     for step in case.field("steps")?.items()? {
-        let [time, client, word] = step.tuple()?;
+        let [time, client, verb] = step.tuple()?;
         let now_ms = time.count()?;
         let client = client.required_value("a client")?;
         if now_ms < std::mem::replace(&mut last_ms, now_ms) {
             return Err(time.expected_error("a time that is not before the last"));
         }
-        results.push(match word.text()? {
+        results.push(match verb.text()? {
             "acquire" => {
                 let token = lock.acquire(now_ms, client.clone());
                 tokens.extend(token.map(|token| (client, token)));
@@ -90,7 +90,7 @@ pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
             "renew" => json!(lock.renew(now_ms, client)),
             "release" => json!(lock.release(now_ms, &client)),
             "write" => json!(resource.write(tokens.get(&client).copied().unwrap_or(0))),
-            _ => return Err(word.expected_error("acquire, renew, release or write")),
+            _ => return Err(verb.expected_error("acquire, renew, release or write")),
         });
     }
     Ok(json!({"results": results}))

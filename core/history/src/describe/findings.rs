@@ -1,10 +1,10 @@
-//! Findings in English.
+//! Rendering of a checker's findings as English text.
 
 use super::{Describer, duration, key_name, pluralise};
 use crate::transactions::WriteEvidence;
 use crate::verdict::{Anomaly, Dependency, Edge, Finding};
 
-/// The most steps of a cycle that are shown.
+/// Maximum number of steps shown for a cycle.
 const STEPS_MAX: usize = 12;
 
 impl Describer<'_> {
@@ -32,8 +32,8 @@ impl Describer<'_> {
                 format!("{} was accepted with token {token}, after {} with token {highest}.", name(write), name(newer))
             }
             Finding::Circle { operations } => {
-                let head = "Each of these has to come before the next, and the last before the first:";
-                return format_steps(head, operations.iter().map(name));
+                let heading = "Each of these has to come before the next, and the last before the first:";
+                return format_steps(heading, operations.iter().map(name));
             }
             Finding::Anomaly { anomaly, edges } => return self.anomaly(finding, *anomaly, edges),
         };
@@ -42,20 +42,20 @@ impl Describer<'_> {
 
     fn anomaly(&self, finding: &Finding, anomaly: Anomaly, edges: &[Edge]) -> Vec<String> {
         let real_time = finding.real_time();
-        let head = finding
+        let heading = finding
             .elle_name()
             .filter(|_| !real_time.is_empty())
             .map(|name| format!("{name}: {}.", self.real_time_meaning(edges)));
-        let mut gaps = real_time.iter().peekable();
+        let mut real_time_edges = real_time.iter().peekable();
         let mut lines = Vec::new();
         for edge in edges {
             // Describing an edge can take a pass over the history, so steps that are only counted stay empty.
             lines.push(if lines.len() < STEPS_MAX { self.edge(edge) } else { String::new() });
-            lines.extend(gaps.next_if(|(earlier, _)| *earlier == edge.to).map(|(earlier, later)| {
+            lines.extend(real_time_edges.next_if(|(earlier, _)| *earlier == edge.to).map(|(earlier, later)| {
                 format!("{} was answered before {} was called (real time)", self.name(*earlier), self.location(*later))
             }));
         }
-        format_steps(head.as_deref().unwrap_or(meaning(anomaly)), lines.into_iter())
+        format_steps(heading.as_deref().unwrap_or(meaning(anomaly)), lines.into_iter())
     }
 
     fn edge(&self, edge: &Edge) -> String {
@@ -95,7 +95,7 @@ impl Describer<'_> {
         }
     }
 
-    /// Summarises a cycle with real time. Only a cycle with a single dependency shows which transactions are at fault.
+    /// Summarises a cycle that contains real-time edges. Only a cycle with a single data dependency shows which transactions are at fault.
     fn real_time_meaning(&self, edges: &[Edge]) -> &'static str {
         const CYCLE: &str = "no order of these transactions agrees with both the reads and real time";
         let [edge] = edges else { return CYCLE };
@@ -114,10 +114,10 @@ impl Describer<'_> {
     }
 }
 
-fn format_steps(head: &str, steps: impl ExactSizeIterator<Item = String>) -> Vec<String> {
-    let more = steps.len().checked_sub(STEPS_MAX).filter(|more| *more > 0).map(|more| format!("and {more} more"));
-    let steps = steps.take(STEPS_MAX).chain(more).map(|step| format!("  {step}"));
-    [head.to_owned()].into_iter().chain(steps).collect()
+fn format_steps(heading: &str, steps: impl ExactSizeIterator<Item = String>) -> Vec<String> {
+    let omitted = steps.len().checked_sub(STEPS_MAX).filter(|omitted| *omitted > 0).map(|omitted| format!("and {omitted} more"));
+    let steps = steps.take(STEPS_MAX).chain(omitted).map(|step| format!("  {step}"));
+    [heading.to_owned()].into_iter().chain(steps).collect()
 }
 
 fn meaning(anomaly: Anomaly) -> &'static str {

@@ -1,7 +1,6 @@
 //! A model with its states numbered, so that a step of the search compares and copies integers.
 //!
-//! Reads, writes and compare-and-set become rules over numbers, and appends steps through [`Prefixes`]. Everything else
-//! asks [`Model::apply`] once for each state.
+//! Reads, writes and compare-and-set become rules over state numbers, and appends become steps through [`Prefixes`]. All other operations call [`Model::apply`] once per state and cache the result.
 
 use super::prefixes::{Prefixes, State};
 use crate::{Action, History, Model, Operation, Value};
@@ -9,43 +8,43 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What an operation needs of the state, and what it leaves.
+/// An operation's precondition and its effect on the state.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Rule {
     Set(State),
-    /// A read is a swap of a state for itself.
+    /// A transition from the first state to the second. For a read, both states are the same.
     Swap(State, State),
     IsNot(State),
-    /// A place in `Automaton::suffixes`.
+    /// An append, with an index into `Automaton::suffixes`.
     Append(u32),
-    /// A place in `Automaton::transitions`.
+    /// A transition computed by the model, with an index into `Automaton::transitions`.
     AskModel(u32),
 }
 
 impl Rule {
-    /// Such rules reach finitely many states, however often they are used.
-    pub(super) fn leaves_one_state(self) -> bool {
+    /// Returns whether the rule always results in the same state. Such rules reach finitely many states however often they are applied.
+    /*>>has_fixed_result*/ pub(super) fn leaves_one_state(self) -> bool {
         matches!(self, Self::Set(_) | Self::Swap(..))
     }
 }
 
 pub(super) struct Automaton<'h> {
     model: Model,
-    /// With these, they number the states, and `numbers`, `values` and `asked` stay empty.
+    /// The state numbering for histories with appends. If present, `numbers`, `values` and `transitions` stay empty.
     prefixes: Option<Prefixes<'h>>,
     suffixes: Vec<Cow<'h, [u8]>>,
     numbers: BTreeMap<Rc<Value>, State>,
     values: Vec<Rc<Value>>,
-    /// Operations, each with the steps that are known of it.
+    /// The operations evaluated by the model, each with a cache of its state transitions.
     transitions: Vec<(&'h Operation, BTreeMap<State, Option<State>>)>,
-    /// Work that has been done and not yet paid for.
+    /// Work that has been done but not yet deducted from the budget.
     pub(super) unpaid_work: usize,
 }
 
 impl<'h> Automaton<'h> {
-    pub(super) fn new(history: &'h History, chosen: &[usize]) -> Self {
-        let prefixes = Prefixes::new(history, chosen);
-        let suffixes = Vec::with_capacity(if prefixes.is_some() { chosen.len() } else { 0 });
+    pub(super) fn new(history: &'h History, indices: &[usize]) -> Self {
+        let prefixes = Prefixes::new(history, indices);
+        let suffixes = Vec::with_capacity(if prefixes.is_some() { indices.len() } else { 0 });
         let (numbers, values, transitions) = Default::default();
         Self { model: history.model, prefixes, suffixes, numbers, values, transitions, unpaid_work: 0 }
     }
@@ -59,7 +58,7 @@ impl<'h> Automaton<'h> {
             }
             (Action::Write(value), ..) => Rule::Set(self.state(value)),
             (Action::Cas(from, _), ..) if operation.was_refused() => Rule::IsNot(self.state(from)),
-            // Without an answer, a comparison that fails is as good as one that never happened.
+            // Without a response, a failed compare-and-set is equivalent to one that never took effect.
             (Action::Cas(from, to), ..) => Rule::Swap(self.state(from), self.state(to)),
             (Action::Append(value), _, Some(prefixes)) => {
                 self.suffixes.push(prefixes.suffix(value));
@@ -72,19 +71,19 @@ impl<'h> Automaton<'h> {
         }
     }
 
-    /// The state after an operation; none when it does not fit.
+    /// Returns the state after applying `rule`, or `None` if the rule is not valid in `state`.
     #[inline]
     pub(super) fn step(&mut self, state: State, rule: Rule) -> Option<State> {
         match rule {
             Rule::Set(next) => Some(next),
             Rule::Swap(from, to) => (state == from).then_some(to),
             Rule::IsNot(other) => (state != other).then_some(state),
-            Rule::Append(place) => {
-                let (next, cost) = self.prefixes.as_ref()?.append(state, &self.suffixes[place as usize]);
+            Rule::Append(index) => {
+                let (next, cost) = self.prefixes.as_ref()?.append(state, &self.suffixes[index as usize]);
                 self.unpaid_work += cost;
                 Some(next)
             }
-            Rule::AskModel(place) => self.cached_step(state, place as usize),
+            Rule::AskModel(index) => self.cached_step(state, index as usize),
         }
     }
 
@@ -95,7 +94,7 @@ impl<'h> Automaton<'h> {
         }
     }
 
-    /// None where the number stands for several.
+    /// Returns the value of `state`, or `None` if it represents several values or a list prefix.
     pub(super) fn value(&self, state: State) -> Option<Value> {
         match &self.prefixes {
             Some(prefixes) => prefixes.value(state),
@@ -113,17 +112,17 @@ impl<'h> Automaton<'h> {
         })
     }
 
-    fn cached_step(&mut self, state: State, place: usize) -> Option<State> {
-        let (operation, known) = &self.transitions[place];
+    fn cached_step(&mut self, state: State, index: usize) -> Option<State> {
+        let (operation, cache) = &self.transitions[index];
         self.unpaid_work += 2;
-        if let Some(next) = known.get(&state) {
+        if let Some(next) = cache.get(&state) {
             return *next;
         }
         let mut value = Value::clone(&self.values[state as usize]);
-        let fits = self.model.apply(&mut value, operation);
+        let is_valid = self.model.apply(&mut value, operation);
         self.unpaid_work += 64 + 2 * value.copy_cost();
-        let next = fits.then(|| self.intern(value));
-        self.transitions[place].1.insert(state, next);
+        let next = is_valid.then(|| self.intern(value));
+        self.transitions[index].1.insert(state, next);
         next
     }
 }

@@ -1,8 +1,6 @@
-//! The search's input: the answered ones in lanes, the others apart.
+//! The input to the search for an order: completed operations arranged in lanes, and operations without a response kept separately.
 //!
-//! A lane is a chain of operations that every order keeps, so only its first can be next. Without real time it is one
-//! client's. With real time an operation continues any lane that has ended before its call, so there are only as many
-//! lanes as operations overlap.
+//! A lane is a chain of operations that every valid order respects, so only its first operation can come next. Without real-time constraints, each client has one lane. With them, an operation extends any lane that ended before its call, so there are only as many lanes as concurrent operations.
 
 use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
@@ -10,58 +8,59 @@ use super::prefixes::State;
 use crate::{Action, History, Value};
 use std::collections::BTreeMap;
 
-/// No item; it sorts behind all.
+/// The index that means "no item". It sorts after every real index.
 pub(super) const NONE: usize = usize::MAX;
 
 #[derive(Clone, Copy)]
 pub(super) struct Item {
-    /// Its place in the history.
+    /// The operation's index in the history.
     pub(super) operation: usize,
-    /// The number of its key.
+    /// The index of the operation's key in `Items::states`.
     pub(super) key_index: usize,
     pub(super) rule: Rule,
     pub(super) is_read_only: bool,
     pub(super) called: i64,
-    /// Whatever is called later than this comes after it.
+    /// The time after which any newly called operation must be ordered after this one.
     pub(super) deadline: i64,
-    /// Answered: its lane, and the item that follows it there.
+    /// The lane of a completed operation.
     pub(super) lane: usize,
+    /// The item that follows a completed operation in its lane.
     pub(super) next_in_lane: usize,
-    /// Not answered: its client's last answered item before it, unless real time says as much.
+    /// The client's last completed item before this one, unless real time already implies that order. Set only for operations without a response.
     pub(super) predecessor: usize,
-    /// Not answered: an earlier item that does the same, and is used up first.
-    pub(super) twin: usize,
+    /// An earlier item with the same key and action, which must be used first. Set only for operations without a response.
+    /*>>earlier_duplicate*/ pub(super) twin: usize,
 }
 
 pub(super) struct Items {
-    /// The answered in the order of their answers, then the others in the order of their calls.
+    /// The completed operations in response order, followed by the others in call order.
     pub(super) all: Vec<Item>,
     pub(super) answered_count: usize,
     /// The first item of each lane.
     pub(super) lane_heads: Vec<usize>,
-    /// The first state of each object.
+    /// The state of each object, starting with its initial state.
     pub(super) states: Vec<State>,
 }
 
 impl Items {
-    /// `chosen` ascends, and under real time it has one key.
+    /// Builds the items for the operations at `indices`, which must be ascending and, under real-time constraints, have a single key.
     pub(super) fn new<'h>(
         history: &'h History,
-        chosen: &[usize],
-        keeps: OrderConstraints,
+        indices: &[usize],
+        constraints: OrderConstraints,
         automaton: &mut Automaton<'h>,
     ) -> Self {
         let operations = &history.operations;
         let answer = |(call, &index): (usize, &usize)| (operations[index].answered.unwrap_or(i64::MAX), call);
-        let mut by_answer: Vec<_> = chosen.iter().enumerate().map(answer).collect();
+        let mut by_answer: Vec<_> = indices.iter().enumerate().map(answer).collect();
         by_answer.sort_unstable();
         let mut objects = BTreeMap::new();
         let mut states = Vec::new();
-        let mut by_call = vec![0; chosen.len()];
-        let item = |(place, &(answered_count, call)): (usize, &(i64, usize))| {
-            by_call[call] = place;
-            let operation = &operations[chosen[call]];
-            let key_index = if keeps == OrderConstraints::RealTime {
+        let mut by_call = vec![0; indices.len()];
+        let item = |(item_index, &(answered_at, call)): (usize, &(i64, usize))| {
+            by_call[call] = item_index;
+            let operation = &operations[indices[call]];
+            let key_index = if constraints == OrderConstraints::RealTime {
                 0
             } else {
                 *objects.entry(&operation.key).or_insert(states.len())
@@ -70,12 +69,12 @@ impl Items {
                 states.push(automaton.state(&history.start(&operation.key)));
             }
             Item {
-                operation: chosen[call],
+                operation: indices[call],
                 key_index,
                 rule: automaton.rule(operation),
                 is_read_only: operation.is_read_only(),
                 called: operation.called,
-                deadline: if keeps == OrderConstraints::RealTime { answered_count } else { i64::MAX },
+                deadline: if constraints == OrderConstraints::RealTime { answered_at } else { i64::MAX },
                 lane: NONE,
                 next_in_lane: NONE,
                 predecessor: NONE,
@@ -91,40 +90,40 @@ impl Items {
 
     fn link(&mut self, history: &History, by_call: &[usize]) {
         let mut last_of_client: BTreeMap<usize, usize> = BTreeMap::new();
-        let mut twins: BTreeMap<(&Value, &Action), usize> = BTreeMap::new();
-        // Every item before this one has a next one.
+        let mut last_duplicate: BTreeMap<(&Value, &Action), usize> = BTreeMap::new();
+        // Every item before `first_end` already has a successor in its lane.
         let mut first_end = 0;
-        for &place in by_call {
-            let operation = &history.operations[self.all[place].operation];
-            let is_answered = place < self.answered_count;
+        for &item_index in by_call {
+            let operation = &history.operations[self.all[item_index].operation];
+            let is_answered = item_index < self.answered_count;
             let last = if is_answered {
-                last_of_client.insert(operation.client, place)
+                last_of_client.insert(operation.client, item_index)
             } else {
                 last_of_client.get(&operation.client).copied()
             };
-            // What does not precede this call precedes no earlier one, so `own` is still the end of its lane.
-            let own = last.filter(|&last| !self.all[last].precedes(&self.all[place]));
+            // An item that does not precede this call precedes no earlier call either, so `client_predecessor` is still the end of its lane.
+            let client_predecessor = last.filter(|&last| !self.all[last].precedes(&self.all[item_index]));
             if is_answered {
                 while self.all[first_end].next_in_lane != NONE {
                     first_end += 1;
                 }
-                self.append(own.or(self.all[first_end].precedes(&self.all[place]).then_some(first_end)), place);
-            } else if let Some(own) = own {
-                self.all[place].predecessor = own;
+                self.append(client_predecessor.or(self.all[first_end].precedes(&self.all[item_index]).then_some(first_end)), item_index);
+            } else if let Some(client_predecessor) = client_predecessor {
+                self.all[item_index].predecessor = client_predecessor;
             } else {
-                self.all[place].twin = twins.insert((&operation.key, &operation.action), place).unwrap_or(NONE);
+                self.all[item_index].twin = last_duplicate.insert((&operation.key, &operation.action), item_index).unwrap_or(NONE);
             }
         }
     }
 
-    /// Puts an item after the end of a lane, or into a new one.
-    fn append(&mut self, end: Option<usize>, place: usize) {
+    /// Appends an item to the lane that ends at `end`, or starts a new lane if `end` is `None`.
+    fn append(&mut self, end: Option<usize>, item_index: usize) {
         if let Some(end) = end {
-            self.all[end].next_in_lane = place;
-            self.all[place].lane = self.all[end].lane;
+            self.all[end].next_in_lane = item_index;
+            self.all[item_index].lane = self.all[end].lane;
         } else {
-            self.all[place].lane = self.lane_heads.len();
-            self.lane_heads.push(place);
+            self.all[item_index].lane = self.lane_heads.len();
+            self.lane_heads.push(item_index);
         }
     }
 }

@@ -1,14 +1,11 @@
 //! Linearizability of one key.
 //!
-//! A search comes to a violation quickly, and then spends its time on showing that no order passes it. So when the first
-//! turn does not end it, two cheaper proofs look for a *wall*, an operation that no order passes, and the search only has
-//! to reach that:
+//! A search reaches a violation quickly, and then spends its time proving that no order gets past it. So if the first turn is inconclusive, two cheaper proofs look for a *blocker*, an operation that no order gets past. The search then only has to reach that operation. The proofs are:
 //!
-//! - a read whose every source is overwritten in plain sight, which takes one pass however many clients there are;
-//! - a second search in which writes without an answer can happen any number of times. It allows more, and need not
-//!   tell apart which of them are used up.
+//! - finding a read whose possible source writes have all been visibly overwritten, which takes one pass for any number of clients;
+//! - a relaxed search in which writes without a response can take effect any number of times. It allows more orders, and need not track which of those writes have been used.
 //!
-//! Before these, transactions get the search of [`registers`], with half as much work again.
+//! For transactions, the search in [`registers`] is tried before these, with an extra budget of half the remaining work.
 
 use super::OrderConstraints;
 use super::mismatch::{required_state, state_after, written_state};
@@ -17,32 +14,34 @@ use super::search::{Search, SearchOutcome};
 use crate::{Action, History, Model, Value, Work};
 use std::collections::BTreeMap;
 
-/// A short key gets the turn of so many operations, which is enough to try all of a textbook's history.
+/// Minimum operation count used to size a turn's budget. It is enough to search a textbook-sized history exhaustively.
 const TURN_LENGTH_MIN: usize = 64;
 
 pub(super) struct KeySearch<'h> {
     history: &'h History,
-    chosen: &'h [usize],
+    /// The indices in the history of this key's operations.
+    /*>>indices*/ chosen: &'h [usize],
     search: Search<'h>,
     relaxed: Option<Box<Search<'h>>>,
+    /// Whether the first turn ended without a result.
     is_hard: bool,
-    /// A place in the history.
+    /// The index in the history of an operation that no order gets past.
     pub(super) blocker: Option<usize>,
 }
 
 impl<'h> KeySearch<'h> {
-    pub(super) fn new(history: &'h History, chosen: &'h [usize]) -> Self {
-        let search = Search::new(history, chosen, OrderConstraints::RealTime);
-        Self { history, chosen, search, relaxed: None, is_hard: false, blocker: None }
+    pub(super) fn new(history: &'h History, indices: &'h [usize]) -> Self {
+        let search = Search::new(history, indices, OrderConstraints::RealTime);
+        Self { history, chosen: indices, search, relaxed: None, is_hard: false, blocker: None }
     }
 
-    /// Goes on for `share` units of work an operation, and for a quarter of what is left at most.
-    pub(super) fn take_turn(&mut self, work: &mut Work, share: u64) -> Option<SearchOutcome> {
+    /// Continues the search for `work_per_operation` units per operation, but for at most a quarter of the remaining `work`.
+    pub(super) fn take_turn(&mut self, work: &mut Work, work_per_operation: u64) -> Option<SearchOutcome> {
         let history = self.history;
-        let most = share.saturating_mul(self.chosen.len().max(TURN_LENGTH_MIN) as u64);
-        let pause = |work: Work| Work(work.0 - most.min(work.0.div_ceil(4)));
-        if let Some(end) = self.search.run(work, pause(*work)) {
-            return Some(end);
+        let turn_budget = work_per_operation.saturating_mul(self.chosen.len().max(TURN_LENGTH_MIN) as u64);
+        let pause_at = |work: Work| Work(work.0 - turn_budget.min(work.0.div_ceil(4)));
+        if let Some(outcome) = self.search.run(work, pause_at(*work)) {
+            return Some(outcome);
         }
         if !std::mem::replace(&mut self.is_hard, true) {
             if history.model == Model::Transactions
@@ -53,50 +52,49 @@ impl<'h> KeySearch<'h> {
             self.blocker = first_stale_read(history, self.chosen);
             self.relaxed = Search::new(history, self.chosen, OrderConstraints::RealTime).relaxed().map(Box::new);
         }
-        if let Some(end) = self.relaxed.as_mut().and_then(|generous| generous.run(work, pause(*work))) {
+        if let Some(outcome) = self.relaxed.as_mut().and_then(|relaxed| relaxed.run(work, pause_at(*work))) {
             self.relaxed = None;
-            if let SearchOutcome::Stuck(end) = end {
-                let walls = self.blocker.into_iter().chain([end.operation]);
-                self.blocker = walls.min_by_key(|&wall| (history.operations[wall].answered, wall));
+            if let SearchOutcome::Stuck(dead_end) = outcome {
+                let blockers = self.blocker.into_iter().chain([dead_end.operation]);
+                self.blocker = blockers.min_by_key(|&blocker| (history.operations[blocker].answered, blocker));
             }
         }
-        self.blocker.filter(|&wall| self.search.has_reached(wall)).map(|_| SearchOutcome::Stuck(self.search.dead_end()))
+        self.blocker.filter(|&blocker| self.search.has_reached(blocker)).map(|_| SearchOutcome::Stuck(self.search.dead_end()))
     }
 }
 
-/// The first operation to be answered that needs a value of which no source is left: each is called too late, or is
-/// answered before an operation that shows another value and is itself answered before this one is called.
-fn first_stale_read(history: &History, chosen: &[usize]) -> Option<usize> {
+/// Returns the earliest-completed operation that needs a value that no write can supply. Each write of that value is either called too late, or precedes an operation that shows another value and itself precedes the reader.
+fn first_stale_read(history: &History, indices: &[usize]) -> Option<usize> {
     let operations = &history.operations;
     let model = history.model;
-    if chosen.iter().any(|&index| matches!(operations[index].action, Action::Append(_))) {
+    if indices.iter().any(|&index| matches!(operations[index].action, Action::Append(_))) {
         return None;
     }
-    // For each value the calls of its sources, each with the latest answer of a source so far.
-    let start = history.start(&operations[*chosen.first()?].key);
+    // For each value: the call times of its writes, each with the latest response time of those writes so far.
+    let start = history.start(&operations[*indices.first()?].key);
     let mut sources: BTreeMap<Value, Vec<(i64, i64)>> = BTreeMap::from([(start, vec![(i64::MIN, i64::MIN)])]);
-    for operation in chosen.iter().map(|&index| &operations[index]) {
+    for operation in indices.iter().map(|&index| &operations[index]) {
         if let Some(calls) = written_state(model, operation).map(|value| sources.entry(value).or_default()) {
             let latest = calls.last().map_or(i64::MIN, |(_, latest)| *latest);
             calls.push((operation.called, latest.max(operation.answered.unwrap_or(i64::MAX))));
         }
     }
-    let answered = chosen.iter().copied().filter(|&index| operations[index].answered.is_some());
+    let answered = indices.iter().copied().filter(|&index| operations[index].answered.is_some());
     let mut by_answer: Vec<_> = answered.clone().map(|index| &operations[index]).collect();
     by_answer.sort_by_key(|operation| operation.answered);
-    // The two values that were shown by the latest calls: one of them differs from any that is needed.
+    // Track the two distinct values observed by the latest calls. At least one of them differs from any required value.
     let mut by_answer = by_answer.into_iter().peekable();
-    let mut shown = Vec::<(i64, Value)>::new();
+    let mut observed = Vec::<(i64, Value)>::new();
     let has_no_source = |&index: &usize| {
         let operation = &operations[index];
         while let Some(earlier) = by_answer.next_if(|earlier| earlier.precedes(operation)) {
-            shown.extend(state_after(model, earlier).map(|value| (earlier.called, value)));
-            shown.sort_by_key(|(called, _)| std::cmp::Reverse(*called));
-            shown.dedup_by(|(_, one), (_, other)| one == other);
-            shown.truncate(2);
+            observed.extend(state_after(model, earlier).map(|value| (earlier.called, value)));
+            observed.sort_by_key(|(called, _)| std::cmp::Reverse(*called));
+            observed.dedup_by(|(_, value), (_, other)| value == other);
+            observed.truncate(2);
         }
         required_state(model, operation).is_some_and(|needed| {
-            let since = shown.iter().find(|(_, value)| *value != needed).map_or(i64::MIN, |(called, _)| *called);
+            let since = observed.iter().find(|(_, value)| *value != needed).map_or(i64::MIN, |(called, _)| *called);
             let calls = sources.get(&needed).map_or(&[][..], Vec::as_slice);
             let in_time = &calls[..calls.partition_point(|(called, _)| Some(*called) <= operation.answered)];
             in_time.last().is_none_or(|(_, latest)| *latest < since)

@@ -1,64 +1,64 @@
-//! The explanation of a violation: what each other order would have needed.
+//! Explanation of an operation whose response no valid order can produce.
 //!
-//! The search has shown that there is none. This names, for every operation from which the misfit could have had its
-//! value, the plainest thing that stands in the way.
+//! The search has already shown that no valid order exists. For the operations that could have supplied the required value, this module names the simplest reason why each did not.
 
 use super::OrderConstraints;
 use super::search::DeadEnd;
 use crate::verdict::{Alternative, Mismatch, Obstacle};
 use crate::{Action, History, Model, Operation, Outcome, Value};
 
-/// How many sources are named that were called before the misfit's answer, and how many after it.
+/// Maximum number of listed sources that were called before the mismatched operation returned.
 const EARLIER_MAX: usize = 3;
+/// Maximum number of listed sources that were called after the mismatched operation returned.
 const LATER_MAX: usize = 1;
 
-pub(super) fn explain(history: &History, end: &DeadEnd, constraints: OrderConstraints) -> Mismatch {
-    let misfit = &history.operations[end.operation];
-    let mut reached = history.start(&misfit.key);
-    for operation in end.prefix.iter().map(|&index| &history.operations[index]).filter(|other| other.key == misfit.key)
+pub(super) fn explain(history: &History, dead_end: &DeadEnd, constraints: OrderConstraints) -> Mismatch {
+    let mismatched = &history.operations[dead_end.operation];
+    let mut reached = history.start(&mismatched.key);
+    for operation in dead_end.prefix.iter().map(|&index| &history.operations[index]).filter(|other| other.key == mismatched.key)
     {
         history.model.apply(&mut reached, operation);
     }
     let mut states = vec![reached.clone()];
-    states.extend(end.states.iter().filter(|state| **state != reached).cloned());
-    let appends = |other: &Operation| other.key == misfit.key && matches!(other.action, Action::Append(_));
-    let needs = required_state(history.model, misfit).filter(|_| !history.operations.iter().any(appends));
-    let case = Case { history, mismatch: end.operation, constraints };
-    let alternatives = needs.as_ref().map_or_else(Vec::new, |needs| case.alternatives(needs));
-    Mismatch { operation: end.operation, states, needs, alternatives }
+    states.extend(dead_end.states.iter().filter(|state| **state != reached).cloned());
+    let appends = |other: &Operation| other.key == mismatched.key && matches!(other.action, Action::Append(_));
+    let required = required_state(history.model, mismatched).filter(|_| !history.operations.iter().any(appends));
+    let explainer = Case { history, mismatch: dead_end.operation, constraints };
+    let alternatives = required.as_ref().map_or_else(Vec::new, |required| explainer.alternatives(required));
+    Mismatch { operation: dead_end.operation, states, needs: required, alternatives }
 }
 
-/// A misfit that the search has not come to: nothing is known of the orders before it.
+/// Explains a mismatched operation that the search did not reach, so that nothing is known about the orders before it.
 pub(super) fn explain_unreached(history: &History, operation: usize) -> Mismatch {
-    let end = DeadEnd { prefix: Vec::new(), operation, states: Vec::new() };
-    Mismatch { states: Vec::new(), ..explain(history, &end, OrderConstraints::RealTime) }
+    let dead_end = DeadEnd { prefix: Vec::new(), operation, states: Vec::new() };
+    Mismatch { states: Vec::new(), ..explain(history, &dead_end, OrderConstraints::RealTime) }
 }
 
-struct Case<'h> {
+/*>>Explainer*/ struct Case<'h> {
     history: &'h History,
     mismatch: usize,
     constraints: OrderConstraints,
 }
 
 impl Case<'_> {
-    fn alternatives(&self, needs: &Value) -> Vec<Alternative> {
+    fn alternatives(&self, required: &Value) -> Vec<Alternative> {
         let operations = &self.history.operations;
         let model = self.history.model;
-        let misfit = &operations[self.mismatch];
+        let mismatched = &operations[self.mismatch];
         let provides = |&index: &usize| {
             let other = &operations[index];
-            index != self.mismatch && other.key == misfit.key && written_state(model, other).as_ref() == Some(needs)
+            index != self.mismatch && other.key == mismatched.key && written_state(model, other).as_ref() == Some(required)
         };
         let (later, earlier): (Vec<_>, Vec<_>) =
             (0..operations.len()).filter(provides).partition(|&source| self.is_before(self.mismatch, source));
-        let initial = (self.history.start(&misfit.key) == *needs).then_some(None);
+        let initial = (self.history.start(&mismatched.key) == *required).then_some(None);
         let earlier: Vec<_> = initial.into_iter().chain(earlier.into_iter().map(Some)).collect();
         let nearest = earlier[earlier.len().saturating_sub(EARLIER_MAX)..].iter().copied();
         let sources = nearest.chain(later.into_iter().take(LATER_MAX).map(Some));
-        sources.map(|source| Alternative { source, obstacle: self.obstacle(source, needs) }).collect()
+        sources.map(|source| Alternative { source, obstacle: self.obstacle(source, required) }).collect()
     }
 
-    fn obstacle(&self, source: Option<usize>, needs: &Value) -> Obstacle {
+    fn obstacle(&self, source: Option<usize>, required: &Value) -> Obstacle {
         let operations = &self.history.operations;
         let is_between = |&index: &usize| {
             let other = &operations[index];
@@ -66,7 +66,7 @@ impl Case<'_> {
                 && other.answer().is_some()
                 && source.is_none_or(|source| self.is_before(source, index))
                 && self.is_before(index, self.mismatch)
-                && state_after(self.history.model, other).is_some_and(|left| left != *needs)
+                && state_after(self.history.model, other).is_some_and(|state| state != *required)
         };
         match source {
             Some(source) if operations[source].outcome == Outcome::Failed => Obstacle::Failed,
@@ -75,16 +75,16 @@ impl Case<'_> {
         }
     }
 
-    /// True when every order has `first` before `second`.
+    /// Returns whether every valid order has `first` before `second`.
     fn is_before(&self, first: usize, second: usize) -> bool {
-        let one = &self.history.operations[first];
-        let other = &self.history.operations[second];
-        (one.client == other.client && first < second && one.answered.is_some())
-            || (self.constraints == OrderConstraints::RealTime && one.precedes(other))
+        let first_operation = &self.history.operations[first];
+        let second_operation = &self.history.operations[second];
+        (first_operation.client == second_operation.client && first < second && first_operation.answered.is_some())
+            || (self.constraints == OrderConstraints::RealTime && first_operation.precedes(second_operation))
     }
 }
 
-/// The one state in which an operation fits.
+/// Returns the only state in which `operation` is valid, if there is exactly one.
 pub(super) fn required_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Read if matches!(model, Model::Register | Model::KeyValue) => {
@@ -97,7 +97,7 @@ pub(super) fn required_state(model: Model, operation: &Operation) -> Option<Valu
     }
 }
 
-/// The state that an operation brings about, whatever it finds.
+/// Returns the state that `operation` writes, if that does not depend on the previous state.
 pub(super) fn written_state(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Write(value) => Some(model.canonical_state(value)),
@@ -109,7 +109,7 @@ pub(super) fn written_state(model: Model, operation: &Operation) -> Option<Value
     }
 }
 
-/// The state right after an operation, where that is the same in every order.
+/// Returns the state right after `operation`, if that is the same in every order.
 pub(super) fn state_after(model: Model, operation: &Operation) -> Option<Value> {
     written_state(model, operation).or_else(|| required_state(model, operation))
 }

@@ -1,39 +1,37 @@
-//! The states of keys that are appended to: a place in a value that is read, or [`UNREAD`].
+//! State numbering for keys that are appended to. A state is an offset into a value that some operation reads, or [`UNREAD`].
 //!
-//! No answer tells apart the states that no read begins with, so they are one, and k concurrent appends have 2^k states
-//! instead of k!. Every other state is a prefix of a read. The reads are sorted and numbered byte by byte, and a prefix
-//! has the number of its end in the first read that has it: an append compares its own bytes and copies nothing.
+//! No response can distinguish states that are not a prefix of any read value, so they are merged, and k concurrent appends have 2^k states instead of k!. The read values are sorted and numbered byte by byte. A prefix is identified by the number of its end in the first read value that starts with it, so an append only compares the appended bytes and copies nothing.
 
 use crate::{Action, History, Model, Operation, Value};
 use std::borrow::Cow;
 
 pub(super) type State = u32;
 
-/// A text or list that no read returns, however it goes on.
+/// The state of a string or list that no read returns, whatever is appended to it.
 pub(super) const UNREAD: State = State::MAX;
 
 pub(super) struct Prefixes<'h> {
-    of_lists: bool,
-    /// What reads and comparisons look for. Invariant: sorted, each once, the first empty.
-    sought: Vec<Cow<'h, [u8]>>,
-    /// The number of the empty prefix of each.
+    /*>>holds_lists*/ of_lists: bool,
+    /// The encoded values that reads and compare-and-set operations expect. Invariant: sorted, distinct, and the first is empty.
+    /*>>read_values*/ sought: Vec<Cow<'h, [u8]>>,
+    /// The state number of the empty prefix of each entry in `read_values`.
     starts: Vec<State>,
 }
 
 impl<'h> Prefixes<'h> {
-    /// None unless `chosen` append, and all their values are texts or all are lists.
-    pub(super) fn new(history: &'h History, chosen: &[usize]) -> Option<Self> {
-        let operations = || chosen.iter().map(|&index| &history.operations[index]);
+    /// Builds the numbering. Returns `None` unless the operations at `indices` include appends, and their values are all strings or all lists.
+    pub(super) fn new(history: &'h History, indices: &[usize]) -> Option<Self> {
+        let operations = || indices.iter().map(|&index| &history.operations[index]);
         let makes_list =
-            |it: &Operation| if let Action::Append(item) = &it.action { Some(item.as_text().is_none()) } else { None };
-        let of_lists = operations().find_map(makes_list).filter(|_| history.model == Model::KeyValue)?;
-        let fits = |value: &Value| match value {
-            Value::Text(_) => !of_lists,
-            Value::List(_) => of_lists,
+            |operation: &Operation| if let Action::Append(item) = &operation.action { Some(item.as_text().is_none()) } else { None };
+        let holds_lists = operations().find_map(makes_list).filter(|_| history.model == Model::KeyValue)?;
+        let has_expected_type = |value: &Value| match value {
+            Value::Text(_) => !holds_lists,
+            Value::List(_) => holds_lists,
             other => *other == Value::Nil,
         };
-        let mut sought = Vec::with_capacity(chosen.len() + 1);
-        sought.push(Cow::Borrowed(&[][..]));
+        let mut read_values = Vec::with_capacity(indices.len() + 1);
+        read_values.push(Cow::Borrowed(&[][..]));
         for operation in operations() {
             let (read, written) = match &operation.action {
                 Action::Read => (operation.answer(), None),
@@ -42,35 +40,35 @@ impl<'h> Prefixes<'h> {
                 _ => (None, None),
             };
             let mut values = read.into_iter().chain(written).chain([history.initial_of(&operation.key)]);
-            if !values.all(fits) || makes_list(operation) == Some(!of_lists) {
+            if !values.all(has_expected_type) || makes_list(operation) == Some(!holds_lists) {
                 return None;
             }
-            sought.extend(read.map(encode));
+            read_values.extend(read.map(encode));
         }
-        sought.sort_unstable();
-        sought.dedup();
-        let mut starts = Vec::with_capacity(sought.len());
+        read_values.sort_unstable();
+        read_values.dedup();
+        let mut starts = Vec::with_capacity(read_values.len());
         let mut end = 0 as State;
-        for bytes in &sought {
+        for bytes in &read_values {
             starts.push(end);
             end = end.checked_add(State::try_from(bytes.len() + 1).ok()?)?;
         }
-        Some(Self { of_lists, sought, starts })
+        Some(Self { of_lists: holds_lists, sought: read_values, starts })
     }
 
-    /// The bytes by which an append of `value` lengthens a state.
+    /// Returns the bytes that appending `value` adds to a state.
     pub(super) fn suffix(&self, value: &'h Value) -> Cow<'h, [u8]> {
         if self.of_lists { encode_items(std::slice::from_ref(value)) } else { encode(value) }
     }
 
     pub(super) fn state(&self, value: &Value) -> State {
         let bytes = encode(value);
-        let place = self.sought.partition_point(|other| *other < bytes);
-        let found = self.sought.get(place).is_some_and(|other| other.starts_with(&bytes));
-        if found { self.starts[place] + bytes.len() as State } else { UNREAD }
+        let index = self.sought.partition_point(|other| *other < bytes);
+        let found = self.sought.get(index).is_some_and(|other| other.starts_with(&bytes));
+        if found { self.starts[index] + bytes.len() as State } else { UNREAD }
     }
 
-    /// The state after an append, and the work that it took to find.
+    /// Returns the state after appending `suffix`, and the work spent on finding it.
     pub(super) fn append(&self, state: State, suffix: &[u8]) -> (State, usize) {
         let Some((first, length)) = self.locate(state) else { return (UNREAD, 0) };
         let (prefix, rest) = self.sought[first].split_at(length);
@@ -78,17 +76,17 @@ impl<'h> Prefixes<'h> {
             return (state + suffix.len() as State, 4 + suffix.len() / 32);
         }
         let is_less = |other: &Cow<[u8]>| other.strip_prefix(prefix).is_some_and(|rest| rest < suffix);
-        let place = first + self.sought[first..].partition_point(is_less);
+        let index = first + self.sought[first..].partition_point(is_less);
         let found = self
             .sought
-            .get(place)
+            .get(index)
             .and_then(|other| other.strip_prefix(prefix))
-            .is_some_and(|it| it.starts_with(suffix));
+            .is_some_and(|tail| tail.starts_with(suffix));
         let length = length + suffix.len();
-        (if found { self.starts[place] + length as State } else { UNREAD }, 12 + length / 32)
+        (if found { self.starts[index] + length as State } else { UNREAD }, 12 + length / 32)
     }
 
-    /// The text of a state; none for [`UNREAD`] and for lists.
+    /// Returns the string that `state` represents, or `None` for [`UNREAD`] and for lists.
     pub(super) fn value(&self, state: State) -> Option<Value> {
         let (first, length) = self.locate(state).filter(|_| !self.of_lists)?;
         Some(Model::KeyValue.canonical_state(&str::from_utf8(&self.sought[first][..length]).ok()?.into()))
@@ -106,7 +104,7 @@ fn encode(value: &Value) -> Cow<'_, [u8]> {
     value.as_text().map_or_else(|| encode_items(value.items()), |text| text.as_bytes().into())
 }
 
-/// A line for each item: `Debug` has no line break of its own, so a prefix of the lines is a prefix of the list.
+/// Encodes a list as one line per item. `Debug` output contains no line breaks, so a prefix of the lines is a prefix of the list.
 fn encode_items<'a>(items: &[Value]) -> Cow<'a, [u8]> {
     items.iter().flat_map(|item| format!("{item:?}\n").into_bytes()).collect()
 }

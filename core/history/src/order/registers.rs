@@ -1,15 +1,13 @@
-//! A serial order of transactions on registers that keeps real time.
+//! Search for a serial order of register transactions that respects real time.
 //!
-//! The general search learns of a wrong order of two writes only when a read fails, which can be much later. This one
-//! looks ahead, at the reads that still wait for each *version*, a key with a value:
+//! The general search notices that two writes are in the wrong order only when a read fails, which can be much later. This search looks ahead at the reads that are still waiting for each *version* (a key with a value):
 //!
-//! 1. A version that is waited for is not overwritten, unless it can be written again.
+//! 1. A version with waiting readers is not overwritten, unless it can be written again.
 //! 2. A version is not written for the last time while another write of its key has to come before one of its reads.
-//! 3. A transaction that neither writes nor overwrites a version that is waited for is placed at once.
-//! 4. Positions that differ only in versions that nobody waits for are one.
+//! 3. A transaction that neither writes nor overwrites a version with waiting readers is added to the order at once.
+//! 4. Search positions that differ only in versions without waiting readers are treated as equal.
 //!
-//! With values that are written once, a position is thus the set of placed transactions. Only orders are found here: the
-//! general search explains a violation.
+//! If each value is written once, a search position is therefore just the set of ordered transactions. This module only finds orders; the general search explains violations.
 
 use super::OrderConstraints;
 use super::automaton::Automaton;
@@ -18,16 +16,15 @@ use super::visited::{PositionHash, VisitedSet, zobrist_hash};
 use crate::{Access, History, Value, Work};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Indices in the history, in an order that explains them. `None` when there is none, when the work runs out, and for
-/// appends.
-pub(super) fn order(history: &History, chosen: &[usize], mut work: Work) -> Option<Vec<usize>> {
-    let mut search = Search::new(history, chosen)?;
+/// Returns the operations at `indices` in an order that explains their reads. Returns `None` if there is no such order, the budget runs out, or there are appends.
+pub(super) fn order(history: &History, indices: &[usize], mut work: Work) -> Option<Vec<usize>> {
+    let mut search = Search::new(history, indices)?;
     // Each move is an item, with the length of the path that it continues.
-    let mut memory = VisitedSet::default();
+    let mut visited = VisitedSet::default();
     let mut moves = Vec::new();
     while let Some(front) = search.items.lane_heads.iter().copied().min().filter(|front| *front != NONE) {
         let mut cost = 0;
-        if memory.insert_if_new(search.hash, &[], &mut cost) {
+        if visited.insert_if_new(search.hash, &[], &mut cost) {
             let depth = search.path.len();
             moves.extend(search.moves(front, &mut cost).into_iter().rev().map(|item| (depth, item)));
         }
@@ -41,7 +38,7 @@ pub(super) fn order(history: &History, chosen: &[usize], mut work: Work) -> Opti
     Some(search.path.iter().map(|item| search.items.all[*item].operation).collect())
 }
 
-/// The versions that a transaction needs from others, and those that it leaves.
+/// The versions that a transaction reads from other transactions, and its final writes.
 #[derive(Default)]
 struct Transaction {
     reads: Vec<usize>,
@@ -50,27 +47,28 @@ struct Transaction {
 
 struct Version {
     key: usize,
-    /// The transactions that read it, and those that write it, which are not placed.
+    /// Number of transactions not yet in the order that read this version.
     readers: usize,
+    /// Number of transactions not yet in the order that write this version.
     writers: usize,
-    /// The latest call of a reader.
+    /// The latest call time of any reader.
     last_read: i64,
 }
 
 struct Register {
-    /// Its versions along the path, from the initial one. Invariant: not empty.
+    /// The register's versions along the current path, starting with the initial one. Invariant: not empty.
     versions: Vec<usize>,
-    /// The items that write it and are not placed. The first has the earliest deadline.
+    /// The items not yet in the order that write this register. The first has the earliest deadline.
     writers: BTreeSet<usize>,
 }
 
 struct Search {
     items: Items,
-    /// One for each item.
+    /// The transaction of each item.
     transactions: Vec<Transaction>,
     versions: Vec<Version>,
     registers: Vec<Register>,
-    /// The items without an answer that are not placed, and of which something is read.
+    /// The items without a response that are not yet in the order and that write a version that is read.
     optional: BTreeSet<usize>,
     path: Vec<usize>,
     hash: PositionHash,
@@ -83,8 +81,8 @@ impl Transaction {
 }
 
 impl Search {
-    fn new(history: &History, chosen: &[usize]) -> Option<Self> {
-        let items = Items::new(history, chosen, OrderConstraints::RealTime, &mut Automaton::new(history, chosen));
+    fn new(history: &History, indices: &[usize]) -> Option<Self> {
+        let items = Items::new(history, indices, OrderConstraints::RealTime, &mut Automaton::new(history, indices));
         let (transactions, versions, registers, optional, path) = Default::default();
         let mut search = Self { items, transactions, versions, registers, optional, path, hash: 0 };
         let mut keys = BTreeMap::new();
@@ -108,7 +106,7 @@ impl Search {
                     Access::Read(_, value) => match (search.intern_version(&mut numbers, key, value), writes.get(&key))
                     {
                         (read, None) => drop(reads.insert(read)),
-                        (read, Some(own)) if read == *own => {}
+                        (read, Some(written)) if read == *written => {}
                         _ => return None,
                     },
                 }
@@ -119,7 +117,7 @@ impl Search {
         Some(search)
     }
 
-    /// The number of a version. All empty values are one, as they are to a read.
+    /// Returns the index of a version, creating it if needed. All empty values share one version, because reads cannot distinguish them.
     fn intern_version<'h>(
         &mut self,
         numbers: &mut BTreeMap<(usize, &'h Value), usize>,
@@ -132,7 +130,7 @@ impl Search {
         })
     }
 
-    /// The answered items come first, so all readers are known when one without an answer is added.
+    /// Registers the transaction of `item`. Completed items come first, so all readers are known when an item without a response is added.
     fn add(&mut self, item: usize, transaction: Transaction) {
         for read in &transaction.reads {
             let version = &mut self.versions[*read];
@@ -149,17 +147,17 @@ impl Search {
         }
     }
 
-    /// The items that can be next, the one whose answer is due first at the front.
+    /// Returns the items that can come next, earliest response first.
     fn moves(&self, front: usize, cost: &mut usize) -> Vec<usize> {
         let all = &self.items.all;
-        let is_called = |item: &usize| all.get(*item).is_some_and(|it| it.called <= all[front].deadline);
+        let is_called = |item: &usize| all.get(*item).is_some_and(|entry| entry.called <= all[front].deadline);
         let answered = self.items.lane_heads.iter().copied().filter(is_called);
         let mut moves = Vec::new();
         *cost += self.items.lane_heads.len();
         for item in answered.chain(self.optional.iter().copied().take_while(is_called)) {
             *cost += 2 * self.transactions[item].size();
             let follows_client =
-                all.get(all[item].predecessor).is_none_or(|it| self.items.lane_heads[it.lane] > all[item].predecessor);
+                all.get(all[item].predecessor).is_none_or(|entry| self.items.lane_heads[entry.lane] > all[item].predecessor);
             if !follows_client || !self.fits(item) {
                 continue;
             }
@@ -174,13 +172,13 @@ impl Search {
         moves
     }
 
-    /// Its reads find their versions, and rules 1 and 2 allow its writes.
+    /// Returns whether `item` reads only current versions, and rules 1 and 2 of this module allow its writes.
     fn fits(&self, item: usize) -> bool {
         let is_allowed = |write: &usize| {
             let version = &self.versions[*write];
             let current = self.current(*write);
-            let rival = self.registers[version.key].writers.iter().find(|other| **other != item);
-            let is_early = rival.is_some_and(|rival| self.items.all[*rival].deadline < version.last_read);
+            let other_writer = self.registers[version.key].writers.iter().find(|other| **other != item);
+            let is_early = other_writer.is_some_and(|other_writer| self.items.all[*other_writer].deadline < version.last_read);
             !(self.hides_version(item, *write) && self.versions[current].writers == 0
                 || is_early && version.writers == 1)
         };
@@ -192,21 +190,21 @@ impl Search {
         self.transactions[item].writes.iter().any(|write| self.versions[*write].readers > 0)
     }
 
-    /// True when a write of an item replaces a version that others wait for.
+    /// Returns whether `write`, performed by `item`, replaces a version that other transactions still have to read.
     fn hides_version(&self, item: usize, write: usize) -> bool {
         let current = self.current(write);
         self.versions[current].readers > usize::from(self.transactions[item].reads.binary_search(&current).is_ok())
     }
 
-    /// The present version of the key of `version`.
+    /// Returns the current version of the key that `version` belongs to.
     fn current(&self, version: usize) -> usize {
         *self.registers[self.versions[version].key].versions.last().expect("the initial version stays")
     }
 
-    fn place(&mut self, item: usize) {
+    /*>>push_item*/ fn place(&mut self, item: usize) {
         self.path.push(item);
         match self.items.all[item] {
-            it if item < self.items.answered_count => self.items.lane_heads[it.lane] = it.next_in_lane,
+            entry if item < self.items.answered_count => self.items.lane_heads[entry.lane] = entry.next_in_lane,
             _ => drop(self.optional.remove(&item)),
         }
         self.apply(
@@ -223,7 +221,7 @@ impl Search {
     fn undo(&mut self) {
         let Some(item) = self.path.pop() else { return };
         match self.items.all[item] {
-            it if item < self.items.answered_count => self.items.lane_heads[it.lane] = item,
+            entry if item < self.items.answered_count => self.items.lane_heads[entry.lane] = item,
             _ => drop(self.optional.insert(item)),
         }
         self.apply(
@@ -237,7 +235,7 @@ impl Search {
         );
     }
 
-    /// Changes what an item reads and writes, and the fingerprint with it.
+    /// Calls `on_read` and `on_write` on the versions that `item` reads and writes, and updates the position hash.
     fn apply(&mut self, item: usize, on_read: fn(&mut Version), on_write: impl Fn(&mut Register, &mut Version, usize)) {
         let transaction = std::mem::take(&mut self.transactions[item]);
         self.hash ^= zobrist_hash(item as u64);
@@ -255,7 +253,7 @@ impl Search {
         self.transactions[item] = transaction;
     }
 
-    /// Rule 4: what the key of `version` adds to the fingerprint.
+    /// Returns what the key of `version` contributes to the position hash, which is zero without waiting readers (rule 4).
     fn key_hash(&self, version: usize) -> PositionHash {
         let current = self.current(version);
         if self.versions[current].readers > 0 { zobrist_hash(1 << 32 | current as u64) } else { 0 }

@@ -1,14 +1,13 @@
-//! The search for an order, depth first (Wing and Gong 1993).
+//! Depth-first search for an order of operations that explains every response (Wing and Gong 1993).
 //!
-//! 1. An operation is *ready* when all that has to come before it is placed.
-//! 2. A ready one that only looks, and fits, is placed at once: no order is lost by that.
-//! 3. A position that is in the [`VisitedSet`] is left.
-//! 4. Every other ready operation that fits is a move. The one whose answer is due first is tried first.
-//! 5. One without an answer is tried last, and only if it changes the state; nothing follows it directly that would
-//!    have had the same effect without it.
-//! 6. An order is found when every answered operation is placed.
+//! 1. An operation is *ready* when everything that must precede it has been placed in the order.
+//! 2. A ready read-only operation that is valid in the current state is placed at once, which rules out no solution.
+//! 3. A position that is already in the [`VisitedSet`] is abandoned.
+//! 4. Every other ready, valid operation is a move. The one with the earliest response is tried first.
+//! 5. An operation without a response is tried last, and only if it changes the state. It is never directly followed by an operation that would have had the same effect without it.
+//! 6. An order is found when every completed operation is placed.
 //!
-//! The search keeps its own stack, so it can pause, and a long history cannot overflow the machine's.
+//! The search uses an explicit stack, so it can pause, and a long history cannot overflow the call stack.
 
 use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
@@ -17,19 +16,19 @@ use super::prefixes::{State, UNREAD};
 use super::visited::{PositionHash, VisitedSet, zobrist_hash};
 use crate::{History, Value, Work};
 
-/// The most states that a dead end tells of.
+/// Maximum number of states that a [`DeadEnd`] reports.
 const STATES_MAX: usize = 8;
 
 pub(super) enum SearchOutcome {
-    /// Places in the history, in an order that explains them.
+    /// Indices into the history, in an order that explains the responses.
     Found(Vec<usize>),
     Stuck(DeadEnd),
 }
 
-/// The furthest that any order comes.
+/// The furthest point that any valid order reaches.
 pub(super) struct DeadEnd {
     pub(super) prefix: Vec<usize>,
-    /// The earliest answered operation that is not in it.
+    /// The earliest-completed operation that is not in `prefix`.
     pub(super) operation: usize,
     pub(super) states: Vec<Value>,
 }
@@ -37,27 +36,27 @@ pub(super) struct DeadEnd {
 pub(super) struct Search<'h> {
     automaton: Automaton<'h>,
     constraints: OrderConstraints,
-    /// Its heads and states are those of the present position.
+    /// The items to order. Their lane heads and states reflect the current position.
     items: Items,
-    /// A bit for each item without an answer that is placed.
+    /// A bitset of the placed items that have no response.
     used: Vec<u64>,
-    /// How many answered items are placed.
+    /// Number of completed items that are placed.
     placed: usize,
     hash: PositionHash,
-    /// The placed items, each with the state that it found.
+    /// The placed items, each with the state before it.
     path: Vec<(usize, State)>,
     /// The moves that are still to be tried, the next one last.
     moves: Vec<Move>,
     visited: VisitedSet,
     furthest: DeepestPosition,
     has_begun: bool,
-    /// Writes without an answer are never used up.
+    /// Whether writes without a response may take effect any number of times.
     reuses_open_writes: bool,
 }
 
 #[derive(Clone, Copy)]
 struct Move {
-    /// The length of the path that it continues.
+    /// The length of the path that this move extends.
     depth: usize,
     item: usize,
     state: State,
@@ -65,19 +64,19 @@ struct Move {
 
 #[derive(Default)]
 struct DeepestPosition {
-    /// None before the first position.
+    /// The greatest progress so far, or `None` before the first position is visited.
     progress: Option<usize>,
     front: usize,
     path: Vec<usize>,
-    /// Invariant: so many first items of `path` are those of the present path.
+    /// Invariant: the first `shared` items of `path` equal those of the search's current path.
     shared: usize,
     states: Vec<State>,
 }
 
 impl<'h> Search<'h> {
-    pub(super) fn new(history: &'h History, chosen: &[usize], constraints: OrderConstraints) -> Self {
-        let mut automaton = Automaton::new(history, chosen);
-        let items = Items::new(history, chosen, constraints, &mut automaton);
+    pub(super) fn new(history: &'h History, indices: &[usize], constraints: OrderConstraints) -> Self {
+        let mut automaton = Automaton::new(history, indices);
+        let items = Items::new(history, indices, constraints, &mut automaton);
         Self {
             automaton,
             constraints,
@@ -85,29 +84,29 @@ impl<'h> Search<'h> {
             items,
             placed: 0,
             hash: 0,
-            path: Vec::with_capacity(chosen.len()),
-            moves: Vec::with_capacity(chosen.len()),
+            path: Vec::with_capacity(indices.len()),
+            moves: Vec::with_capacity(indices.len()),
             visited: VisitedSet::default(),
-            furthest: DeepestPosition { path: Vec::with_capacity(chosen.len()), ..DeepestPosition::default() },
+            furthest: DeepestPosition { path: Vec::with_capacity(indices.len()), ..DeepestPosition::default() },
             has_begun: false,
             reuses_open_writes: false,
         }
     }
 
-    /// The search in which writes without an answer can happen again and again; none when there is no such write.
+    /// Relaxes the search so that writes without a response can take effect repeatedly. Returns `None` if there is no such write.
     pub(super) fn relaxed(self) -> Option<Self> {
         let has_any = self.items.all[self.items.answered_count..].iter().any(|item| item.rule.leaves_one_state());
         has_any.then_some(Self { reuses_open_writes: true, ..self })
     }
 
-    /// True when some order has every operation that is answered before this one of the history.
+    /// Returns whether the furthest order found so far stops at `operation`, and so contains every operation that completed before it.
     pub(super) fn has_reached(&self, operation: usize) -> bool {
         self.furthest.progress.is_some() && self.items.all[self.furthest.front].operation == operation
     }
 
-    /// Searches until the end, or until `work` is down to `pause`; another call goes on from there.
-    pub(super) fn run(&mut self, work: &mut Work, pause: Work) -> Option<SearchOutcome> {
-        while work.0 > pause.0 {
+    /// Searches until there is a result or `work` falls to `pause_at`. Another call resumes the search.
+    pub(super) fn run(&mut self, work: &mut Work, pause_at: Work) -> Option<SearchOutcome> {
+        while work.0 > pause_at.0 {
             if std::mem::replace(&mut self.has_begun, true) {
                 let Some(next) = self.moves.pop() else { return Some(SearchOutcome::Stuck(self.dead_end())) };
                 self.backtrack_to(next.depth);
@@ -128,7 +127,7 @@ impl<'h> Search<'h> {
         None
     }
 
-    /// Rule 2. Gives the *front*, the first answered item that is not placed.
+    /// Places all ready, valid read-only items (rule 2). Returns the *front*: the first completed item that is not yet placed.
     fn place_reads(&mut self, work: Work) -> usize {
         loop {
             let front = self.items.lane_heads.iter().copied().min().unwrap_or(NONE);
@@ -154,30 +153,30 @@ impl<'h> Search<'h> {
         }
     }
 
-    /// Rules 4 and 5.
+    /// Pushes the moves that are possible from the current position (rules 4 and 5).
     fn add_moves(&mut self, front: usize, work: Work) {
         let first = self.moves.len();
-        let due = self.items.all[front];
+        let front_item = self.items.all[front];
         for lane in 0..self.items.lane_heads.len() {
             let head = self.items.lane_heads[lane];
             let is_ready =
-                self.items.all.get(head).is_some_and(|item| !item.is_read_only && item.called <= due.deadline);
+                self.items.all.get(head).is_some_and(|item| !item.is_read_only && item.called <= front_item.deadline);
             if is_ready && !self.is_over_budget(work) {
                 self.add_move(head);
             }
         }
-        for place in self.items.answered_count..self.items.all.len() {
-            let item = &self.items.all[place];
-            if item.called > due.deadline || self.is_over_budget(work) {
+        for index in self.items.answered_count..self.items.all.len() {
+            let item = &self.items.all[index];
+            if item.called > front_item.deadline || self.is_over_budget(work) {
                 break;
             }
             self.automaton.unpaid_work += 1;
-            let waits = |other| other != NONE && !self.is_placed(other);
-            if !self.is_placed(place) && !waits(item.predecessor) && !waits(item.twin) {
-                self.add_move(place);
+            let is_unplaced = |other| other != NONE && !self.is_placed(other);
+            if !self.is_placed(index) && !is_unplaced(item.predecessor) && !is_unplaced(item.twin) {
+                self.add_move(index);
             }
         }
-        let needed = if let Rule::Swap(from, _) = due.rule { Some(from) } else { None };
+        let needed = if let Rule::Swap(from, _) = front_item.rule { Some(from) } else { None };
         let answered = self.items.answered_count;
         self.moves[first..].sort_unstable_by_key(|next| {
             let helps = next.item == front || Some(next.state) == needed;
@@ -185,11 +184,11 @@ impl<'h> Search<'h> {
         });
     }
 
-    fn add_move(&mut self, place: usize) {
-        let item = &self.items.all[place];
-        let now = self.items.states[item.key_index];
-        let Some(state) = self.automaton.step(now, item.rule) else { return };
-        if place >= self.items.answered_count && state == now {
+    fn add_move(&mut self, index: usize) {
+        let item = &self.items.all[index];
+        let current = self.items.states[item.key_index];
+        let Some(state) = self.automaton.step(current, item.rule) else { return };
+        if index >= self.items.answered_count && state == current {
             return;
         }
         if let Some(&(last, before)) = self.path.last()
@@ -200,10 +199,10 @@ impl<'h> Search<'h> {
             return;
         }
         self.automaton.unpaid_work += 8;
-        self.moves.push(Move { depth: self.path.len(), item: place, state });
+        self.moves.push(Move { depth: self.path.len(), item: index, state });
     }
 
-    /// One position can cost more than all the work there is. It is then left unfinished, and the search never goes on.
+    /// Returns whether the work not yet deducted exhausts `work`. A single position can cost more than the whole budget; it is then left unfinished, and the search is never resumed.
     fn is_over_budget(&self, work: Work) -> bool {
         self.automaton.unpaid_work as u64 >= work.0
     }
@@ -215,7 +214,7 @@ impl<'h> Search<'h> {
         }
     }
 
-    fn place(&mut self, item: usize, state: State) {
+    /*>>push_item*/ fn place(&mut self, item: usize, state: State) {
         let before = self.flip(item, state);
         self.path.push((item, before));
         self.automaton.unpaid_work += 2;
@@ -238,8 +237,8 @@ impl<'h> Search<'h> {
         self.furthest.shared = self.furthest.shared.min(depth);
     }
 
-    /// What placing and taking back have in common. Gives the state that `state` replaces.
-    fn flip(&mut self, item: usize, state: State) -> State {
+    /// Toggles `item` in the position and sets its key to `state`, for both placing and backtracking. Returns the previous state.
+    /*>>toggle_item*/ fn flip(&mut self, item: usize, state: State) -> State {
         match item.checked_sub(self.items.answered_count) {
             Some(_) if self.reuses_open_writes && self.items.all[item].rule.leaves_one_state() => {}
             Some(bit) => self.used[bit / 64] ^= 1 << (bit % 64),
@@ -248,8 +247,8 @@ impl<'h> Search<'h> {
         let object = self.items.all[item].key_index;
         let before = std::mem::replace(&mut self.items.states[object], state);
         if before != state {
-            let of = |state: State| zobrist_hash((object as u64 + 1) << 32 | u64::from(state));
-            self.hash ^= of(before) ^ of(state);
+            let state_hash = |state: State| zobrist_hash((object as u64 + 1) << 32 | u64::from(state));
+            self.hash ^= state_hash(before) ^ state_hash(state);
         }
         before
     }

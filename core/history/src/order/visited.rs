@@ -1,9 +1,6 @@
 //! The cache of positions that the search has visited (Lowe 2017).
 //!
-//! A position is the set of answered operations that are placed, with the states that they leave. It is kept as a
-//! fingerprint of 128 bits, whatever the length of the history; two of a hundred million positions share one with a
-//! probability below 10^-22. Beside it stands which operations without an answer were used up on the way: a visit that used
-//! up fewer can do all that this one can.
+//! A position is the set of completed operations ordered so far, with the resulting states. It is stored as a 128-bit hash regardless of the history's length; among a hundred million positions, the probability of a collision is below 10^-22. Each visit also records which operations without a response it has used, because a visit that used a subset of them can reach everything that this one can.
 
 /// The exclusive or of the [`zobrist_hash`]s of all parts of a position (Zobrist 1970).
 pub(super) type PositionHash = u128;
@@ -11,7 +8,7 @@ pub(super) type PositionHash = u128;
 const NONE: u32 = u32::MAX;
 const CHAINS_MIN: usize = 64;
 
-/// Random-looking bits for a number, by two rounds of SplitMix64's finaliser.
+/// Returns pseudo-random bits for `number`, using two rounds of SplitMix64's finaliser.
 pub(super) fn zobrist_hash(number: u64) -> PositionHash {
     let mix = |mut bits: u64| {
         bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -21,38 +18,38 @@ pub(super) fn zobrist_hash(number: u64) -> PositionHash {
     mix(number.wrapping_add(0x9e37_79b9_7f4a_7c15)) << 64 | mix(!number.wrapping_mul(0xd134_2543_de82_ef95))
 }
 
-/// A hash table with chains.
+/// The set of visited search positions, as a hash table with separate chaining.
 #[derive(Default)]
 pub(super) struct VisitedSet {
-    /// The latest visit of each chain. Invariant: none, or a power of two of them.
+    /// The latest visit in each chain. Invariant: the length is zero or a power of two.
     heads: Vec<u32>,
     hashes: Vec<PositionHash>,
-    /// For each visit the one before it in its chain.
+    /// The previous visit in the same chain, for each visit.
     links: Vec<u32>,
-    /// For each visit its words of used operations.
+    /// The concatenated bitsets of used operations, one for each visit.
     used: Vec<u64>,
 }
 
 impl VisitedSet {
-    /// Notes a visit unless one at least as good is known, and adds what that took to `cost`.
-    pub(super) fn insert_if_new(&mut self, print: PositionHash, used: &[u64], cost: &mut usize) -> bool {
+    /// Records a visit, unless an earlier one has the same `hash` and used a subset of `used`. Returns whether it was recorded, and adds the work done to `cost`.
+    pub(super) fn insert_if_new(&mut self, hash: PositionHash, used: &[u64], cost: &mut usize) -> bool {
         if self.hashes.len() == self.heads.len() {
             self.grow();
         }
-        let chain = print as usize & (self.heads.len() - 1);
+        let chain = hash as usize & (self.heads.len() - 1);
         let mut visit = self.heads[chain];
         while visit != NONE {
-            let at = visit as usize;
+            let index = visit as usize;
             *cost += 2 + used.len();
-            let earlier = &self.used[at * used.len()..][..used.len()];
-            if self.hashes[at] == print && earlier.iter().zip(used).all(|(earlier, now)| earlier & !now == 0) {
+            let earlier = &self.used[index * used.len()..][..used.len()];
+            if self.hashes[index] == hash && earlier.iter().zip(used).all(|(earlier, current)| earlier & !current == 0) {
                 return false;
             }
-            visit = self.links[at];
+            visit = self.links[index];
         }
         *cost += 16 + 4 * used.len();
         self.links.push(std::mem::replace(&mut self.heads[chain], self.hashes.len() as u32));
-        self.hashes.push(print);
+        self.hashes.push(hash);
         self.used.extend_from_slice(used);
         true
     }
@@ -62,8 +59,8 @@ impl VisitedSet {
         self.heads = vec![NONE; chains];
         self.hashes.reserve(CHAINS_MIN);
         self.links.reserve(CHAINS_MIN);
-        for (visit, print) in self.hashes.iter().enumerate() {
-            self.links[visit] = std::mem::replace(&mut self.heads[*print as usize & (chains - 1)], visit as u32);
+        for (visit, hash) in self.hashes.iter().enumerate() {
+            self.links[visit] = std::mem::replace(&mut self.heads[*hash as usize & (chains - 1)], visit as u32);
         }
     }
 }

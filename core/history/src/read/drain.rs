@@ -1,8 +1,6 @@
-//! Jepsen's `:drain`: dequeues until the queue is empty, answered as one list.
+//! Expansion of Jepsen's `:drain`, which dequeues until the queue is empty and returns all items as one list.
 //!
-//! A drain becomes a dequeue for each item, and a last one that finds nothing. Where no answered operation overlaps it, they
-//! follow each other at the instant of its call. Otherwise others may lie between them, and each gets the drain's whole time
-//! and a client of its own, which leaves their order unchecked.
+//! A drain becomes one dequeue per item, plus a final dequeue that finds nothing. If no completed operation overlaps the drain, the dequeues follow each other at the instant of its call. Otherwise other operations may interleave, so each dequeue spans the whole drain and gets a separate client, which leaves their order unchecked.
 
 use crate::{Error, History, Operation, Outcome, Value};
 
@@ -26,12 +24,12 @@ pub(super) fn expand(history: &mut History) -> Result<(), Error> {
             operation.answered = Some(operation.called);
         }
         for (number, item) in (1..).zip(items.items()) {
-            let mut part = Operation { outcome: Outcome::Ok(item.clone()), ..operation.clone() };
+            let mut dequeue = Operation { outcome: Outcome::Ok(item.clone()), ..operation.clone() };
             if !is_alone {
-                part.client = history.clients.len();
+                dequeue.client = history.clients.len();
                 history.clients.push(Value::Text(format!("drain-{}-{number}", history.clients[operation.client])));
             }
-            history.operations.push(part);
+            history.operations.push(dequeue);
         }
         history.operations.push(operation);
     }

@@ -1,18 +1,18 @@
-//! EDN, and JSON as its dialect: commas are blanks in both, and a colon after a text is one here. Tags are dropped.
+//! A parser for EDN that also accepts JSON, by treating commas and the colon after a string key as whitespace. Tags are dropped.
 
 use crate::{Error, Place, Value};
 
-/// How deep lists and tags may lie in each other. Histories need five.
+/// Maximum nesting depth of lists and tags. Histories need five levels.
 const DEPTH_MAX: usize = 64;
 
 pub(super) struct Reader<'t> {
     text: &'t str,
-    at: usize,
-    /// A place that is known, with its byte. Invariant: not beyond `at`.
+    /*>>offset*/ at: usize,
+    /// The last computed position, with its byte offset. Invariant: not beyond `offset`.
     last_position: (usize, Place),
 }
 
-/// True when the text begins with a map, or a list of them.
+/// Returns whether `text` begins with a map or a list of maps.
 pub(super) fn has_maps(text: &str) -> bool {
     let mut reader = Reader::new(text, Place::default());
     let closer = reader.open_list();
@@ -24,7 +24,7 @@ pub(super) fn has_maps(text: &str) -> bool {
     }
 }
 
-/// The one value of a text that begins at `start`.
+/// Parses `text` as exactly one value. `start` is the text's position in its file.
 pub(super) fn parse_single(text: &str, start: Place) -> Result<Value, Error> {
     let mut reader = Reader::new(text, start);
     let value = reader.value(0)?;
@@ -37,7 +37,7 @@ impl<'t> Reader<'t> {
         Self { text, at: 0, last_position: (0, start) }
     }
 
-    /// Steps into a list, if one begins here, and gives the byte that ends it.
+    /// Consumes the opening bracket of a list, if there is one, and returns the matching closing bracket.
     pub(super) fn open_list(&mut self) -> Option<u8> {
         self.skip_blanks();
         let closer = match self.peek()? {
@@ -49,7 +49,7 @@ impl<'t> Reader<'t> {
         Some(closer)
     }
 
-    /// True when another value comes before `closer`, or before the end of the text if there is no closer.
+    /// Returns whether another value comes before `closer`, or before the end of the text if `closer` is `None`.
     pub(super) fn has_more(&mut self, closer: Option<u8>, depth: usize) -> Result<bool, Error> {
         loop {
             self.skip_blanks();
@@ -99,17 +99,17 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Where the reader stands. Counting goes on from the last time, so all places together cost one pass.
-    pub(super) fn place(&mut self) -> Place {
-        let (from, mut place) = self.last_position;
+    /// Returns the current line and column. Counting resumes from the previous call, so all calls together take one pass.
+    /*>>position*/ pub(super) fn place(&mut self) -> Place {
+        let (from, mut position) = self.last_position;
         let mut passed = &self.text[from..self.at];
         if let Some((before, last)) = passed.rsplit_once('\n') {
-            place = Place { line: place.line + 1 + before.matches('\n').count(), column: 1 };
+            position = Place { line: position.line + 1 + before.matches('\n').count(), column: 1 };
             passed = last;
         }
-        place.column += passed.chars().count();
-        self.last_position = (self.at, place);
-        place
+        position.column += passed.chars().count();
+        self.last_position = (self.at, position);
+        position
     }
 
     fn values(&mut self, closer: u8, depth: usize) -> Result<Vec<Value>, Error> {
@@ -133,41 +133,41 @@ impl<'t> Reader<'t> {
             }
             fields.push((key, self.value(depth + 1)?));
         }
-        // Two spellings of one map are one value.
+        // Sorting makes maps equal regardless of their key order.
         fields.sort();
         Ok(Value::Map(fields))
     }
 
     fn string(&mut self) -> Result<String, Error> {
         let mut text = String::new();
-        let mut letters = self.rest().char_indices().skip(1);
-        while let Some((offset, letter)) = letters.next() {
-            match letter {
+        let mut chars = self.rest().char_indices().skip(1);
+        while let Some((offset, ch)) = chars.next() {
+            match ch {
                 '"' => {
                     self.at += offset + 1;
                     return Ok(text);
                 }
-                '\\' => match letters.next().map(|(_, escaped)| escaped) {
+                '\\' => match chars.next().map(|(_, escaped)| escaped) {
                     Some('n') => text.push('\n'),
                     Some('t') => text.push('\t'),
                     Some('r') => text.push('\r'),
                     Some('u') => {
-                        let digits: String = letters.by_ref().take(4).map(|(_, digit)| digit).collect();
-                        // Half of a surrogate pair stays as it is written, which still tells values apart.
+                        let digits: String = chars.by_ref().take(4).map(|(_, digit)| digit).collect();
+                        // Half of a surrogate pair is kept as its escape sequence, which still keeps values distinct.
                         match u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32) {
-                            Some(letter) => text.push(letter),
+                            Some(ch) => text.push(ch),
                             None => text += &format!("\\u{digits}"),
                         }
                     }
                     other => text.extend(other),
                 },
-                _ => text.push(letter),
+                _ => text.push(ch),
             }
         }
         Err(self.place().error("this text has no end: expected a closing \""))
     }
 
-    /// Up to the next blank or bracket; at least one character.
+    /// Consumes a token up to the next whitespace or delimiter, taking at least one character.
     fn word(&mut self) -> &'t str {
         let rest = self.rest();
         let ends = |byte: &u8| byte.is_ascii_whitespace() || b",;\"()[]{}".contains(byte);

@@ -1,33 +1,33 @@
-//! Pairs calls with their answers. A client has one call open at a time; if it calls again, the first stays unanswered.
+//! Pairs call events with their responses. A client has one pending call at a time; if it calls again, the first call stays unanswered.
 
 use super::words::{self, Verb};
 use crate::history::NameInterner;
 use crate::{Action, History, Model, Operation, Outcome, Place, Value};
 
-/// What a client asks.
+/// A client's call, before it is paired with a response.
 pub(crate) struct Call {
     pub(crate) verb: (Verb, &'static str),
     pub(crate) key: Value,
     pub(crate) argument: Value,
-    pub(crate) place: Place,
+    /*>>position*/ pub(crate) place: Place,
 }
 
 #[derive(Default)]
 pub(crate) struct HistoryBuilder {
     clients: NameInterner,
-    /// For each client its open call.
+    /// The index of each client's pending operation.
     open: Vec<Option<usize>>,
     operations: Vec<Operation>,
 }
 
 impl HistoryBuilder {
-    pub(crate) fn call(&mut self, client: &Value, call: Call, at: i64) -> Result<(), String> {
-        let Call { verb: (verb, name), key, argument, place } = call;
+    pub(crate) fn call(&mut self, client: &Value, call: Call, time: i64) -> Result<(), String> {
+        let Call { verb: (verb, name), key, argument, place: position } = call;
         let action = verb.action(argument)?;
         let client = self.client_index(client);
         self.open[client] = Some(self.operations.len());
         let outcome = Outcome::Unknown;
-        self.operations.push(Operation { client, name, key, action, outcome, called: at, answered: None, place });
+        self.operations.push(Operation { client, name, key, action, outcome, called: time, answered: None, place: position });
         Ok(())
     }
 
@@ -36,10 +36,10 @@ impl HistoryBuilder {
         self.operations.get(self.open[client]?)
     }
 
-    /// Ends the open call of `client`. The answer to a transaction is the transaction, with what its reads returned.
-    pub(crate) fn answer(&mut self, client: &Value, mut outcome: Outcome, at: i64) -> Result<(), String> {
-        let number = self.client_index(client);
-        let Some(open) = self.open[number].take() else {
+    /// Completes the pending call of `client`. A transaction's response repeats the transaction with the values that its reads returned.
+    pub(crate) fn answer(&mut self, client: &Value, mut outcome: Outcome, time: i64) -> Result<(), String> {
+        let client_index = self.client_index(client);
+        let Some(open) = self.open[client_index].take() else {
             return Err(format!("client {client} gets an answer, and has no call open"));
         };
         let operation = &mut self.operations[open];
@@ -48,7 +48,7 @@ impl HistoryBuilder {
         {
             *accesses = words::accesses(&std::mem::take(answer))?;
         }
-        operation.answered = (outcome != Outcome::Unknown).then_some(at);
+        operation.answered = (outcome != Outcome::Unknown).then_some(time);
         operation.outcome = outcome;
         Ok(())
     }
@@ -58,8 +58,8 @@ impl HistoryBuilder {
     }
 
     fn client_index(&mut self, client: &Value) -> usize {
-        let number = self.clients.intern(client);
+        let client_index = self.clients.intern(client);
         self.open.resize(self.clients.all.len(), None);
-        number
+        client_index
     }
 }

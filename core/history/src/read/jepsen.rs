@@ -1,7 +1,6 @@
 //! Jepsen's events, as maps or as lines of its log. Elle's histories and porcupine's key-value logs are such maps.
 //!
-//! `:ok` happened, `:fail` did not, `:info` may have. The order of the events is the order of time, as it is for
-//! Knossos: `:time` is taken only where it agrees with that, since threads stamp it before they write.
+//! `:ok` means that the operation took effect, `:fail` that it did not, and `:info` that it may have. As in Knossos, the order of events in the file defines time. `:time` is used only if it agrees with that order, because threads take the timestamp before they write.
 
 use super::edn::{Reader, atom};
 use super::events::{Call, HistoryBuilder};
@@ -27,19 +26,19 @@ struct Event {
     key: Value,
     value: Value,
     time: Option<i64>,
-    place: Place,
+    /*>>position*/ place: Place,
 }
 
-/// Maps, one after the other or in a list.
+/// Parses events written as maps, either in sequence or inside a list.
 pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
     let mut reader = Reader::new(text, START);
     let mut events = Vec::new();
     let closer = reader.open_list();
     while reader.has_more(closer, 0)? {
-        let place = reader.place();
-        match event_of_map(reader.value(0)?, place).map_err(|message| place.error(message))? {
+        let position = reader.place();
+        match event_of_map(reader.value(0)?, position).map_err(|message| position.error(message))? {
             Some(event) => events.push(event),
-            None => left_out.push(place.line),
+            None => left_out.push(position.line),
         }
     }
     if reader.has_more(None, 0)? {
@@ -56,35 +55,35 @@ pub(super) fn is_log(text: &str) -> bool {
     text.lines().filter_map(fields).any(|(process, ..)| process.parse::<i64>().is_ok())
 }
 
-/// The lines of clients in a log; all others are left out.
+/// Parses the client events of a log, and adds all other non-empty lines to `left_out`.
 pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
     let mut events = Vec::new();
     for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
-        // A keyword in the place of the process is the nemesis, or a key of a map that an analysis quotes.
-        let of_client = fields(line).filter(|(process, ..)| !process.starts_with(':') && *process != "nemesis");
-        let Some((process, kind, word, rest)) = of_client else {
+        // A keyword in the process field is the nemesis, or a map key in quoted analysis output.
+        let client_fields = fields(line).filter(|(process, ..)| !process.starts_with(':') && *process != "nemesis");
+        let Some((process, kind, word, rest)) = client_fields else {
             left_out.push(number);
             continue;
         };
-        let place = Place { line: number, column: 1 };
+        let position = Place { line: number, column: 1 };
         if !process.ends_with(char::is_alphanumeric) {
-            return Err(place.error("this event has no process: expected its client before its type"));
+            return Err(position.error("this event has no process: expected its client before its type"));
         }
-        let verb = words::verb(word).map_err(|message| place.error(message))?;
-        // An error may follow the value, or stand in its place.
+        let verb = words::verb(word).map_err(|message| position.error(message))?;
+        // An error may follow the value or replace it.
         let value = match kind {
             Kind::Invoke | Kind::Ok if !rest.trim().is_empty() => {
                 let column = line[..line.len() - rest.len()].chars().count() + 1;
-                Reader::new(rest, Place { column, ..place }).value(0)?
+                Reader::new(rest, Place { column, ..position }).value(0)?
             }
             _ => Value::Nil,
         };
-        events.push(Event { process: atom(process), kind, verb, key: Value::Nil, value, time: None, place });
+        events.push(Event { process: atom(process), kind, verb, key: Value::Nil, value, time: None, place: position });
     }
     pair_events(events, left_out)
 }
 
-/// Process, kind, function and the rest of a line that has `3 :ok :read 4` after whatever its logger puts first.
+/// Splits a log line such as `3 :ok :read 4`, after any logger prefix, into process, kind, function and the remainder.
 fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
     const BLANKS: [char; 2] = [' ', '\t'];
     line.match_indices(':').filter(|(colon, _)| line[..*colon].ends_with(BLANKS)).find_map(|(colon, _)| {
@@ -98,11 +97,11 @@ fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
 
 fn kind_of(word: &str) -> Option<Kind> {
     let all = [("invoke", Kind::Invoke), ("ok", Kind::Ok), ("fail", Kind::Fail), ("info", Kind::Info)];
-    all.into_iter().find(|(known, _)| *known == word).map(|(_, kind)| kind)
+    all.into_iter().find(|(name, _)| *name == word).map(|(_, kind)| kind)
 }
 
-/// None for what the nemesis does.
-fn event_of_map(mut map: Value, place: Place) -> Result<Option<Event>, String> {
+/// Converts a map to an event. Returns `None` for events of the nemesis (the fault injector).
+fn event_of_map(mut map: Value, position: Place) -> Result<Option<Event>, String> {
     let Some(kind) = map.field("type").and_then(Value::as_text).and_then(kind_of) else {
         return Err(format!("expected an event with a :type of :invoke, :ok, :fail or :info, not {map}"));
     };
@@ -112,15 +111,15 @@ fn event_of_map(mut map: Value, place: Place) -> Result<Option<Event>, String> {
     }
     let word = match map.field("f") {
         Some(Value::Text(word)) => word,
-        // Elle does not look at the function.
+        // Elle ignores `:f`, so its histories may omit it.
         _ if words::accesses(&value).is_ok() => "txn",
         _ => return Err("this event has no :f: expected its operation, such as :read".to_owned()),
     };
     let time = if let Value::Int(time) = time { Some(time).filter(|time| *time < i64::MAX) } else { None };
-    Ok(Some(Event { process, kind, verb: words::verb(word)?, key, value, time, place }))
+    Ok(Some(Event { process, kind, verb: words::verb(word)?, key, value, time, place: position }))
 }
 
-/// Cycles need no clients, so Elle's examples name none. Each such operation gets one of its own.
+/// Assigns a separate client to each operation without a `:process`. Elle's examples name no clients, because cycle detection needs none.
 fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
     let mut count = 0;
     let mut is_open = false;
@@ -140,26 +139,26 @@ fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
 fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<History, Error> {
     split_independent_keys(&mut events);
     let has_times = events.iter().all(|event| event.time.is_some()) && events.is_sorted_by(|a, b| a.time < b.time);
-    let mut paired = HistoryBuilder::default();
+    let mut builder = HistoryBuilder::default();
     for (number, event) in events.into_iter().enumerate() {
-        let place = event.place;
-        let at = event.time.filter(|_| has_times).unwrap_or(number as i64);
-        // An operation that was never called and did not succeed says nothing.
-        let is_void = matches!(event.kind, Kind::Fail | Kind::Info) && event.verb.0 != Verb::Transaction;
-        if is_void && paired.open_call(&event.process).is_none() {
-            left_out.push(place.line);
+        let position = event.place;
+        let time = event.time.filter(|_| has_times).unwrap_or(number as i64);
+        // An operation that was never called and did not succeed carries no information.
+        let needs_call = matches!(event.kind, Kind::Fail | Kind::Info) && event.verb.0 != Verb::Transaction;
+        if needs_call && builder.open_call(&event.process).is_none() {
+            left_out.push(position.line);
             continue;
         }
-        add(&mut paired, event, at).map_err(|message| place.error(message))?;
+        add(&mut builder, event, time).map_err(|message| position.error(message))?;
     }
-    Ok(History { decimals: if has_times { DECIMALS } else { 0 }, ..paired.finish(Model::Register) })
+    Ok(History { decimals: if has_times { DECIMALS } else { 0 }, ..builder.finish(Model::Register) })
 }
 
-fn add(events: &mut HistoryBuilder, event: Event, at: i64) -> Result<(), String> {
-    let Event { process, kind, verb: (verb, name), key, value, place, .. } = event;
-    let call = |argument| Call { verb: (verb, name), key, argument, place };
+fn add(events: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), String> {
+    let Event { process, kind, verb: (verb, name), key, value, place: position, .. } = event;
+    let call = |argument| Call { verb: (verb, name), key, argument, place: position };
     if kind == Kind::Invoke {
-        return events.call(&process, call(value), at);
+        return events.call(&process, call(value), time);
     }
     match events.open_call(&process) {
         Some(open) if open.name != name => {
@@ -168,8 +167,8 @@ fn add(events: &mut HistoryBuilder, event: Event, at: i64) -> Result<(), String>
                 open.name, open.place.line
             ));
         }
-        // Cycles need no times, so histories for Elle often leave the calls out.
-        None if verb == Verb::Transaction => events.call(&process, call(value.clone()), at)?,
+        // Cycle detection needs no times, so histories for Elle often omit the calls.
+        None if verb == Verb::Transaction => events.call(&process, call(value.clone()), time)?,
         Some(_) | None => {}
     }
     // Other answers only repeat the argument.
@@ -179,19 +178,19 @@ fn add(events: &mut HistoryBuilder, event: Event, at: i64) -> Result<(), String>
         Kind::Fail => Outcome::Failed,
         Kind::Info | Kind::Invoke => Outcome::Unknown,
     };
-    events.answer(&process, outcome, at)
+    events.answer(&process, outcome, time)
 }
 
-/// Jepsen tests many registers at once by making every value a pair of a key and a value. A read then asks with a pair.
+/// Splits `[key, value]` pairs, with which Jepsen tests many independent registers at once. They are recognised by a read or compare-and-set whose argument includes a key.
 fn split_independent_keys(events: &mut [Event]) {
     let calls = || events.iter().filter(|event| event.kind == Kind::Invoke);
     let is_pair = |event: &Event| event.key == Value::Nil && event.value.items().len() == 2;
-    let asks_with_a_key = |event: &Event| match (event.verb.0, event.value.items()) {
+    let has_key_argument = |event: &Event| match (event.verb.0, event.value.items()) {
         (Verb::Cas, [_, inner]) => inner.items().len() == 2,
         (Verb::Read, [_, inner]) => *inner == Value::Nil,
         _ => false,
     };
-    if calls().all(is_pair) && calls().any(asks_with_a_key) {
+    if calls().all(is_pair) && calls().any(has_key_argument) {
         for event in events {
             if let [key, value] = event.value.items() {
                 event.key = key.clone();

@@ -1,8 +1,6 @@
-//! A table with a row for each operation: client, operation, key, value, called, answered.
+//! Parser for a history in a table with one row per operation: client, operation, key, value, called, answered.
 //!
-//! `value` is what was written or what was read; a compare-and-set has two, the old and the new. An empty `answered` is
-//! an operation without an answer. A column `result` may say `ok`, `fail`, `unknown`, `true` or `false`. With a header
-//! the columns stand in any order, and unknown ones are left out.
+//! `value` is the value written or read; a compare-and-set has two, the old and the new. An empty `answered` marks an operation without a response. An optional `result` column holds `ok`, `fail`, `unknown`, `true` or `false`. With a header, the columns may be in any order, and unknown ones are ignored.
 
 mod cells;
 mod times;
@@ -13,7 +11,7 @@ use crate::history::NameInterner;
 use crate::{Error, History, Model, Operation, Outcome, Value};
 use cells::Cell;
 
-/// The names of each column, in the order of a table without a header. `result` needs a header, `key` is optional there.
+/// The accepted names of each column, in the order of a table without a header. `result` requires a header, and `key` is optional with one.
 const COLUMNS: [&[&str]; 7] = [
     &["client", "process", "thread", "session"],
     &["operation", "op", "f", "action"],
@@ -23,8 +21,14 @@ const COLUMNS: [&[&str]; 7] = [
     &["answered", "answer", "end", "ended", "returned", "return", "finish", "finished", "completed"],
     &["result", "status", "outcome"],
 ];
+// Indices into `COLUMNS`.
+const CLIENT: usize = 0;
+const OPERATION: usize = 1;
+const VALUE: usize = 3;
+const CALLED: usize = 4;
+const ANSWERED: usize = 5;
 const EXPECTED: &str = "client, operation, key, value, called, answered";
-/// Nanoseconds of a time in seconds; further digits are cut off.
+/// Maximum number of decimal places in a time, which gives nanoseconds for times in seconds. Further digits are truncated.
 const DECIMALS_MAX: usize = 9;
 
 pub(super) fn read(text: &str) -> Result<History, Error> {
@@ -33,14 +37,14 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     let rows = without_remarks(rows, &columns);
     let mut rows: Vec<_> = rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
     times::normalise(&mut rows.iter_mut().flat_map(|row| [&mut row.called, &mut row.answered]).collect::<Vec<_>>())?;
-    let fraction = |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, it)| it.trim_end_matches('0').len());
+    let fraction = |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, digits)| digits.trim_end_matches('0').len());
     let decimals = rows.iter().flat_map(|row| [fraction(&row.called), fraction(&row.answered)]).max().unwrap_or(0);
     let has = |verb| rows.iter().any(|row| row.verb.0 == verb);
-    let is_sum = |row: &Row| match row.verb {
+    let is_counter_row = |row: &Row| match row.verb {
         (Verb::Read, _) | (_, "add") => row.value.text.parse::<i64>().is_ok(),
         _ => false,
     };
-    let has_items = has(Verb::Add) && !rows.iter().all(is_sum);
+    let has_items = has(Verb::Add) && !rows.iter().all(is_counter_row);
     let style = Style { decimals: decimals.min(DECIMALS_MAX), has_appends: has(Verb::Append), has_items };
     let mut clients = NameInterner::default();
     let mut operations: Vec<_> =
@@ -51,28 +55,33 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     Ok(History { model: Model::Register, initial: Value::Nil, clients: clients.all, operations, decimals })
 }
 
-/// Where each of [`COLUMNS`] stands, and how many cells a row has.
-struct Columns([Option<usize>; 7], usize);
+/// The column layout of a table.
+struct Columns {
+    /// The cell index of each of [`COLUMNS`], if the table has that column.
+    indices: [Option<usize>; 7],
+    /// Number of cells in a row.
+    width: usize,
+}
 
 fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
     // A title above the table fills one cell or two.
     let is_title = |row: &&Vec<Cell>| row.iter().filter(|cell| !cell.text.is_empty()).count() <= 2;
     let titles = rows.iter().take_while(is_title).count();
     let rows = if titles < rows.len() { &rows[titles..] } else { rows };
-    let Some((first, rest)) = rows.split_first() else { return Ok((Columns([None; 7], 0), rows)) };
-    if first.len() >= cells::CELLS_MIN && words::verb(&first[1].text).is_ok() {
-        return Ok((Columns([Some(0), Some(1), Some(2), Some(3), Some(4), Some(5), None], 6), rows));
+    let Some((first, rest)) = rows.split_first() else { return Ok((Columns { indices: [None; 7], width: 0 }, rows)) };
+    if first.len() >= cells::CELLS_MIN && words::verb(&first[OPERATION].text).is_ok() {
+        return Ok((Columns { indices: [Some(0), Some(1), Some(2), Some(3), Some(4), Some(5), None], width: 6 }, rows));
     }
     // A unit may follow the name: `called (ms)`, `start_ms`.
-    let name = |cell: &Cell| cell.text.split(|letter: char| !letter.is_alphabetic()).next().map(str::to_lowercase);
+    let name = |cell: &Cell| cell.text.split(|ch: char| !ch.is_alphabetic()).next().map(str::to_lowercase);
     let find = |names: &[&str], suffix: &str| {
-        let is = |name: String| name.strip_suffix(suffix).is_some_and(|name| names.contains(&name));
-        first.iter().position(|cell| name(cell).is_some_and(is))
+        let is_match = |name: String| name.strip_suffix(suffix).is_some_and(|name| names.contains(&name));
+        first.iter().position(|cell| name(cell).is_some_and(is_match))
     };
-    let places = COLUMNS.map(|names| ["", "time", "id"].into_iter().find_map(|suffix| find(names, suffix)));
-    let message = match [0, 1, 3, 4, 5].into_iter().find(|&column| places[column].is_none()) {
-        None => return Ok((Columns(places, first.len()), rest)),
-        Some(_) if places.iter().all(Option::is_none) => {
+    let indices = COLUMNS.map(|names| ["", "time", "id"].into_iter().find_map(|suffix| find(names, suffix)));
+    let message = match [CLIENT, OPERATION, VALUE, CALLED, ANSWERED].into_iter().find(|&column| indices[column].is_none()) {
+        None => return Ok((Columns { indices, width: first.len() }, rest)),
+        Some(_) if indices.iter().all(Option::is_none) => {
             format!("this is no history: expected Jepsen's log, events in EDN or JSON, or a table of {EXPECTED}")
         }
         Some(column) => format!("there is no column {}: expected {EXPECTED}", COLUMNS[column][0]),
@@ -80,31 +89,31 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
     Err(first[0].place.error(message))
 }
 
-/// The rows without one of units at their top and one of totals at their foot: those name no operation.
-fn without_remarks<'r>(mut rows: &'r [Vec<Cell>], Columns(places, _): &Columns) -> &'r [Vec<Cell>] {
+/// Drops a leading row of units and a trailing row of totals, which have no operation.
+fn without_remarks<'r>(mut rows: &'r [Vec<Cell>], Columns { indices, .. }: &Columns) -> &'r [Vec<Cell>] {
     let is_empty =
-        |row: &[Cell], column: usize| places[column].and_then(|at| row.get(at)).is_none_or(|it| it.text.is_empty());
-    let has_digits = |cell: &Cell| cell.text.contains(|letter: char| letter.is_ascii_digit());
+        |row: &[Cell], column: usize| indices[column].and_then(|index| row.get(index)).is_none_or(|cell| cell.text.is_empty());
+    let has_digits = |cell: &Cell| cell.text.contains(|ch: char| ch.is_ascii_digit());
     if let [first, rest @ ..] = rows
-        && is_empty(first, 1)
-        && is_empty(first, 0)
+        && is_empty(first, OPERATION)
+        && is_empty(first, CLIENT)
         && !first.iter().any(has_digits)
     {
         rows = rest;
     }
     let is_total = |cell: &Cell| ["total", "sum", "average"].iter().any(|word| word.eq_ignore_ascii_case(&cell.text));
     match rows {
-        [rest @ .., last] if is_empty(last, 1) && last.iter().any(is_total) => rest,
+        [rest @ .., last] if is_empty(last, OPERATION) && last.iter().any(is_total) => rest,
         _ => rows,
     }
 }
 
-/// What the whole table says about how to read a row.
+/// Settings for parsing rows, inferred from the whole table.
 struct Style {
     decimals: usize,
-    /// Values are texts, so that `1` and `2` make `12`.
+    /// Whether the table has appends. Values are then strings, so that appending `1` and `2` gives `12`.
     has_appends: bool,
-    /// A read returns a list, which needs no brackets; only a counter's does not.
+    /// Whether the object is a collection rather than a counter or register. Reads then return a list, whose brackets are optional.
     has_items: bool,
 }
 
@@ -119,18 +128,18 @@ struct Row {
 }
 
 impl Row {
-    fn new(cells: &[Cell], Columns(places, width): &Columns) -> Result<Self, Error> {
+    fn new(cells: &[Cell], Columns { indices, width }: &Columns) -> Result<Self, Error> {
         if let Some(extra) = cells.iter().skip(*width).find(|cell| !cell.text.is_empty()) {
             return Err(extra.place.error(format!("this row has {} cells: expected {width}", cells.len())));
         }
         let missing = Cell { text: String::new(), place: cells[cells.len() - 1].place };
-        let [client, word, key, value, called, answered, result] =
-            places.map(|place| place.and_then(|place| cells.get(place)).unwrap_or(&missing).clone());
+        let [client, operation, key, value, called, answered, result] =
+            indices.map(|index| index.and_then(|index| cells.get(index)).unwrap_or(&missing).clone());
         if client.text.is_empty() {
             return Err(client.place.error("this row has no client: expected a name or a number"));
         }
-        let plain: String = word.text.trim_end_matches('.').chars().map(times::to_half_width).collect();
-        let verb = words::verb(&plain).map_err(|message| word.place.error(message))?;
+        let plain: String = operation.text.trim_end_matches('.').chars().map(times::to_half_width).collect();
+        let verb = words::verb(&plain).map_err(|message| operation.place.error(message))?;
         Ok(Self { client, verb, key, value, called, answered, result })
     }
 
@@ -138,8 +147,8 @@ impl Row {
         let (verb, name) = self.verb;
         let value = self.value(style)?;
         let called = time(&self.called, style.decimals)?;
-        let is_open = ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());
-        let answered = if is_open { None } else { Some(time(&self.answered, style.decimals)?) };
+        let is_unanswered = ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());
+        let answered = if is_unanswered { None } else { Some(time(&self.answered, style.decimals)?) };
         if answered.is_some_and(|answered| answered < called) {
             return Err(self.answered.place.error("this answer comes before its call: expected a later time"));
         }
@@ -192,13 +201,13 @@ fn scalar(text: &str) -> Value {
     }
 }
 
-/// A time in units of its last decimal: exact, where a fraction in binary would lose nanoseconds.
+/// Parses a time as a fixed-point integer with `decimals` places. This is exact, whereas floating point would lose nanoseconds.
 fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
     const OTHER_FORMATS_HINT: &str = "; 5e-05, 250ms, 10:00:00.25 and 2026-03-01T10:00:00.25Z are times too";
-    let (whole, fraction) = cell.text.split_once(['.', ',']).unwrap_or((&cell.text, ""));
+    let (integer, fraction) = cell.text.split_once(['.', ',']).unwrap_or((&cell.text, ""));
     let is_number =
-        cell.text.contains(|it: char| it.is_ascii_digit()) && fraction.bytes().all(|it| it.is_ascii_digit());
-    let units = format!("{whole}{fraction:0<decimals$.decimals$}").parse().ok();
+        cell.text.contains(|ch: char| ch.is_ascii_digit()) && fraction.bytes().all(|ch| ch.is_ascii_digit());
+    let units = format!("{integer}{fraction:0<decimals$.decimals$}").parse().ok();
     units.filter(|units| is_number && *units < i64::MAX).ok_or_else(|| {
         let found =
             if cell.text.is_empty() { "an empty cell".to_owned() } else { Value::from(&*cell.text).to_string() };

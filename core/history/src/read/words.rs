@@ -2,7 +2,7 @@
 
 use crate::{Access, Action, Value};
 
-/// A kind of action, before it has its argument.
+/// The kind of an action, without its argument.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Verb {
     Read,
@@ -20,7 +20,7 @@ pub(crate) enum Verb {
     Transaction,
 }
 
-const WORDS: &[(Verb, &[&str])] = &[
+/*>>VERB_NAMES*/ const WORDS: &[(Verb, &[&str])] = &[
     (Verb::Read, &["read", "get", "r"]),
     (Verb::Write, &["write", "put", "set", "w"]),
     (Verb::Delete, &["delete"]),
@@ -36,13 +36,13 @@ const WORDS: &[(Verb, &[&str])] = &[
     (Verb::Transaction, &["txn"]),
 ];
 
-/// The verb of a word in any case, with the word as the table has it.
+/// Looks up an operation name case-insensitively. Returns its verb and its spelling in `VERB_NAMES`.
 pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
-    let mut all = WORDS.iter().flat_map(|(verb, words)| words.iter().map(|word| (*verb, *word)));
-    all.find(|(_, known)| known.eq_ignore_ascii_case(word)).ok_or_else(|| {
-        let known = "read, write, cas, get, put, append, delete, enqueue, dequeue, drain, push, pop, add, remove, \
+    let mut all = WORDS.iter().flat_map(|(verb, names)| names.iter().map(|word| (*verb, *word)));
+    all.find(|(_, name)| name.eq_ignore_ascii_case(word)).ok_or_else(|| {
+        let expected = "read, write, cas, get, put, append, delete, enqueue, dequeue, drain, push, pop, add, remove, \
                      contains, len, acquire, release or txn";
-        format!("there is no operation {}: expected {known}", Value::from(word))
+        format!("there is no operation {}: expected {expected}", Value::from(word))
     })
 }
 
@@ -68,23 +68,23 @@ impl Verb {
         })
     }
 
-    /// True when the one value of a row or an event is what came back, not what was sent.
+    /// Returns whether the verb takes no argument, so that the value in a row or an event is the response.
     pub(crate) fn has_no_argument(self) -> bool {
         matches!(self, Self::Read | Self::Take | Self::Len | Self::Acquire)
     }
 }
 
 pub(crate) fn accesses(transaction: &Value) -> Result<Vec<Access>, String> {
-    let wrong = |what: &Value| format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {what}");
-    let Value::List(all) = transaction else { return Err(wrong(transaction)) };
+    let error = |found: &Value| format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {found}");
+    let Value::List(entries) = transaction else { return Err(error(transaction)) };
     let access = |access: &Value| {
-        let [Value::Text(word), key, value] = access.items() else { return Err(wrong(access)) };
+        let [Value::Text(word), key, value] = access.items() else { return Err(error(access)) };
         match verb(word) {
             Ok((Verb::Read, _)) => Ok(Access::Read(key.clone(), value.clone())),
             Ok((Verb::Write, _)) => Ok(Access::Write(key.clone(), value.clone())),
             Ok((Verb::Append, _)) => Ok(Access::Append(key.clone(), value.clone())),
-            _ => Err(wrong(access)),
+            _ => Err(error(access)),
         }
     };
-    all.iter().map(access).collect()
+    entries.iter().map(access).collect()
 }

@@ -1,26 +1,24 @@
 //! The data model of etcd 3: revisions, transactions, leases and watches.
 //!
-//! Every change of the store is one revision, be it a put, a transaction or the end of a lease; a command that changes
-//! nothing takes none. A key's version starts again after a delete. Ranges and reads of old revisions are left out, and
-//! a transaction may change a key twice, which etcd refuses.
+//! Every change to the store creates one revision, whether it is a put, a transaction or the end of a lease. A command that changes nothing creates none. A key's version restarts after a delete. Ranges and reads of old revisions are not modelled, and a transaction may change a key twice, which real etcd rejects.
 
 use crate::Value;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The number of a change of the store; it starts at 1.
+/// A store-wide revision number, starting at 1.
 pub type Revision = i64;
-/// The name of a lease.
+/// The ID of a lease.
 pub type Lease = i64;
-/// The name of a watch.
+/// The ID of a watch.
 pub type Watch = u64;
 
-/// The store.
+/// The state of an etcd store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Etcd {
     revision: Revision,
     keys: BTreeMap<String, Entry>,
-    /// Invariant: a lease has the keys whose entries name it.
+    /// The keys attached to each lease. Invariant: these are exactly the keys whose entries refer to the lease.
     leases: BTreeMap<Lease, BTreeSet<String>>,
     /// The changes from `compacted` on, for watches that begin in the past.
     log: Vec<Event>,
@@ -28,63 +26,63 @@ pub struct Etcd {
     watches: BTreeMap<Watch, (String, Revision)>,
 }
 
-/// What is kept of a key.
+/// The value and metadata of a key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
-    /// What was put last.
+    /// The value of the latest put.
     pub value: Value,
-    /// When it came to be.
+    /// The revision at which the key was created.
     pub create_revision: Revision,
-    /// When it was put last.
+    /// The revision of the latest put.
     pub mod_revision: Revision,
-    /// How often it was put since it came to be.
+    /// Number of puts since the key was created, including the first.
     pub version: i64,
-    /// It ends with this lease.
+    /// The lease whose end deletes the key.
     pub lease: Option<Lease>,
 }
 
-/// What a client, or the keeper of leases, asks.
+/// A command from a client or from the lease manager.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// One request alone.
+    /// A single request outside a transaction.
     Single(Request),
-    /// Compares, the requests if all of them hold, and the requests if not.
+    /// A transaction: its comparisons, the requests to run if all of them hold, and the requests to run otherwise.
     Transaction(Vec<Compare>, Vec<Request>, Vec<Request>),
     /// Begins a lease.
     Grant(Lease),
-    /// Ends a lease, by its time or by its holder, and deletes its keys.
+    /// Ends a lease, on expiry or at its holder's request, and deletes its keys.
     Revoke(Lease),
-    /// Tells of all changes of the keys with a prefix, from a revision on.
+    /// Starts watching all keys with a prefix, from the given revision on.
     Watch(Watch, String, Revision),
     /// Ends a watch.
     Cancel(Watch),
-    /// Forgets the changes before a revision.
+    /// Discards the changes before a revision.
     Compact(Revision),
 }
 
-/// What can be part of a transaction.
+/// An operation on one key, which can be part of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
     /// Reads a key.
     Get(String),
-    /// Writes a key. Without a lease it leaves the one that it had.
+    /// Writes a key. Without a lease, the key is detached from its previous lease.
     Put(String, Value, Option<Lease>),
     /// Deletes a key.
     Delete(String),
 }
 
-/// A claim about a key. One that is missing has 0 in every field, and no claim about its value holds.
+/// A transaction's condition on a key. A missing key has 0 in every numeric field, and no comparison of its value holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Compare {
-    /// Which key.
+    /// The key to test.
     pub key: String,
-    /// Which field, against what.
+    /// The field to compare, with the operand.
     pub target: Target,
-    /// How the field may stand to that.
+    /// The orderings of the field relative to the operand that satisfy the condition.
     pub accepts: &'static [Ordering],
 }
 
-/// A field of [`Entry`], with what it is compared to.
+/// A field of [`Entry`], with the operand that it is compared to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the fields of an entry")]
 pub enum Target {
@@ -95,38 +93,38 @@ pub enum Target {
     Lease(Lease),
 }
 
-/// What comes of a command.
+/// The response to a command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
-    /// False when a compare did not hold.
+    /// Whether all comparisons held. Always true for commands other than transactions.
     pub succeeded: bool,
-    /// What each get found.
+    /// The result of each get request.
     pub found: Vec<Option<Entry>>,
-    /// What the watches are told.
+    /// The events to deliver, each with its watch.
     pub events: Vec<(Watch, Event)>,
 }
 
 /// A change of one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// When.
+    /// The revision of the change.
     pub revision: Revision,
-    /// Which key.
+    /// The changed key.
     pub key: String,
-    /// None when it was deleted.
+    /// The new entry, or `None` if the key was deleted.
     pub entry: Option<Entry>,
 }
 
-/// Why a command changed nothing.
+/// An error that rejects a command without changing the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
     /// The lease was never granted, or has ended.
     LeaseNotFound,
     /// The lease has been granted already.
     LeaseExists,
-    /// The revision is forgotten.
+    /// The revision has been compacted.
     Compacted,
-    /// The revision is yet to come.
+    /// The revision does not exist yet.
     FutureRevision,
 }
 
@@ -138,20 +136,20 @@ impl Default for Etcd {
 }
 
 impl Etcd {
-    /// The revision of the last change.
+    /// Returns the revision of the latest change.
     pub fn revision(&self) -> Revision {
         self.revision
     }
 
-    /// All keys.
+    /// Returns all keys with their entries.
     pub fn keys(&self) -> &BTreeMap<String, Entry> {
         &self.keys
     }
 
-    /// Carries out a command, wholly or not at all.
+    /// Applies `command` atomically.
     ///
     /// # Errors
-    /// When it names a lease or a revision that the store does not have.
+    /// Returns an error if `command` refers to a lease or revision that the store does not have, or grants an existing lease.
     pub fn apply(&mut self, command: Command) -> Result<Answer, Refusal> {
         let mut answer = Answer { succeeded: true, ..Answer::default() };
         match command {
@@ -187,18 +185,18 @@ impl Etcd {
     fn holds(&self, compare: &Compare) -> bool {
         let entry = self.keys.get(&compare.key);
         let number = |field: fn(&Entry) -> i64| entry.map_or(0, field);
-        let standing = match &compare.target {
+        let ordering = match &compare.target {
             Target::Value(value) => entry.map(|entry| entry.value.cmp(value)),
             Target::CreateRevision(revision) => Some(number(|entry| entry.create_revision).cmp(revision)),
             Target::ModRevision(revision) => Some(number(|entry| entry.mod_revision).cmp(revision)),
             Target::Version(version) => Some(number(|entry| entry.version).cmp(version)),
             Target::Lease(lease) => Some(number(|entry| entry.lease.unwrap_or(0)).cmp(lease)),
         };
-        standing.is_some_and(|standing| compare.accepts.contains(&standing))
+        ordering.is_some_and(|ordering| compare.accepts.contains(&ordering))
     }
 
     fn run(&mut self, requests: Vec<Request>) -> Result<Answer, Refusal> {
-        if requests.iter().any(|it| matches!(it, Request::Put(_, _, Some(lease)) if !self.leases.contains_key(lease))) {
+        if requests.iter().any(|request| matches!(request, Request::Put(_, _, Some(lease)) if !self.leases.contains_key(lease))) {
             return Err(Refusal::LeaseNotFound);
         }
         let mut answer = Answer { succeeded: true, ..Answer::default() };
@@ -214,7 +212,7 @@ impl Etcd {
                 Request::Put(key, value, lease) => {
                     let old = self.keys.get(&key);
                     let (create_revision, version) =
-                        old.map_or((revision, 1), |it| (it.create_revision, it.version + 1));
+                        old.map_or((revision, 1), |previous| (previous.create_revision, previous.version + 1));
                     (key, Some(Entry { value, create_revision, mod_revision: revision, version, lease }))
                 }
             };
@@ -233,9 +231,9 @@ impl Etcd {
                 keys.insert(event.key.clone());
             }
         }
-        let told =
+        let matching_watches =
             self.watches.iter().filter(|(_, (prefix, from))| event.revision >= *from && event.key.starts_with(prefix));
-        answer.events.extend(told.map(|(watch, _)| (*watch, event.clone())));
+        answer.events.extend(matching_watches.map(|(watch, _)| (*watch, event.clone())));
         self.revision = event.revision;
         self.log.push(event);
     }

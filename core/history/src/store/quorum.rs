@@ -1,26 +1,25 @@
-//! Quorum replication of one key on N replicas: W take a write, R answer a read, the last writer wins (Gifford 1979; Dynamo).
+//! Quorum replication of one key on N replicas: a write needs W replicas, a read needs R, and the last writer wins (Gifford 1979; Dynamo).
 //!
-//! R + W > N makes every read meet every acknowledged write, and that is all: a write that failed stays where it arrived,
-//! and an acknowledged one loses to an older one with a faster clock. Hinted hand-off is left out.
+//! R + W > N guarantees only that every read quorum overlaps every acknowledged write. A failed write stays on the replicas that it reached, and an acknowledged write loses to an older one from a faster clock. Hinted hand-off is not modelled.
 
 use crate::Value;
 use std::collections::BTreeSet;
 
-/// A value with its writer's clock. The later one wins; of two at one time the greater, as in Cassandra.
+/// A value with its writer's timestamp. The later timestamp wins, and ties go to the greater value, as in Cassandra.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stamped {
-    /// The writer's clock.
+    /// The time on the writer's clock.
     pub timestamp: i64,
-    /// What it wrote.
+    /// The written value.
     pub value: Value,
 }
 
-/// What a reader does about replicas that lag.
+/// The read-repair policy for stale replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repair {
-    /// Nothing: a later read may return an older value.
+    /// No repair: a later read may return an older value.
     None,
-    /// It writes the value back to those it asked before it answers (Attiya, Bar-Noy and Dolev 1995).
+    /// The reader writes the value back to the queried replicas before returning (Attiya, Bar-Noy and Dolev 1995).
     WriteBack,
 }
 
@@ -28,7 +27,7 @@ pub enum Repair {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoQuorum;
 
-/// The replicas, numbered from 0. Numbers beyond them reach no replica.
+/// The replicas of one key, indexed from 0. Out-of-range indices are ignored.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorum {
     replicas: Vec<Option<Stamped>>,
@@ -37,25 +36,25 @@ pub struct Quorum {
 }
 
 impl Quorum {
-    /// `n` empty replicas.
+    /// Creates `n` empty replicas with read quorum `r` and write quorum `w`.
     pub fn new(n: usize, r: usize, w: usize) -> Self {
         Self { replicas: vec![None; n], r, w }
     }
 
-    /// What each replica has.
+    /// Returns the value stored on each replica.
     pub fn replicas(&self) -> &[Option<Stamped>] {
         &self.replicas
     }
 
-    /// True when R + W > N.
+    /// Returns whether read and write quorums always overlap, that is, R + W > N.
     pub fn overlaps(&self) -> bool {
         self.r + self.w > self.replicas.len()
     }
 
-    /// Gives a value to the replicas that are reached.
+    /// Writes `stamped` to the `reached` replicas.
     ///
     /// # Errors
-    /// When they are fewer than W. Those that were reached keep it.
+    /// Returns an error if fewer than W replicas are reached. Those replicas still keep the value.
     pub fn write(&mut self, stamped: &Stamped, reached: &BTreeSet<usize>) -> Result<(), NoQuorum> {
         let reached = reached.range(..self.replicas.len());
         for &replica in reached.clone() {
@@ -66,10 +65,10 @@ impl Quorum {
         if reached.count() < self.w { Err(NoQuorum) } else { Ok(()) }
     }
 
-    /// The latest value among the replicas that are reached.
+    /// Returns the latest value among the `reached` replicas.
     ///
     /// # Errors
-    /// When they are fewer than R. Nothing is repaired then.
+    /// Returns an error if fewer than R replicas are reached. No repair happens in that case.
     pub fn read(&mut self, reached: &BTreeSet<usize>, repair: Repair) -> Result<Option<Stamped>, NoQuorum> {
         let answers = reached.range(..self.replicas.len()).map(|&replica| &self.replicas[replica]);
         if answers.clone().count() < self.r {

@@ -1,22 +1,21 @@
 //! Version vectors for one key (Dynamo 2007; Preguiça et al., *Dotted Version Vectors*, 2010).
 //!
-//! A plain vector counts the writes through each node, so two blind writes through one node look like successors and the
-//! first is lost. A dotted one keeps the write itself apart from what its client had read, and keeps both.
+//! A plain version vector counts the writes through each node, so two blind writes through one node appear ordered and the first is lost. A dotted version vector separates the write itself from what its client had read, and so keeps both writes.
 
 use crate::Value;
 use std::collections::BTreeMap;
 
-/// For each node, the number of a write through it.
+/// A version vector: a map from each node to the sequence number of a write through that node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock(pub BTreeMap<String, u64>);
 
 impl Clock {
-    /// True when no entry is smaller than that of `other`.
+    /// Returns whether every entry is at least as large as the corresponding entry of `other`.
     pub fn covers(&self, other: &Self) -> bool {
         other.0.iter().all(|(node, count)| self.get(node) >= *count)
     }
 
-    /// Takes the larger of each entry.
+    /// Sets each entry to the maximum of itself and the corresponding entry of `other`.
     pub fn merge(&mut self, other: &Self) {
         for (node, count) in &other.0 {
             self.0.insert(node.clone(), self.get(node).max(*count));
@@ -28,47 +27,47 @@ impl Clock {
     }
 }
 
-/// When a version goes.
+/// The rule that decides when a new write supersedes a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// When another's clock covers its clock.
+    /// A version is superseded if the new write's clock covers its clock.
     Plain,
-    /// When what another's client had read covers its write.
+    /// A version is superseded if the context that the new writer had read covers its dot.
     Dotted,
 }
 
-/// A value with its past.
+/// A value with its causal history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
-    /// What was written.
+    /// The written value.
     pub value: Value,
-    /// The node through which; with that node's entry of the clock it is the *dot*.
+    /// The node that coordinated the write. Together with that node's entry in `clock`, it forms the *dot*.
     pub node: String,
-    /// What its client had read, and the write itself.
+    /// The context that the client had read, plus the write itself.
     pub clock: Clock,
 }
 
-/// The key as it is when all replicas have met.
+/// The concurrent versions of a key once all replicas have synchronised.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Siblings {
     rule: Rule,
     writes: Clock,
-    /// Invariant: none replaces another.
+    /// The current versions. Invariant: none supersedes another.
     versions: Vec<Version>,
 }
 
 impl Siblings {
-    /// A key that was never written.
+    /// Creates a key that has never been written.
     pub fn new(rule: Rule) -> Self {
         Self { rule, writes: Clock::default(), versions: Vec::new() }
     }
 
-    /// What a read returns.
+    /// Returns the versions that a read would return.
     pub fn versions(&self) -> &[Version] {
         &self.versions
     }
 
-    /// Writes through `node`, for a client who has read `context`. Gives the clock of the new version.
+    /// Writes `value` through `node`, for a client that has read `context`. Returns the clock of the new version.
     pub fn put(&mut self, value: Value, node: &str, context: &Clock) -> Clock {
         let count = self.writes.get(node) + 1;
         self.writes.0.insert(node.to_owned(), count);

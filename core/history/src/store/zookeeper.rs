@@ -1,23 +1,21 @@
 //! The data tree of ZooKeeper: versions, ephemeral and sequential nodes, watches that fire once.
 //!
-//! An ephemeral node ends with its session. A sequential number counts the children that the parent has ever been given,
-//! of any kind. The events of a node come before those of its parent, and sessions are told in the order in which they
-//! began to watch. Access control, `multi` and persistent watches are left out.
+//! An ephemeral node is deleted when its session ends. A sequence number counts all children ever created under the parent, of any kind. A node's events come before its parent's, and sessions are notified in the order in which they set their watches. Access control, `multi` and persistent watches are not modelled.
 
 use crate::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The name of a session.
+/// The ID of a session.
 pub type Session = usize;
 
-/// The tree.
+/// The state of a ZooKeeper data tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZooKeeper {
-    /// Invariant: it has the root, and the parent of every other node.
+    /// The nodes by path. Invariant: contains the root, and the parent of every other node.
     nodes: BTreeMap<String, Node>,
-    /// Invariant: a session has the paths of the nodes that it owns.
+    /// The paths of exactly the ephemeral nodes that each session owns.
     ephemerals: BTreeMap<Session, BTreeSet<String>>,
-    /// Who waits for what at each path. Invariant: no watcher twice.
+    /// The watching sessions for each path and kind of watch. Invariant: no list has duplicates.
     watches: BTreeMap<(String, Watch), Vec<Session>>,
 }
 
@@ -36,50 +34,50 @@ enum Watch {
     Children,
 }
 
-/// What a session asks about a path. The three reads leave a watch; `Get` and `Children` only on what exists.
+/// A session's command on a path. The three reads set a watch; `Get` and `Children` do so only if the node exists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Makes a node with data.
+    /// Creates a node with the given data.
     Create(Value, Mode),
-    /// Deletes a node without children, if it has the version, or whichever it has.
+    /// Deletes a childless node if it has the given version. `None` matches any version.
     Delete(Option<i64>),
-    /// Replaces the data on the same terms.
+    /// Replaces a node's data if it has the given version. `None` matches any version.
     Set(Value, Option<i64>),
-    /// Whether there is a node.
+    /// Tests whether the node exists.
     Exists,
-    /// Its data and version.
+    /// Reads the node's data and version.
     Get,
-    /// The names of its children.
+    /// Lists the names of the node's children.
     Children,
 }
 
-/// What kind of node is made.
+/// The flags for creating a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mode {
-    /// It ends with its session.
+    /// Whether the node is deleted when its session ends.
     pub ephemeral: bool,
-    /// Its path gets a number of ten digits.
+    /// Whether a ten-digit sequence number is appended to the path.
     pub sequential: bool,
 }
 
-/// What a command gives.
+/// The response to a successful command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// The whole path of the new node.
+    /// The full path of the new node.
     Created(String),
-    /// The node is gone.
+    /// The node was deleted.
     Deleted,
-    /// The new version.
+    /// The node's version after its data was replaced.
     Set(i64),
-    /// Whether there is a node.
+    /// Whether the node exists.
     Exists(bool),
-    /// Data and version.
+    /// The node's data and version.
     Data(Value, i64),
-    /// Names, sorted.
+    /// The sorted names of the node's children.
     Children(Vec<String>),
 }
 
-/// Why a command changed nothing, by ZooKeeper's names.
+/// An error that rejects a command without changing the tree. Variants are named as in ZooKeeper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
     /// The node, or the parent of a new one, is missing.
@@ -88,26 +86,26 @@ pub enum Refusal {
     NodeExists,
     /// The node has children.
     NotEmpty,
-    /// The node has another version.
+    /// The node's version differs from the expected one.
     BadVersion,
     /// The parent is ephemeral.
     NoChildrenForEphemerals,
-    /// The path is none, or the root is to be deleted.
+    /// The path is invalid, or the command would delete the root.
     BadArguments,
 }
 
-/// What a watching session is told.
+/// A notification for a watching session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// Who is told.
+    /// The session to notify.
     pub session: Session,
-    /// What happened.
+    /// The kind of change.
     pub change: Change,
-    /// Where.
+    /// The path of the changed node.
     pub path: String,
 }
 
-/// What happened to a node, by ZooKeeper's names.
+/// The kind of a change to a node, named as in ZooKeeper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the names say it")]
 pub enum Change {
@@ -125,10 +123,10 @@ impl Default for ZooKeeper {
 }
 
 impl ZooKeeper {
-    /// Carries out a command of `session` on `path`, and adds to `events` what watches are told.
+    /// Applies a command of `session` to `path`, and appends the triggered watch notifications to `events`.
     ///
     /// # Errors
-    /// ZooKeeper's own.
+    /// Returns an error if ZooKeeper would reject the command; see [`Refusal`].
     pub fn apply(
         &mut self,
         (session, path): (Session, &str),
@@ -184,10 +182,10 @@ impl ZooKeeper {
         if path == "/" && !mode.sequential {
             return Err(Refusal::NodeExists);
         }
-        // A sequential path may end in a slash, so it is checked with a digit behind it.
+        // A sequential path may end in a slash, so it is validated with a digit appended.
         let probe = format!("{path}{}", if mode.sequential { "0" } else { "" });
-        let (above, _) = split(&probe)?;
-        let parent = self.node(above, None)?;
+        let (parent_path, _) = split(&probe)?;
+        let parent = self.node(parent_path, None)?;
         if parent.owner.is_some() {
             return Err(Refusal::NoChildrenForEphemerals);
         }
@@ -201,21 +199,21 @@ impl ZooKeeper {
         }
         self.nodes.insert(path.clone(), node);
         self.fire(&path, &[Watch::Data], Change::NodeCreated, events);
-        self.fire(above, &[Watch::Children], Change::NodeChildrenChanged, events);
+        self.fire(parent_path, &[Watch::Children], Change::NodeChildrenChanged, events);
         Ok(path)
     }
 
     fn delete(&mut self, path: &str, version: Option<i64>, events: &mut Vec<Event>) -> Result<(), Refusal> {
-        let (above, name) = split(path)?;
+        let (parent_path, name) = split(path)?;
         if !self.node(path, version)?.children.is_empty() {
             return Err(Refusal::NotEmpty);
         }
         if let Some(paths) = self.nodes.remove(path).and_then(|node| self.ephemerals.get_mut(&node.owner?)) {
             paths.remove(path);
         }
-        self.node(above, None)?.children.remove(name);
+        self.node(parent_path, None)?.children.remove(name);
         self.fire(path, &[Watch::Data, Watch::Children], Change::NodeDeleted, events);
-        self.fire(above, &[Watch::Children], Change::NodeChildrenChanged, events);
+        self.fire(parent_path, &[Watch::Children], Change::NodeChildrenChanged, events);
         Ok(())
     }
 
@@ -231,18 +229,18 @@ impl ZooKeeper {
         }
     }
 
-    /// A session with both kinds of watch is told once.
+    /// Triggers and removes the watches on `path`. A session with both kinds of watch is notified once.
     fn fire(&mut self, path: &str, kinds: &[Watch], change: Change, events: &mut Vec<Event>) {
-        let mut told = BTreeSet::new();
+        let mut notified = BTreeSet::new();
         let sessions = kinds.iter().filter_map(|kind| self.watches.remove(&(path.to_owned(), *kind))).flatten();
-        let sessions = sessions.filter(|session| told.insert(*session));
+        let sessions = sessions.filter(|session| notified.insert(*session));
         events.extend(sessions.map(|session| Event { session, change, path: path.to_owned() }));
     }
 }
 
-/// The parent and the name of a path other than the root.
+/// Splits a path other than the root into its parent path and its last component.
 fn split(path: &str) -> Result<(&str, &str), Refusal> {
     let is_path = path.starts_with('/') && path.split('/').skip(1).all(|name| !matches!(name, "" | "." | ".."));
-    let (above, name) = path.rsplit_once('/').filter(|_| is_path).ok_or(Refusal::BadArguments)?;
-    Ok((if above.is_empty() { "/" } else { above }, name))
+    let (parent_path, name) = path.rsplit_once('/').filter(|_| is_path).ok_or(Refusal::BadArguments)?;
+    Ok((if parent_path.is_empty() { "/" } else { parent_path }, name))
 }

@@ -1,4 +1,4 @@
-//! The edges between committed transactions, and the anomalies that need no cycle to be seen.
+//! The dependency edges between committed transactions, and the anomalies that can be detected without a cycle search.
 
 use super::versions::{KeyVersions, Versions};
 use crate::verdict::Dependency::{self, Rr, Rw, Wr, Ww};
@@ -9,10 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
 pub(super) struct Dependencies {
-    /// Invariant: none leads from a transaction to itself.
+    /// The dependency edges. Invariant: none leads from a transaction to itself.
     pub(super) edges: Vec<Edge>,
-    /// The first example of each.
+    /// The first example of each anomaly.
     pub(super) anomalies: BTreeMap<Anomaly, Vec<Edge>>,
+    /// The first read of a value that was never written.
     pub(super) thin_air: Option<Finding>,
 }
 
@@ -22,10 +23,11 @@ struct Read<'a, 'h> {
     name: &'h Value,
     key: &'a KeyVersions<'h>,
     seen: &'h [Value],
-    /// True when only the last of `seen` needs a look.
-    is_sound: bool,
-    /// What its transaction writes to the key, and how much of that before this read.
+    /// Whether `seen` is a prefix of the list's known committed order, so that only its last item needs checking.
+    /*>>is_valid_prefix*/ is_sound: bool,
+    /// The values that the reading transaction writes to the key.
     own_writes: &'a [&'h Value],
+    /// Number of `own_writes` that come before this read.
     written_count: usize,
 }
 
@@ -37,9 +39,9 @@ impl Dependencies {
                     .for_each(|next| self.add(edge(key.writes[version].writer, Ww, key.writes[next].writer, name)));
             }
         }
-        // For a version of unknown successor, the first transaction that read it and wrote its key.
+        // For each version whose successor is unknown: the first transaction that read it and wrote its key.
         let mut updaters = BTreeMap::new();
-        for (reader, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
+        for (reader, operation) in history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some()) {
             let mut first_reads = BTreeMap::new();
             let mut own_writes: BTreeMap<&Value, (Vec<&Value>, usize)> = BTreeMap::new();
             for access in operation.accesses() {
@@ -71,7 +73,7 @@ impl Dependencies {
         Ok(())
     }
 
-    /// Those of the anomalies that a level forbids.
+    /// Returns findings for the anomalies that `is_forbidden` selects, after any read of a value that was never written.
     pub(super) fn findings(self, is_forbidden: impl Fn(Anomaly) -> bool) -> Vec<Finding> {
         let anomalies = self.anomalies.into_iter().filter(|(anomaly, _)| is_forbidden(*anomaly));
         self.thin_air.into_iter().chain(anomalies.map(|(anomaly, edges)| Finding::Anomaly { anomaly, edges })).collect()
@@ -80,10 +82,10 @@ impl Dependencies {
     fn check_shape(&mut self, read: &Read) {
         let Read { reader, name, key, seen, .. } = *read;
         let (before, after) = read.own_writes.split_at(read.written_count);
-        let shown = if key.is_list { before } else { &before[before.len().saturating_sub(1)..] };
-        let ends_with_own =
-            seen.len() >= shown.len() && seen.iter().rev().zip(shown.iter().rev()).all(|(a, b)| a == *b);
-        if !ends_with_own || seen.last().is_some_and(|last| after.contains(&last)) {
+        let expected_suffix = if key.is_list { before } else { &before[before.len().saturating_sub(1)..] };
+        let sees_own_writes =
+            seen.len() >= expected_suffix.len() && seen.iter().rev().zip(expected_suffix.iter().rev()).all(|(a, b)| a == *b);
+        if !sees_own_writes || seen.last().is_some_and(|last| after.contains(&last)) {
             self.add_anomaly(Anomaly::Internal, vec![edge(reader, Wr, reader, name)]);
         }
         if read.is_sound {
@@ -97,16 +99,16 @@ impl Dependencies {
         }
     }
 
-    /// False for a read of what never was a committed version: it has no edges.
+    /// Returns whether `read` returned a committed version, and records any aborted or intermediate read. Only reads of committed versions create edges.
     fn is_committed_read(&mut self, read: &Read, versions: &Versions) -> bool {
         let mut is_version = true;
-        let known = if read.is_sound { read.seen.len().saturating_sub(1) } else { 0 };
-        for (place, value) in read.seen.iter().enumerate().skip(known) {
+        let verified_len = if read.is_sound { read.seen.len().saturating_sub(1) } else { 0 };
+        for (index, value) in read.seen.iter().enumerate().skip(verified_len) {
             let Some(write) = read.key.writes.get(value) else {
                 self.thin_air.get_or_insert(Finding::ThinAir { read: read.reader });
                 return false;
             };
-            let is_intermediate = place + 1 == read.seen.len() && !write.is_final;
+            let is_intermediate = index + 1 == read.seen.len() && !write.is_final;
             if !versions.committed[write.writer] {
                 self.add_anomaly(Anomaly::G1a, vec![edge(write.writer, Wr, read.reader, read.name)]);
             }
@@ -137,21 +139,20 @@ impl Dependencies {
     ) {
         let Read { reader, name, key, seen, .. } = *read;
         let (Some(last), Some(next)) = (read.own_writes.last(), key.successors.get(&seen.last())) else { return };
-        let rival = match next.first().map(|next| key.writes[next]) {
-            // An append that no read returns comes after all that one does.
+        let other_writer = match next.first().map(|next| key.writes[next]) {
+            // An append that no read returns is ordered after all appends that are read.
             Some(next) if next.rank.is_some() => {
-                key.writes[last].rank.is_none_or(|own| Some(own) > next.rank).then_some(next.writer)
+                key.writes[last].rank.is_none_or(|rank| Some(rank) > next.rank).then_some(next.writer)
             }
             Some(_) if read.written_count == 0 => Some(*updaters.entry((name, seen.last())).or_insert(reader)),
             _ => None,
         };
-        if let Some(rival) = rival.filter(|&rival| rival != reader) {
-            self.add_anomaly(Anomaly::LostUpdate, vec![edge(reader, Rw, rival, name), edge(rival, Ww, reader, name)]);
+        if let Some(other_writer) = other_writer.filter(|&other_writer| other_writer != reader) {
+            self.add_anomaly(Anomaly::LostUpdate, vec![edge(reader, Rw, other_writer, name), edge(other_writer, Ww, reader, name)]);
         }
     }
 
-    /// A fuzzy read: two versions of a register in one transaction. Whichever is the later, the transaction both read it and
-    /// missed it, so their order need not be known.
+    /// Detects a fuzzy read: two versions of a register in one transaction. Whichever version is later, the transaction both read it and missed it, so their order need not be known.
     fn check_repeat<'h>(&mut self, read: &Read<'_, 'h>, first_reads: &mut BTreeMap<&'h Value, &'h Value>) {
         let Read { reader, name, key, seen, written_count, .. } = *read;
         let Some(version) = seen.last().filter(|_| !key.is_list && written_count == 0) else { return };

@@ -1,7 +1,6 @@
 //! Strict serializability: no cycle of dependencies and real time (Elle's `-realtime` anomalies).
 //!
-//! A transaction precedes all that are called after its answer, which can be n² edges. So each call is a node too, with an
-//! edge to its transaction and one to the next call, and a transaction has one edge, to the first call after its answer.
+//! A transaction precedes every transaction that is called after its response, which can mean n² edges. To avoid that, each call is also a node, with an edge to its transaction and one to the next call. A transaction then needs only one edge, to the first call after its response.
 
 use super::dependencies::Dependencies;
 use super::versions::Versions;
@@ -12,86 +11,86 @@ use crate::verdict::{Anomaly, Edge, Finding};
 use crate::work::Exhausted;
 use crate::{Error, History, Operation, Verdict, Work};
 
-/// The number of every edge of real time.
+/// The label of every real-time edge.
 const REAL_TIME: usize = usize::MAX;
 
-/// Judges strict serializability, in time that is nearly linear where it holds.
+/// Checks strict serializability. This takes nearly linear time if the history satisfies it.
 ///
 /// A cycle that needs real time is the first finding; see [`Finding::real_time`]. The others break serializability itself.
 ///
 /// # Errors
-/// As [`super::check`].
+/// Returns an error in the same cases as [`super::check`].
 pub fn strictly_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
     let mut versions = Versions::new(history, None)?;
     versions.follow_real_time(history);
     Ok(judge(history, &versions, work))
 }
 
-/// The same for a checker that learns the order of a register's versions from reads alone, as Maelstrom's does.
+/// Checks strict serializability, but infers a register's version order from reads alone, as Maelstrom's checker does.
 pub(crate) fn strictly_serializable_by_reads(history: &History, work: Work) -> Result<Verdict, Error> {
     Ok(judge(history, &Versions::new(history, None)?, work))
 }
 
 fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
-    let mut found = Dependencies::default();
+    let mut dependencies = Dependencies::default();
     let mut work = with_pass_budget(history, work);
-    let mut timed = None;
-    let searched = found.collect(history, versions, &mut work).and_then(|()| {
-        timed = cycle(history, &versions.committed, &found.edges, &mut work)?;
-        if timed.is_some() {
-            // The verdict is certain, and more findings are a courtesy.
-            _ = cycles(history, &mut found, Isolation::Serializable, &mut Work(work.0 / 2));
+    let mut cycle_finding = None;
+    let searched = dependencies.collect(history, versions, &mut work).and_then(|()| {
+        cycle_finding = cycle(history, &versions.committed, &dependencies.edges, &mut work)?;
+        if cycle_finding.is_some() {
+            // The verdict is already certain, so running out of work for further findings is harmless.
+            _ = cycles(history, &mut dependencies, Isolation::Serializable, &mut Work(work.0 / 2));
         }
         Ok(())
     });
-    let mut findings = found.findings(|_| true);
-    if let Some(timed) = timed.filter(|timed| findings.is_empty() || !timed.real_time().is_empty()) {
-        findings.insert(0, timed);
+    let mut findings = dependencies.findings(|_| true);
+    if let Some(cycle_finding) = cycle_finding.filter(|cycle_finding| findings.is_empty() || !cycle_finding.real_time().is_empty()) {
+        findings.insert(0, cycle_finding);
     }
     verdict(findings, searched, versions.is_order_partial)
 }
 
-/// A cycle with as few anti-dependencies as the work lets it find.
+/// Finds a cycle with as few anti-dependencies as the work budget allows.
 fn cycle(history: &History, committed: &[bool], edges: &[Edge], work: &mut Work) -> Result<Option<Finding>, Exhausted> {
     let operations = &history.operations;
-    let with = |mut graph: Graph, kinds: &[Dependency]| {
+    let with_edges = |mut graph: Graph, kinds: &[Dependency]| {
         let chosen = edges.iter().enumerate().filter(|(_, edge)| kinds.contains(&edge.dependency));
-        chosen.for_each(|(number, edge)| graph.add(edge.from, edge.to, number));
+        chosen.for_each(|(edge_index, edge)| graph.add(edge.from, edge.to, edge_index));
         graph
     };
-    let flow = with(real_time(history, committed), &[Ww, Wr]);
-    let all = with(flow.clone(), &[Rw]);
-    let components = all.components();
+    let flow_graph = with_edges(real_time(history, committed), &[Ww, Wr]);
+    let full_graph = with_edges(flow_graph.clone(), &[Rw]);
+    let components = full_graph.components();
     // Real time alone has no cycle.
-    let mut suspects: Vec<_> =
-        (0..edges.len()).filter(|&it| components[edges[it].from] == components[edges[it].to]).collect();
-    if suspects.is_empty() {
+    let mut candidates: Vec<_> =
+        (0..edges.len()).filter(|&i| components[edges[i].from] == components[edges[i].to]).collect();
+    if candidates.is_empty() {
         return Ok(None);
     }
-    // The edge that leads furthest back in time is the likeliest fault, and has the shortest way back.
-    suspects.sort_by_cached_key(|&number| {
-        let from = &operations[edges[number].from];
-        let to = &operations[edges[number].to];
+    // The edge that leads furthest back in time is the likeliest fault, and has the shortest return path.
+    candidates.sort_by_cached_key(|&edge_index| {
+        let from = &operations[edges[edge_index].from];
+        let to = &operations[edges[edge_index].to];
         to.answered.unwrap_or(i64::MAX).saturating_sub(from.called)
     });
-    let any = close_cycle(&all, edges, &suspects[..1], work)?;
-    let parts = flow.components();
+    let any_cycle = close_cycle(&full_graph, edges, &candidates[..1], work)?;
+    let flow_components = flow_graph.components();
     let circular =
-        suspects.iter().find(|&&it| edges[it].dependency != Rw && parts[edges[it].from] == parts[edges[it].to]);
-    let suspects = circular.copied().map_or_else(|| anti_dependencies(edges, suspects.clone()), |it| vec![it]);
-    let fewest = close_cycle(&flow, edges, &suspects, &mut Work(work.0 / 2)).ok().flatten();
-    Ok(fewest.or(any).map(|numbers| {
-        let edges = shorten_cycle(operations, &numbers.iter().filter_map(|&it| edges.get(it)).collect::<Vec<_>>());
+        candidates.iter().find(|&&i| edges[i].dependency != Rw && flow_components[edges[i].from] == flow_components[edges[i].to]);
+    let candidates = circular.copied().map_or_else(|| anti_dependencies(edges, candidates.clone()), |i| vec![i]);
+    let simplest_cycle = close_cycle(&flow_graph, edges, &candidates, &mut Work(work.0 / 2)).ok().flatten();
+    Ok(simplest_cycle.or(any_cycle).map(|edge_indices| {
+        let edges = shorten_cycle(operations, &edge_indices.iter().filter_map(|&i| edges.get(i)).collect::<Vec<_>>());
         Finding::Anomaly { anomaly: anomaly(&edges), edges }
     }))
 }
 
-fn anti_dependencies(edges: &[Edge], mut numbers: Vec<usize>) -> Vec<usize> {
-    numbers.retain(|&number| edges[number].dependency == Rw);
-    numbers
+fn anti_dependencies(edges: &[Edge], mut edge_indices: Vec<usize>) -> Vec<usize> {
+    edge_indices.retain(|&edge_index| edges[edge_index].dependency == Rw);
+    edge_indices
 }
 
-/// The transactions, and after them their calls. One without an answer precedes nothing.
+/// Builds the real-time graph, whose nodes are the transactions followed by their calls. A transaction without a response precedes nothing.
 fn real_time(history: &History, committed: &[bool]) -> Graph {
     let operations = &history.operations;
     let count = history.operations.len();
@@ -103,8 +102,8 @@ fn real_time(history: &History, committed: &[bool]) -> Graph {
         }
         if committed[index] {
             graph.add(count + index, index, REAL_TIME);
-            // An answer and a call at one instant are in order only where they are one client's.
-            let before = latest[operation.client].filter(|&it| operations[it].answered == Some(operation.called));
+            // A response and a call at the same instant are ordered only if they belong to the same client.
+            let before = latest[operation.client].filter(|&i| operations[i].answered == Some(operation.called));
             before.into_iter().for_each(|before| graph.add(before, index, REAL_TIME));
         }
         if operation.answer().is_some() {
@@ -118,20 +117,20 @@ fn real_time(history: &History, committed: &[bool]) -> Graph {
     graph
 }
 
-/// The dependencies of a cycle without those that real time leaps over. The first stays.
+/// Removes from `cycle` the dependencies that a real-time edge can bypass. The first dependency is always kept.
 fn shorten_cycle(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
-    // For each place, the latest call from there on; the cycle ends where it began.
-    let call = |place: usize| operations[cycle[place % cycle.len()].from].called;
+    // For each position, the latest call from there on. The cycle ends where it began.
+    let call = |position: usize| operations[cycle[position % cycle.len()].from].called;
     let mut latest: Vec<_> = (0..=cycle.len()).map(call).collect();
-    (0..cycle.len()).rev().for_each(|place| latest[place] = latest[place].max(latest[place + 1]));
-    let mut kept = Vec::new();
-    let mut place = 0;
-    while let Some(&edge) = cycle.get(place) {
-        kept.push(edge.clone());
+    (0..cycle.len()).rev().for_each(|position| latest[position] = latest[position].max(latest[position + 1]));
+    let mut shortened = Vec::new();
+    let mut position = 0;
+    while let Some(&edge) = cycle.get(position) {
+        shortened.push(edge.clone());
         let answered = operations[edge.to].answered.unwrap_or(i64::MAX);
-        place = (place + 1).max(latest.partition_point(|&called| called > answered).saturating_sub(1));
+        position = (position + 1).max(latest.partition_point(|&called| called > answered).saturating_sub(1));
     }
-    kept
+    shortened
 }
 
 fn anomaly(edges: &[Edge]) -> Anomaly {

@@ -1,7 +1,6 @@
-//! Who wrote each version, which transactions committed, and what is known of the order of versions.
+//! The writer of each version, the set of committed transactions, and the known part of the version order.
 //!
-//! A version of a register is its value, and a version of a list is its last item. The longest read of a list is the
-//! order of its items, and what no read returns comes after all of them.
+//! A register's version is identified by its value, and a list's by its last item. The longest read of a list gives the order of its items, and items that no read returns come after those.
 
 use super::VersionOrder;
 use crate::{Access, Action, Error, History, Value};
@@ -9,9 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Versions<'h> {
     pub(super) keys: BTreeMap<&'h Value, KeyVersions<'h>>,
-    /// For each transaction: it was answered, or one that was has read from it.
+    /// Whether each transaction committed: it either succeeded, or has no response but was read by one that succeeded.
     pub(super) committed: Vec<bool>,
-    /// True when some register has versions of which the order is not known.
+    /// Whether the version order of some register is not fully known.
     pub(super) is_order_partial: bool,
 }
 
@@ -19,21 +18,20 @@ pub(super) struct Versions<'h> {
 pub(super) struct KeyVersions<'h> {
     pub(super) is_list: bool,
     pub(super) writes: BTreeMap<&'h Value, Write>,
-    /// The longest read of a list, and whose it is.
+    /// The longest read of a list, with the index of the reader.
     pub(super) longest_read: Option<(usize, &'h [Value])>,
-    /// How many items at the start of `longest` are committed, and each there once. Most reads are such a prefix, and need
-    /// no look at their items.
-    sound_len: usize,
-    /// The versions that are known to follow each; none is the initial one.
+    /// Number of leading items of `longest_read` that are committed and distinct. Most reads are a prefix of these, so their items need no individual checks.
+    /*>>valid_prefix_len*/ sound_len: usize,
+    /// The versions known to follow each version. The key `None` is the initial version.
     pub(super) successors: BTreeMap<Option<&'h Value>, Vec<&'h Value>>,
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct Write {
     pub(super) writer: usize,
-    /// False when its transaction writes the key again.
+    /// Whether this is its transaction's last write of the key.
     pub(super) is_final: bool,
-    /// Its place in the order of versions, where that is known in full.
+    /// The write's position in the version order, if that order is fully known.
     pub(super) rank: Option<usize>,
 }
 
@@ -43,7 +41,7 @@ impl<'h> Versions<'h> {
         let mut versions = Self { keys: BTreeMap::new(), committed, is_order_partial: false };
         versions.note_writes(history)?;
         versions.note_reads(history);
-        let follows = if order.is_none() { reads_before_writes(history) } else { BTreeMap::new() };
+        let prior_reads = if order.is_none() { reads_before_writes(history) } else { BTreeMap::new() };
         for (name, key) in &mut versions.keys {
             match order {
                 _ if key.is_list => key.order_list(&versions.committed),
@@ -54,24 +52,23 @@ impl<'h> Versions<'h> {
                         return Err(history.operations[write.writer].place.error(message));
                     }
                 }
-                None => versions.is_order_partial |= !key.order_register(name, &follows, &versions.committed),
+                None => versions.is_order_partial |= !key.order_register(name, &prior_reads, &versions.committed),
             }
         }
         Ok(versions)
     }
 
-    /// Under strict serializability, a version of a register comes before those whose writers were called after the answer
-    /// to its own. The one that was answered first stands for them all: real time leads on from there.
+    /// Adds the version order that real time implies under strict serializability: a register's version precedes those whose writers were called after its writer returned. Only the successor that completed first is recorded, because real time leads on from there.
     pub(super) fn follow_real_time(&mut self, history: &History) {
         for key in self.keys.values_mut().filter(|key| !key.is_list) {
             let operation = |write: &Write| &history.operations[write.writer];
             let mut versions: Vec<_> = key.unranked(&self.committed).collect();
             versions.sort_by_cached_key(|(_, write)| write.writer);
             let mut soonest = versions.clone();
-            for place in (1..soonest.len()).rev() {
-                let answered = |place: usize| operation(&soonest[place].1).answered.unwrap_or(i64::MAX);
-                if answered(place) < answered(place - 1) {
-                    soonest[place - 1] = soonest[place];
+            for index in (1..soonest.len()).rev() {
+                let answered = |index: usize| operation(&soonest[index].1).answered.unwrap_or(i64::MAX);
+                if answered(index) < answered(index - 1) {
+                    soonest[index - 1] = soonest[index];
                 }
             }
             for (value, write) in &versions {
@@ -106,17 +103,17 @@ impl<'h> Versions<'h> {
     }
 
     fn note_reads(&mut self, history: &'h History) {
-        for (reader, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
+        for (reader, operation) in history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some()) {
             for access in operation.accesses() {
                 let (Access::Read(_, value), Some(key)) = (access, self.keys.get_mut(access.key())) else { continue };
                 let seen = key.values_read(value);
-                let known = key
+                let common_len = key
                     .longest_read
                     .map_or(0, |(_, longest)| longest.iter().zip(seen).take_while(|(a, b)| a == b).count());
                 if key.is_list && key.longest_read.is_none_or(|(_, longest)| longest.len() < seen.len()) {
                     key.longest_read = Some((reader, seen));
                 }
-                for write in seen[known..].iter().filter_map(|value| key.writes.get(value)) {
+                for write in seen[common_len..].iter().filter_map(|value| key.writes.get(value)) {
                     self.committed[write.writer] |= history.operations[write.writer].answered.is_none();
                 }
             }
@@ -125,7 +122,7 @@ impl<'h> Versions<'h> {
 }
 
 impl<'h> KeyVersions<'h> {
-    /// The written values that a read shows.
+    /// Returns the written values contained in the read result `value`.
     pub(super) fn values_read(&self, value: &'h Value) -> &'h [Value] {
         match value {
             Value::List(items) if self.is_list || items.is_empty() => items,
@@ -134,12 +131,12 @@ impl<'h> KeyVersions<'h> {
         }
     }
 
-    /// True when a read of a list shows committed items in their order, each once.
-    pub(super) fn is_sound(&self, seen: &[Value]) -> bool {
+    /// Returns whether a list read contains only committed items, in version order and without duplicates.
+    /*>>is_valid_prefix*/ pub(super) fn is_sound(&self, seen: &[Value]) -> bool {
         self.longest_read.is_some_and(|(_, longest)| longest[..self.sound_len].starts_with(seen))
     }
 
-    /// Puts the committed among `values` in a row, and gives the last.
+    /// Links the committed `values` as consecutive versions, and returns the last one.
     fn chain(&mut self, values: &'h [Value], committed: &[bool]) -> Option<&'h Value> {
         let mut last = None;
         let mut rank = 0;
@@ -164,38 +161,38 @@ impl<'h> KeyVersions<'h> {
         let longest = self.longest_read.map_or(&[][..], |(_, longest)| longest);
         let last = self.chain(longest, committed);
         let is_ranked =
-            |(place, item): &(usize, &Value)| self.writes.get(item).is_some_and(|it| it.rank == Some(*place));
+            |(index, item): &(usize, &Value)| self.writes.get(item).is_some_and(|source| source.rank == Some(*index));
         self.sound_len = longest.iter().enumerate().take_while(is_ranked).count();
         let unread = self.unranked(committed).map(|(value, _)| value).collect();
         self.successors.insert(last, unread);
     }
 
-    /// True when the order is known in full: no version has two that may be next.
-    fn order_register(&mut self, name: &'h Value, follows: &ReadBeforeWrite<'h>, committed: &[bool]) -> bool {
+    /// Orders a register's versions by what their writers read. Returns whether the order is total, with no version having two possible successors.
+    fn order_register(&mut self, name: &'h Value, prior_reads: &ReadBeforeWrite<'h>, committed: &[bool]) -> bool {
         for (value, write) in self.unranked(committed).collect::<Vec<_>>() {
-            let read = follows.get(&(write.writer, name)).copied();
+            let read = prior_reads.get(&(write.writer, name)).copied();
             let is_version =
-                |read: &&Value| self.writes.get(read).is_some_and(|it| committed[it.writer] && it.is_final);
+                |read: &&Value| self.writes.get(read).is_some_and(|source| committed[source.writer] && source.is_final);
             self.successors.entry(read.filter(is_version).filter(|read| *read != value)).or_default().push(value);
         }
         self.successors.values().all(|next| next.len() == 1)
     }
 }
 
-/// For a transaction and a key, the last value that it read before it wrote the key.
+/// A map from a transaction and a key to the last value that the transaction read before writing that key.
 type ReadBeforeWrite<'h> = BTreeMap<(usize, &'h Value), &'h Value>;
 
 fn reads_before_writes(history: &History) -> ReadBeforeWrite<'_> {
-    let mut follows = BTreeMap::new();
-    for (index, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
+    let mut prior_reads = BTreeMap::new();
+    for (index, operation) in history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some()) {
         let mut written = BTreeSet::new();
         for access in operation.accesses() {
             match access {
-                Access::Read(key, value) if !written.contains(key) => drop(follows.insert((index, key), value)),
+                Access::Read(key, value) if !written.contains(key) => drop(prior_reads.insert((index, key), value)),
                 Access::Read(..) => {}
                 Access::Write(key, _) | Access::Append(key, _) => drop(written.insert(key)),
             }
         }
     }
-    follows
+    prior_reads
 }

@@ -1,4 +1,4 @@
-//! Operations: each invocation with its outcome, and the words by which all checkers name them.
+//! Pairing of invocations with their outcomes, and the message formatting that all workload checkers share.
 
 use super::report::{Finding, Rules};
 use super::{Entry, Failure, Kind, Process};
@@ -6,21 +6,21 @@ use crate::{Action, History, Model, Operation, Outcome, Place, Value};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
-/// The most characters of a node's data that a sentence shows.
+/// Maximum number of characters of a node's data shown in a message.
 const SHOWN_MAX: usize = 60;
 
 /// An operation of a client.
 #[derive(Clone, Copy)]
 pub(super) struct Call<'h> {
     pub(super) invoke: &'h Entry,
-    /// The invocation again if the history ends before the outcome.
+    /// The completion entry, or the invocation again if the history ends first.
     pub(super) end: &'h Entry,
-    /// The indexes of the 2 entries. They order events, since many can share an instant of virtual time.
+    /// The index of `invoke` in the history. Events are ordered by index, because many can share an instant of virtual time.
     pub(super) invoke_index: usize,
     pub(super) end_index: usize,
 }
 
-/// For each operation of a client, in order, the index of its invocation and that of its outcome.
+/// Returns the indices of the invocation and the completion of each client operation, in invocation order.
 pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
     let mut operations = Vec::new();
     let mut open = BTreeMap::new();
@@ -28,8 +28,8 @@ pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
         if entry.kind == Kind::Invoke {
             open.insert(entry.process, operations.len());
             operations.push((index, None));
-        } else if let Some(place) = open.remove(&entry.process) {
-            operations[place].1 = Some(index);
+        } else if let Some(operation_index) = open.remove(&entry.process) {
+            operations[operation_index].1 = Some(index);
         }
     }
     operations
@@ -49,7 +49,7 @@ pub(super) fn pair_calls(history: &[Entry]) -> Vec<Call<'_>> {
 }
 
 impl<'h> Call<'h> {
-    /// Never [`Kind::Invoke`].
+    /// Returns the outcome, which is never [`Kind::Invoke`]: an incomplete call counts as `Info`.
     pub(super) fn outcome(&self) -> Kind {
         if self.end.kind == Kind::Invoke { Kind::Info } else { self.end.kind }
     }
@@ -62,24 +62,24 @@ impl<'h> Call<'h> {
         self.invoke.node.as_str().into()
     }
 
-    /// Such as `4.2 s`.
+    /// Formats the completion time, such as `4.2 s`.
     pub(super) fn time_text(&self) -> String {
         let milliseconds = self.end.time / 1_000_000;
         let seconds = format!("{}.{:03}", milliseconds / 1_000, milliseconds % 1_000);
         format!("{} s", seconds.trim_end_matches('0').trim_end_matches('.'))
     }
 
-    /// Why it is not `ok`, such as `n1 did not answer in time`.
+    /// Describes why the call is not `ok`, such as `n1 did not answer in time`.
     pub(super) fn failure_text(&self) -> String {
-        let what = match &self.end.error {
+        let failure = match &self.end.error {
             None | Some(Failure::Timeout) => "did not answer in time".to_owned(),
             Some(error @ Failure::Error(code, _)) => format!("answered with error {code} ({})", error.name()),
-            Some(Failure::Malformed(why)) => format!("gave a malformed answer ({})", printable(why, 2 * SHOWN_MAX)),
+            Some(Failure::Malformed(reason)) => format!("gave a malformed answer ({})", printable(reason, 2 * SHOWN_MAX)),
         };
-        format!("{} {what}", self.node())
+        format!("{} {failure}", self.node())
     }
 
-    /// The finding about an operation whose value is not `expected`.
+    /// Returns the finding for a call whose value does not have the `expected` shape.
     pub(super) fn malformed_finding(&self, expected: &str) -> Finding {
         let f = self.invoke.f;
         let node = self.node();
@@ -89,22 +89,22 @@ impl<'h> Call<'h> {
         Finding::new("malformed", sentence, [self.end_index]).with_rules(Rules::Strict)
     }
 
-    /// The operation for the crate's general checkers. Its place is its line in `history.edn`.
+    /// Converts the call to an operation for the crate's general checkers. Its source position is its line in `history.edn`.
     pub(super) fn operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
         let called = self.invoke_index as i64;
         let answered = (outcome != Outcome::Unknown).then_some(self.end_index as i64);
-        let place = Place { line: self.invoke_index + 1, column: 1 };
-        Operation { client: 0, name: self.invoke.f, key, action, outcome, called, answered, place }
+        let position = Place { line: self.invoke_index + 1, column: 1 };
+        Operation { client: 0, name: self.invoke.f, key, action, outcome, called, answered, place: position }
     }
 }
 
-/// A history for the general checkers, in which each process is a client under the name of its node.
-pub(super) fn history<'c>(model: Model, all: impl IntoIterator<Item = (&'c Call<'c>, Operation)>) -> History {
-    let mut numbers = BTreeMap::new();
+/// Builds a history for the general checkers, in which each process is a client named after its node.
+pub(super) fn history<'c>(model: Model, pairs: impl IntoIterator<Item = (&'c Call<'c>, Operation)>) -> History {
+    let mut client_indices = BTreeMap::new();
     let mut clients = Vec::new();
     let mut operations = Vec::new();
-    for (call, operation) in all {
-        let client = *numbers.entry(call.invoke.process).or_insert_with(|| {
+    for (call, operation) in pairs {
+        let client = *client_indices.entry(call.invoke.process).or_insert_with(|| {
             clients.push(call.node());
             clients.len() - 1
         });
@@ -113,7 +113,7 @@ pub(super) fn history<'c>(model: Model, all: impl IntoIterator<Item = (&'c Call<
     History { model, initial: Value::Nil, clients, operations, decimals: 0 }
 }
 
-/// The strict demand that every node which is asked for a final read answers one.
+/// Checks the strict rule that every node that is sent a final read answers at least one.
 pub(super) fn check_final_reads(calls: &[Call]) -> Option<Finding> {
     let mut nodes: BTreeMap<&str, &Call> = BTreeMap::new();
     for call in calls.iter().filter(|call| call.invoke.is_final && call.invoke.f == "read") {
@@ -132,12 +132,12 @@ pub(super) fn check_final_reads(calls: &[Call]) -> Option<Finding> {
     Some(finding.with_rules(Rules::Strict))
 }
 
-/// JSON in an order, and with 1 spelling of each object.
+/// Converts JSON to an ordered value in which objects are equal regardless of their key order.
 pub(super) fn canonical_value(json: &Json) -> Value {
     match json {
         Json::Null => Value::Nil,
         Json::Bool(flag) => Value::Flag(*flag),
-        // No key of an object is a number, so no other JSON gives this map.
+        // JSON object keys are never numbers, so this map cannot collide with any other value.
         Json::Number(number) => number
             .as_i64()
             .map_or_else(|| Value::Map(vec![(Value::Int(0), Value::Text(number.to_string()))]), Value::Int),
@@ -152,18 +152,18 @@ pub(super) fn canonical_value(json: &Json) -> Value {
     }
 }
 
-/// The items of an array; none of anything else.
+/// Returns the items of an array, or an empty slice for any other value.
 pub(super) fn items(json: &Json) -> &[Json] {
     json.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// A node's data as it was sent, but short.
+/// Formats a node's data as JSON, truncated for display.
 pub(super) fn format_json(json: &Json) -> String {
     printable(&json.to_string(), SHOWN_MAX)
 }
 
 fn printable(text: &str, length_max: usize) -> String {
-    let is_plain = |letter: char| matches!(letter, '"' | '\'' | '\\') || letter.escape_debug().len() == 1;
-    let letters = text.chars().map(|letter| if is_plain(letter) { letter } else { char::REPLACEMENT_CHARACTER });
-    letters.take(length_max).chain(text.chars().nth(length_max).map(|_| '…')).collect()
+    let is_plain = |ch: char| matches!(ch, '"' | '\'' | '\\') || ch.escape_debug().len() == 1;
+    let chars = text.chars().map(|ch| if is_plain(ch) { ch } else { char::REPLACEMENT_CHARACTER });
+    chars.take(length_max).chain(text.chars().nth(length_max).map(|_| '…')).collect()
 }

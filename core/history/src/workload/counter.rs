@@ -1,7 +1,6 @@
 //! `g-counter` and `pn-counter`: a final read is the sum of all `ok` adds and of some of the `info` adds.
 //!
-//! The strict rules also want a final read from every node. And they hold each earlier read between the sums of the negative
-//! and of the positive adds so far: a node may have heard of any of those, and of no others.
+//! The strict rules also require a final read from every node. Each earlier read must lie between the sums of the negative and of the positive adds invoked so far, because a node may have seen any subset of those and no others.
 
 use super::calls::{Call, check_final_reads};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Rules};
@@ -9,11 +8,11 @@ use super::{Edn, Kind};
 use crate::Work;
 use crate::work::Exhausted;
 
-/// Closed ranges. Invariant: ascending, and no 2 touch. No history is long enough to add deltas of 64 bits up to 128.
+/// Inclusive ranges. Invariant: ascending, and no two touch. No history is long enough for 64-bit deltas to overflow 128 bits.
 type Ranges = Vec<(i128, i128)>;
 
 pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
-    let mut part = CheckResult::default();
+    let mut result = CheckResult::default();
     let mut adds = Vec::new();
     let mut reads = Vec::new();
     for call in calls.iter().filter(|call| call.outcome() != Kind::Fail) {
@@ -24,56 +23,56 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
         };
         match value.as_number().and_then(serde_json::Number::as_i128) {
             Some(number) => numbers.push((call, number)),
-            None => part.add_finding("malformed", || call.malformed_finding("an integer")),
+            None => result.add_finding("malformed", || call.malformed_finding("an integer")),
         }
     }
     let (finals, earlier): (Vec<_>, Vec<_>) = reads.into_iter().partition(|(call, _)| call.invoke.is_final);
-    part.fields.push(("final-reads", Edn::list(finals.iter().map(|(_, value)| number(*value)))));
+    result.fields.push(("final-reads", Edn::list(finals.iter().map(|(_, value)| number(*value)))));
     match subset_sums(&adds, work) {
-        Ok(ranges) => check_finals(&finals, &ranges, &mut part),
+        Ok(ranges) => check_finals(&finals, &ranges, &mut result),
         Err(Exhausted) => {
             let sentence = "the adds without an answer have too many sums to try".to_owned();
-            part.findings.push(Finding::new("out-of-work", sentence, []).undecided());
+            result.findings.push(Finding::new("out-of-work", sentence, []).undecided());
         }
     }
     if finals.is_empty() {
         let sentence = "no final read was answered, so no sum was checked".to_owned();
-        part.findings.push(Finding::new("no-sum", sentence, []).undecided());
+        result.findings.push(Finding::new("no-sum", sentence, []).undecided());
     }
-    part.findings.extend(check_final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));
-    part.summary = format!("no final read differs from the sum of the adds, among {}", finals.len());
-    part
+    result.findings.extend(check_final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));
+    result.summary = format!("no final read differs from the sum of the adds, among {}", finals.len());
+    result
 }
 
-fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, part: &mut CheckResult) {
-    let is_acceptable = |value| ranges.get(ranges.partition_point(|it| it.1 < value)).is_some_and(|it| it.0 <= value);
+fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, result: &mut CheckResult) {
+    let is_acceptable = |value| ranges.get(ranges.partition_point(|range| range.1 < value)).is_some_and(|range| range.0 <= value);
     let finding = |(call, value): &(&Call, i128)| {
         let sentence =
             format!("the final read of {} is {value}, but the adds sum to {}", call.node(), format_ranges(ranges));
         Finding::new("wrong-sum", sentence, [call.end_index])
     };
-    let errors: Vec<_> = finals.iter().filter(|(_, it)| !is_acceptable(*it)).take(EXAMPLES_MAX).map(finding).collect();
-    part.fields.extend([
+    let errors: Vec<_> = finals.iter().filter(|(_, value)| !is_acceptable(*value)).take(EXAMPLES_MAX).map(finding).collect();
+    result.fields.extend([
         ("errors", Edn::list(errors.iter().map(Finding::example))),
         ("acceptable", Edn::list(ranges.iter().map(|&(low, high)| Edn::list([low, high].map(number))))),
     ]);
-    part.findings.extend(errors.into_iter().take(1));
+    result.findings.extend(errors.into_iter().take(1));
 }
 
-/// The subset sums. Small deltas go first: they close the gaps, so the ranges stay few.
+/// Returns all sums of the acknowledged adds plus a subset of the indeterminate ones. Small deltas are added first, because they close gaps and keep the number of ranges low.
 fn subset_sums(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhausted> {
-    let (sure, mut unsure): (Vec<_>, Vec<_>) = adds.iter().partition(|(call, _)| call.answer().is_some());
-    let sum = sure.iter().map(|(_, delta): &(_, i128)| delta).sum();
+    let (acknowledged, mut indeterminate): (Vec<_>, Vec<_>) = adds.iter().partition(|(call, _)| call.answer().is_some());
+    let sum = acknowledged.iter().map(|(_, delta): &(_, i128)| delta).sum();
     let mut ranges: Ranges = vec![(sum, sum)];
-    unsure.sort_by_key(|(_, delta)| delta.abs());
-    for (_, delta) in unsure {
+    indeterminate.sort_by_key(|(_, delta)| delta.abs());
+    for (_, delta) in indeterminate {
         work.spend(64 * ranges.len())?;
         ranges = ranges.iter().flat_map(|&(low, high)| [(low, high), (low + delta, high + delta)]).collect();
         ranges.sort_unstable();
-        ranges.dedup_by(|next, kept| {
-            let touches = next.0 <= kept.1 + 1;
+        ranges.dedup_by(|next, previous| {
+            let touches = next.0 <= previous.1 + 1;
             if touches {
-                kept.1 = kept.1.max(next.1);
+                previous.1 = previous.1.max(next.1);
             }
             touches
         });
@@ -83,8 +82,8 @@ fn subset_sums(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhaust
 
 fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Finding> {
     let mut bounds = vec![(0, 0)];
-    for (place, &(_, delta)) in adds.iter().enumerate() {
-        bounds.push((bounds[place].0 + delta.min(0), bounds[place].1 + delta.max(0)));
+    for (index, &(_, delta)) in adds.iter().enumerate() {
+        bounds.push((bounds[index].0 + delta.min(0), bounds[index].1 + delta.max(0)));
     }
     reads.iter().find_map(|(read, value)| {
         let (low, high) = bounds[adds.partition_point(|(add, _)| add.invoke_index < read.end_index)];
@@ -101,8 +100,8 @@ fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Fi
 
 fn format_ranges(ranges: &[(i128, i128)]) -> String {
     let range = |&(low, high): &(i128, i128)| if low == high { low.to_string() } else { format!("{low} to {high}") };
-    let more = (ranges.len() > EXAMPLES_MAX).then(|| "…".to_owned());
-    ranges.iter().take(EXAMPLES_MAX).map(range).chain(more).collect::<Vec<_>>().join(" or ")
+    let ellipsis = (ranges.len() > EXAMPLES_MAX).then(|| "…".to_owned());
+    ranges.iter().take(EXAMPLES_MAX).map(range).chain(ellipsis).collect::<Vec<_>>().join(" or ")
 }
 
 fn number(value: i128) -> Edn {

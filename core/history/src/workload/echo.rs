@@ -5,8 +5,8 @@ use super::calls::{Call, format_json};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding};
 
 pub(super) fn check(calls: &[Call]) -> CheckResult {
-    let wrong = calls.iter().filter(|call| call.answer() != Some(&call.invoke.value));
-    let errors: Vec<_> = wrong.take(EXAMPLES_MAX).map(finding).collect();
+    let failed = calls.iter().filter(|call| call.answer() != Some(&call.invoke.value));
+    let errors: Vec<_> = failed.take(EXAMPLES_MAX).map(finding).collect();
     CheckResult {
         fields: vec![("errors", Edn::list(errors.iter().map(Finding::example)))],
         findings: errors.into_iter().take(1).collect(),

@@ -1,42 +1,42 @@
-//! EDN for writing. Unlike [`Value`](crate::Value), it tells the keywords of a report from the strings of a node.
+//! EDN output. Unlike [`Value`](crate::Value), [`Edn`] distinguishes a report's keywords from a node's strings.
 
 use serde_json::Value as Json;
 use std::fmt::{self, Write};
 
-/// How deep a node's data is written. The crate's reader takes 64 levels, of which a report needs some for itself.
+/// Maximum nesting depth written for a node's data. The crate's parser accepts 64 levels, some of which the enclosing report uses.
 const DEPTH_MAX: usize = 48;
 
 /// A value of `results.edn` or `history.edn`. It is displayed on 1 line, without control characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Edn {
-    /// Nil, a truth value, a number, a string, or whatever a node sent.
+    /// Nil, a boolean, a number, a string, or any JSON that a node sent.
     Data(Json),
     /// A keyword, without its colon.
     Keyword(String),
     /// A vector.
     List(Vec<Edn>),
-    /// A map, in the order of writing.
+    /// A map, with its entries in output order.
     Map(Vec<(Edn, Edn)>),
 }
 
 impl Edn {
-    /// The keyword `:name`.
+    /// Creates the keyword `:name`.
     pub fn keyword(name: &str) -> Self {
         Self::Keyword(name.to_owned())
     }
 
-    /// A vector.
+    /// Creates a vector of `items`.
     pub fn list<T: Into<Self>>(items: impl IntoIterator<Item = T>) -> Self {
         Self::List(items.into_iter().map(Into::into).collect())
     }
 
-    /// A map whose keys are keywords.
+    /// Creates a map whose keys are keywords.
     pub fn map<'n>(fields: impl IntoIterator<Item = (&'n str, Self)>) -> Self {
         Self::Map(fields.into_iter().map(|(name, value)| (Self::keyword(name), value)).collect())
     }
 
-    /// The value of a map under the keyword `:name`.
+    /// Returns a map's value for the keyword `:name`.
     pub fn get(&self, name: &str) -> Option<&Self> {
         let Self::Map(fields) = self else { return None };
         fields.iter().find(|(key, _)| matches!(key, Self::Keyword(key) if key == name)).map(|(_, value)| value)
@@ -61,7 +61,7 @@ impl fmt::Display for Edn {
     }
 }
 
-/// JSON as EDN, and how deep it lies.
+/// A JSON value to display as EDN, with its nesting depth.
 pub(super) struct Data<'j>(pub(super) &'j Json, pub(super) usize);
 
 impl fmt::Display for Data<'_> {
@@ -95,15 +95,15 @@ struct Quoted<'t>(&'t str);
 impl fmt::Display for Quoted<'_> {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_char('"')?;
-        for letter in self.0.chars() {
-            match letter {
-                '"' | '\\' => write!(out, "\\{letter}")?,
+        for ch in self.0.chars() {
+            match ch {
+                '"' | '\\' => write!(out, "\\{ch}")?,
                 '\n' => out.write_str("\\n")?,
-                // Separators of lines and marks of direction rearrange a terminal as control characters do.
+                // Line separators and bidirectional marks can garble a terminal just like control characters.
                 '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
-                    write!(out, "\\u{:04x}", u32::from(letter))?;
+                    write!(out, "\\u{:04x}", u32::from(ch))?;
                 }
-                _ => out.write_char(letter)?,
+                _ => out.write_char(ch)?,
             }
         }
         out.write_char('"')
@@ -112,17 +112,17 @@ impl fmt::Display for Quoted<'_> {
 
 fn write_list<T: fmt::Display>(
     out: &mut fmt::Formatter<'_>,
-    [open, between, close]: [&str; 3],
+    [open, separator, close]: [&str; 3],
     items: impl IntoIterator<Item = T>,
 ) -> fmt::Result {
     out.write_str(open)?;
-    for (place, item) in items.into_iter().enumerate() {
-        write!(out, "{}{item}", if place == 0 { "" } else { between })?;
+    for (index, item) in items.into_iter().enumerate() {
+        write!(out, "{}{item}", if index == 0 { "" } else { separator })?;
     }
     out.write_str(close)
 }
 
 fn is_keyword(name: &str) -> bool {
-    name.starts_with(|letter: char| letter.is_ascii_alphabetic())
-        && name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_?".contains(letter))
+    name.starts_with(|ch: char| ch.is_ascii_alphabetic())
+        && name.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_?".contains(ch))
 }

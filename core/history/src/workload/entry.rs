@@ -1,8 +1,8 @@
-//! An entry of a history, as Jepsen has it: an operation appears once when it is invoked, and again with its outcome.
+//! History entries in Jepsen's format: an operation appears once when it is invoked, and again with its outcome.
 
 use serde_json::Value as Json;
 
-/// The error codes of the protocol, and whether each is definite.
+/// The protocol's error codes, each with its name and whether the operation definitely did not take effect.
 const CODES: [(i64, &str, bool); 11] = [
     (0, "timeout", false),
     (1, "node-not-found", true),
@@ -17,33 +17,33 @@ const CODES: [(i64, &str, bool); 11] = [
     (30, "txn-conflict", true),
 ];
 
-/// An event of a client or of the nemesis. Its index is its place in the history.
+/// An event of a client or of the nemesis (the fault injector). Its Jepsen index is its position in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Entry {
     /// Nanoseconds since the start.
     pub time: u64,
-    /// Invariant: a client has at most 1 operation open.
+    /// The process that caused the event. Invariant: a client has at most one pending operation.
     pub process: Process,
-    /// The node that was asked; empty for the nemesis.
+    /// The node that the request was sent to. Empty for the nemesis.
     pub node: String,
     /// Jepsen's `type`.
     pub kind: Kind,
     /// The function, from the table of [the module](super), or the name of a fault.
     pub f: &'static str,
-    /// Invariant: nested at most 128 deep, as all that `serde_json` parses is.
+    /// The argument or result. Invariant: nested at most 128 levels deep, like everything that `serde_json` parses.
     pub value: Json,
-    /// Why the outcome is not `ok`.
+    /// The reason why the outcome is not `ok`.
     pub error: Option<Failure>,
-    /// True in the final phase, after the network is healed.
+    /// Whether the entry belongs to the final phase, after the network is healed.
     pub is_final: bool,
 }
 
-/// Who acts.
+/// The source of a history entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Process {
-    /// A worker, under a number that it gives up after an `info`.
+    /// A client worker. It changes to a new number after an `info` outcome.
     Client(u64),
     /// The source of faults.
     Nemesis,
@@ -53,63 +53,63 @@ pub enum Process {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Kind {
-    /// It was asked.
+    /// The operation was invoked.
     Invoke,
-    /// It happened.
+    /// The operation took effect.
     Ok,
-    /// It did not happen, and never will.
+    /// The operation did not take effect, and never will.
     Fail,
-    /// It may have happened, or may yet.
+    /// The operation may have taken effect, or may do so later.
     Info,
 }
 
-/// What came in place of the expected answer.
+/// The reason why a request did not get the expected response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Failure {
-    /// Nothing, in time.
+    /// No response arrived in time.
     Timeout,
     /// A body of type `error`, with its code and its text.
     Error(i64, String),
-    /// An answer of the wrong form, and what is wrong with it.
+    /// A malformed response, with a description of the problem.
     Malformed(String),
 }
 
 impl Entry {
-    /// A client's call to `node`.
+    /// Creates the entry for a client's call to `node`.
     pub fn invoke(time: u64, process: u64, node: &str, f: &'static str, value: Json) -> Self {
         let process = Process::Client(process);
         let node = node.to_owned();
         Self { time, process, node, kind: Kind::Invoke, f, value, error: None, is_final: false }
     }
 
-    /// The outcome of this call.
+    /// Creates the completion entry for this call.
     #[must_use]
     pub fn completed(&self, time: u64, kind: Kind, value: Json) -> Self {
         let Self { process, f, is_final, .. } = *self;
         Self { time, process, node: self.node.clone(), kind, f, value, error: None, is_final }
     }
 
-    /// A fault, such as `start-partition`.
+    /// Creates the entry for a fault, such as `start-partition`.
     pub fn nemesis(time: u64, f: &'static str, value: Json) -> Self {
         Self { process: Process::Nemesis, kind: Kind::Info, ..Self::invoke(time, 0, "", f, value) }
     }
 }
 
 impl Kind {
-    /// Jepsen's keyword, without its colon.
+    /// Returns Jepsen's keyword for this kind, without its colon.
     pub fn name(self) -> &'static str {
         ["invoke", "ok", "fail", "info"][self as usize]
     }
 }
 
 impl Failure {
-    /// True when the operation has not taken effect, and never will.
+    /// Returns whether the operation has definitely not taken effect, and never will.
     pub fn is_definite(&self) -> bool {
         self.error_code_entry().is_some_and(|(.., is_definite)| is_definite)
     }
 
-    /// Its name in a history, such as `key-does-not-exist`.
+    /// Returns the failure's name in a history, such as `key-does-not-exist`.
     pub fn name(&self) -> &'static str {
         match self {
             Self::Timeout => "net-timeout",
@@ -120,6 +120,6 @@ impl Failure {
 
     fn error_code_entry(&self) -> Option<(i64, &'static str, bool)> {
         let Self::Error(code, _) = self else { return None };
-        CODES.into_iter().find(|(known, ..)| known == code)
+        CODES.into_iter().find(|(candidate, ..)| candidate == code)
     }
 }

@@ -1,13 +1,13 @@
-//! The texts of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) takes the first 2 back.
+//! Rendering of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse the first two.
 
 use super::edn::Data;
 use super::{Edn, Entry, Failure, Process};
 use serde_json::Value as Json;
 
-/// A map or a vector that is longer than this gets a line for each item.
+/// The line width beyond which a map or a vector of maps is split into one line per item.
 const WIDTH_MAX: usize = 100;
 
-/// A map for each entry, on the line of its index plus 1.
+/// Renders `history.edn`: one map per entry, so that entry `i` is on line `i + 1`.
 pub fn history_edn(history: &[Entry]) -> String {
     let line = |(index, entry): (usize, &Entry)| {
         let time = entry.time;
@@ -29,7 +29,7 @@ pub fn history_edn(history: &[Entry]) -> String {
     history.iter().enumerate().map(line).collect()
 }
 
-/// Process, type, function, value and error of each entry, between tabs.
+/// Renders `history.txt`: the process, type, function, value and error of each entry, separated by tabs.
 pub fn history_txt(history: &[Entry]) -> String {
     let line = |entry: &Entry| {
         let error = entry.error.as_ref().map(|failure| format!("\t{}", failure.to_edn())).unwrap_or_default();
@@ -38,13 +38,13 @@ pub fn history_txt(history: &[Entry]) -> String {
     history.iter().map(line).collect()
 }
 
-/// A result map, indented.
+/// Renders `results.edn`: the result map, indented.
 pub fn results_edn(results: &Edn) -> String {
     indented(results, 0) + "\n"
 }
 
 impl Failure {
-    /// The `:error` of its entry.
+    /// Returns the value of the `:error` field in a history entry.
     pub fn to_edn(&self) -> Edn {
         let name = Edn::keyword(self.name());
         match self {
@@ -64,7 +64,7 @@ fn process(entry: &Entry) -> Edn {
     }
 }
 
-/// Elle knows the steps of a transaction, a `send` and a `poll` by keywords.
+/// Formats an entry's value. The steps of a transaction, `send` or `poll` begin with a keyword, as Elle expects.
 fn value(entry: &Entry) -> String {
     let step = |step: &Json| match step.as_array().map(Vec::as_slice) {
         Some([Json::String(f), rest @ ..]) => {
@@ -80,7 +80,7 @@ fn value(entry: &Entry) -> String {
 
 fn indented(edn: &Edn, column: usize) -> String {
     let line = edn.to_string();
-    let between = format!("\n{:column$} ", "");
+    let separator = format!("\n{:column$} ", "");
     match edn {
         _ if column + line.len() <= WIDTH_MAX => line,
         Edn::Map(fields) => {
@@ -88,10 +88,10 @@ fn indented(edn: &Edn, column: usize) -> String {
                 let key = key.to_string();
                 format!("{key} {}", indented(value, column + key.chars().count().min(WIDTH_MAX) + 2))
             };
-            format!("{{{}}}", fields.iter().map(field).collect::<Vec<_>>().join(&format!(",{between}")))
+            format!("{{{}}}", fields.iter().map(field).collect::<Vec<_>>().join(&format!(",{separator}")))
         }
         Edn::List(items) if items.iter().any(|item| matches!(item, Edn::Map(_))) => {
-            format!("[{}]", items.iter().map(|item| indented(item, column + 1)).collect::<Vec<_>>().join(&between))
+            format!("[{}]", items.iter().map(|item| indented(item, column + 1)).collect::<Vec<_>>().join(&separator))
         }
         _ => line,
     }

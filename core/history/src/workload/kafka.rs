@@ -1,8 +1,7 @@
 //! `kafka`: each key is a log in which an offset has 1 message, no acknowledged message is lost, and clients move forward
 //! without skipping.
 //!
-//! Offsets may have gaps, so a skip is a jump over an entry that some send or poll has shown. Maelstrom never looks at
-//! committed offsets, nor at whether a polled message was sent; the strict rules do.
+//! Offsets may have gaps, so a skip is a jump over an entry that some send or poll has revealed. Maelstrom checks neither committed offsets nor whether a polled message was sent; the strict rules check both.
 
 mod steps;
 mod logs;
@@ -15,7 +14,7 @@ use super::{Edn, Kind};
 use logs::Logs;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Maelstrom's findings, causes before their effects.
+/// The kinds of finding that Maelstrom reports, with causes listed before their effects.
 const ERROR_TYPES: [&str; 10] = [
     "inconsistent-offsets",
     "duplicate",
@@ -29,37 +28,37 @@ const ERROR_TYPES: [&str; 10] = [
     "unseen",
 ];
 
-/// For each kind of finding, how often it occurs and its first examples.
+/// The number of occurrences and the first examples of each kind of finding.
 #[derive(Default)]
 struct Errors(BTreeMap<&'static str, (usize, Vec<Finding>)>);
 
 pub(super) fn check(calls: &[Call]) -> CheckResult {
-    let mut part = CheckResult::default();
+    let mut result = CheckResult::default();
     let mut errors = Errors::default();
-    let steps = steps::parse(calls, &mut part);
+    let steps = steps::parse(calls, &mut result);
     let logs = Logs::new(&steps, &mut errors);
     logs.check_messages(&steps, &mut errors);
     clients::check(&steps, &logs, &mut errors);
     commits::check(&steps, &mut errors);
 
     let types = Edn::list(ERROR_TYPES.into_iter().filter(|name| errors.0.contains_key(name)).map(Edn::keyword));
-    let unsure = calls.iter().filter(|call| call.outcome() == Kind::Info);
-    let causes: BTreeSet<_> = unsure.filter_map(|call| Some(call.end.error.as_ref()?.name())).collect();
-    part.fields = vec![
+    let indeterminate = calls.iter().filter(|call| call.outcome() == Kind::Info);
+    let causes: BTreeSet<_> = indeterminate.filter_map(|call| Some(call.end.error.as_ref()?.name())).collect();
+    result.fields = vec![
         ("error-types", types.clone()),
         ("bad-error-types", types),
         ("info-txn-causes", Edn::list(causes.into_iter().map(Edn::keyword))),
     ];
-    part.fields.extend(logs.worst_lag(&steps).map(|lag| ("worst-realtime-lag", lag)));
+    result.fields.extend(logs.worst_lag(&steps).map(|lag| ("worst-realtime-lag", lag)));
     for (name, (count, examples)) in ERROR_TYPES.into_iter().filter_map(|name| errors.0.remove_entry(name)) {
         let errs = Edn::list(examples.iter().map(Finding::example));
-        part.fields.push((name, Edn::map([("count", count.into()), ("errs", errs)])));
-        part.findings.extend(examples.into_iter().take(1));
+        result.fields.push((name, Edn::map([("count", count.into()), ("errs", errs)])));
+        result.findings.extend(examples.into_iter().take(1));
     }
-    let others = errors.0.into_values().flat_map(|(_, examples)| examples.into_iter().take(1));
-    part.findings.extend(others.map(|finding| finding.with_rules(Rules::Strict)));
-    part.summary = "every acknowledged message was polled, at its offset and in order".to_owned();
-    part
+    let strict_only = errors.0.into_values().flat_map(|(_, examples)| examples.into_iter().take(1));
+    result.findings.extend(strict_only.map(|finding| finding.with_rules(Rules::Strict)));
+    result.summary = "every acknowledged message was polled, at its offset and in order".to_owned();
+    result
 }
 
 impl Errors {

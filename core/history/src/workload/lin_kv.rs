@@ -1,7 +1,6 @@
 //! `lin-kv`: each key is a linearizable register that starts empty.
 //!
-//! Maelstrom leaves failed operations out. But errors 20 and 22 are observations, of an empty register and of one that does
-//! not hold `from`, so the strict rules want a place in the order for them too.
+//! Maelstrom ignores failed operations. But errors 20 and 22 are observations, of an empty register and of one that does not hold `from`, so the strict rules require them to be linearizable too.
 
 use super::calls::{self, Call, canonical_value, format_json, items};
 use super::report::{CheckResult, Finding, Rules, validity};
@@ -16,30 +15,30 @@ const PRECONDITION_FAILED: i64 = 22;
 type Register<'c> = Vec<(&'c Call<'c>, Operation)>;
 
 pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
-    let mut part = CheckResult::default();
+    let mut check_result = CheckResult::default();
     let mut registers: BTreeMap<Value, Register> = BTreeMap::new();
     for call in calls {
         match operation(call) {
             Some(operation) => registers.entry(operation.key.clone()).or_default().push((call, operation)),
-            None => part.add_finding("malformed", || call.malformed_finding("a key and a value")),
+            None => check_result.add_finding("malformed", || call.malformed_finding("a key and a value")),
         }
     }
     let mut results = Vec::new();
     let mut failures = Vec::new();
     for register in registers.values() {
-        let share = Work(work.0 / calls.len() as u64 * register.len() as u64);
-        let (holds, result) = check_register(register, share, &mut part);
+        let budget = Work(work.0 / calls.len() as u64 * register.len() as u64);
+        let (holds, result) = check_register(register, budget, &mut check_result);
         let key = Edn::from(register[0].0.invoke.value[0].clone());
         failures.extend((holds == Holds::No).then(|| key.clone()));
         results.push((key, result));
     }
-    part.fields = vec![("results", Edn::Map(results)), ("failures", Edn::List(failures))];
-    part.summary = format!("every key is linearizable, among {}", registers.len());
-    part
+    check_result.fields = vec![("results", Edn::Map(results)), ("failures", Edn::List(failures))];
+    check_result.summary = format!("every key is linearizable, among {}", registers.len());
+    check_result
 }
 
-/// Maelstrom's verdict on a key, and its result map.
-fn check_register(register: &Register, work: Work, part: &mut CheckResult) -> (Holds, Edn) {
+/// Checks one key. Returns the verdict under Maelstrom's rules, and the key's result map.
+fn check_register(register: &Register, work: Work, check_result: &mut CheckResult) -> (Holds, Edn) {
     let strict = judge(register, work).1;
     if strict.holds == Holds::Yes {
         return (Holds::Yes, Edn::map([("valid?", true.into())]));
@@ -50,22 +49,22 @@ fn check_register(register: &Register, work: Work, part: &mut CheckResult) -> (H
     for (rules, register, verdict) in [(Rules::Maelstrom, &lenient, &verdict), (Rules::Strict, register, &strict)] {
         let finding = match (&verdict.misfit, verdict.holds) {
             (_, Holds::Yes) => continue,
-            (Some(misfit), _) => finding(rules, &key, register[misfit.operation].0, misfit),
+            (Some(mismatch), _) => finding(rules, &key, register[mismatch.operation].0, mismatch),
             (None, _) => {
                 let name = if rules == Rules::Strict { "errors-out-of-work" } else { "out-of-work" };
                 Finding::new(name, format!("the search for an order of key {key} reached its bound"), []).undecided()
             }
         };
         let is_certain = finding.holds == Holds::No;
-        part.add_finding(&finding.name.clone(), || finding.with_rules(rules));
+        check_result.add_finding(&finding.name.clone(), || finding.with_rules(rules));
         if is_certain {
             break;
         }
     }
     let mut result = vec![("valid?", validity(verdict.holds))];
-    if let Some(misfit) = &verdict.misfit {
+    if let Some(mismatch) = &verdict.misfit {
         let lines = describe(&history, Consistency::Linearizable, &verdict);
-        result.extend([("op", lenient[misfit.operation].0.end_index.into()), ("explanation", lines.into())]);
+        result.extend([("op", lenient[mismatch.operation].0.end_index.into()), ("explanation", lines.into())]);
     }
     (verdict.holds, Edn::map(result))
 }
@@ -76,7 +75,7 @@ fn judge(register: &Register, work: Work) -> (History, Verdict) {
     (history, verdict)
 }
 
-/// The operation as the strict rules see it.
+/// Converts `call` to an operation under the strict rules, in which errors 20 and 22 are observations.
 fn operation(call: &Call) -> Option<Operation> {
     let [key, argument] = items(&call.invoke.value) else { return None };
     let action = match (call.invoke.f, items(argument)) {
@@ -99,26 +98,26 @@ fn operation(call: &Call) -> Option<Operation> {
     Some(call.operation(canonical_value(key), action, outcome))
 }
 
-fn finding(rules: Rules, key: &str, call: &Call, misfit: &Mismatch) -> Finding {
+fn finding(rules: Rules, key: &str, call: &Call, mismatch: &Mismatch) -> Finding {
     let node = call.node();
     let argument = &call.end.value[1];
-    let what = match call.invoke.f {
+    let request = match call.invoke.f {
         "cas" => format!("a cas from {} to {}", format_json(&argument[0]), format_json(&argument[1])),
         f => format!("a {f}"),
     };
     let answer = match call.answer() {
-        None => format!("{} to {what}", call.failure_text()),
-        Some(_) if call.invoke.f == "read" => format!("{node} answered {what} with {}", format_json(argument)),
-        Some(_) => format!("{node} accepted {what}"),
+        None => format!("{} to {request}", call.failure_text()),
+        Some(_) if call.invoke.f == "read" => format!("{node} answered {request} with {}", format_json(argument)),
+        Some(_) => format!("{node} accepted {request}"),
     };
     let state = |state: &Value| if *state == Value::Nil { "nothing".to_owned() } else { state.to_string() };
-    let states: Vec<_> = misfit.states.iter().map(state).collect();
-    let why = if states.is_empty() {
+    let states: Vec<_> = mismatch.states.iter().map(state).collect();
+    let reason = if states.is_empty() {
         "which fits into no order".to_owned()
     } else {
         format!("when the key held {}", states.join(" or "))
     };
     let name = if rules == Rules::Strict { "wrong-error" } else { "not-linearizable" };
-    let sentence = format!("key {key} is not linearizable: at {} {answer}, {why}", call.time_text());
+    let sentence = format!("key {key} is not linearizable: at {} {answer}, {reason}", call.time_text());
     Finding::new(name, sentence, [call.invoke_index, call.end_index])
 }

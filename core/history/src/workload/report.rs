@@ -1,25 +1,25 @@
-//! The result of a check. Both verdicts follow from the findings, so neither can be without its reason.
+//! The result of checking a workload. Both verdicts are derived from the findings, so a failure always has a reason.
 
 use super::Edn;
 use crate::Holds;
 use serde_json::Value as Json;
 
-/// The most examples of a kind of finding in a result map.
+/// Maximum number of examples of one kind of finding in a result map.
 pub(super) const EXAMPLES_MAX: usize = 8;
 
 /// The verdicts on a history, and their reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Report {
-    /// By Maelstrom's rules: valid, invalid or unknown.
+    /// The verdict under Maelstrom's rules: valid, invalid or unknown.
     pub verdict: Holds,
-    /// Invariant: never better than `verdict`.
+    /// The verdict under the strict rules. Invariant: never better than `verdict`.
     pub strict: Holds,
     /// An example of each kind of fault. Those that make the run invalid come first.
     pub findings: Vec<Finding>,
-    /// What was checked, and what could not be: a sentence without its full stop, for a run without findings.
+    /// A sentence without a full stop that states what was and was not checked, for a run without findings.
     pub summary: String,
-    /// Of `broadcast` and `g-set`, if some value is stable.
+    /// The times until values became permanently visible, for `broadcast` and `g-set`. `None` if no value did.
     pub stable_latencies: Option<Latencies>,
     /// The parts `workload`, `stats` and `availability` of the result map.
     pub parts: Vec<(&'static str, Edn)>,
@@ -29,17 +29,17 @@ pub struct Report {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Finding {
-    /// Its kind, such as `lost`, `poll-skip` or `G1a`.
+    /// The kind of finding, such as `lost`, `poll-skip` or `G1a`.
     pub name: String,
-    /// The most lenient rules under which it counts.
+    /// The most lenient rules under which the finding applies.
     pub rules: Rules,
-    /// Invariant: no or unknown.
+    /// The verdict that the finding implies. Invariant: `No` or `Unknown`.
     pub holds: Holds,
-    /// What happened, on 1 line without a full stop or control characters.
+    /// A one-line description, without a full stop or control characters.
     pub sentence: String,
-    /// The indexes of the entries that show it.
+    /// The indices of the history entries that demonstrate the finding.
     pub entries: Vec<usize>,
-    /// Set when the fault is a value that did not reach a node.
+    /// The missing value, if the fault is that a value did not reach a node.
     pub missing: Option<Missing>,
 }
 
@@ -47,21 +47,21 @@ pub struct Finding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Missing {
-    /// The node whose read lacks it.
+    /// The node whose read lacks the value.
     pub node: String,
-    /// The value.
+    /// The missing value.
     pub value: Json,
-    /// The index of the entry that invoked its `broadcast` or `add`.
+    /// The index of the entry that invoked the value's `broadcast` or `add`.
     pub invoked: usize,
 }
 
-/// The rules of a verdict.
+/// The rule set under which a verdict is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Rules {
-    /// Maelstrom's.
+    /// The rules that Maelstrom applies.
     Maelstrom,
-    /// Maelstrom's, and those that close its gaps.
+    /// Maelstrom's rules, plus checks for the faults that they miss.
     Strict,
 }
 
@@ -69,41 +69,42 @@ pub enum Rules {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Latencies {
-    /// At 0.
+    /// The minimum latency.
     pub min: u64,
-    /// At 0.5.
+    /// The median latency.
     pub median: u64,
-    /// At 0.95.
+    /// The 95th percentile.
     pub p95: u64,
-    /// At 0.99.
+    /// The 99th percentile.
     pub p99: u64,
-    /// At 1.
+    /// The maximum latency.
     pub max: u64,
 }
 
-/// What a single checker found.
+/// The result of a single checker.
 #[derive(Default)]
 pub(super) struct CheckResult {
     pub(super) findings: Vec<Finding>,
-    /// Its fields in the result map, without the verdicts.
+    /// The checker's fields in the result map, excluding the verdicts.
     pub(super) fields: Vec<(&'static str, Edn)>,
     pub(super) summary: String,
     pub(super) stable_latencies: Option<Latencies>,
 }
 
 impl Report {
-    /// The first finding that explains the verdict under `rules`; none if the run is valid under them.
+    /// Returns the first finding that explains the verdict under `rules`, or `None` if the run is valid under them.
     pub fn reason(&self, rules: Rules) -> Option<&Finding> {
         self.findings.iter().find(|finding| finding.rules <= rules)
     }
 
-    /// The map of `results.edn`: the report's parts, the host's own such as `net`, and both verdicts.
-    pub fn results(&self, more: impl IntoIterator<Item = (&'static str, Edn)>) -> Edn {
+    /// Returns the map for `results.edn`: the report's parts, the caller's `extra_parts` such as `net`, and both verdicts.
+    pub fn results(&self, extra_parts: impl IntoIterator<Item = (&'static str, Edn)>) -> Edn {
         let verdicts = [("strict-valid?", validity(self.strict)), ("valid?", validity(self.verdict))];
-        Edn::map(self.parts.iter().cloned().chain(more).chain(verdicts))
+        Edn::map(self.parts.iter().cloned().chain(extra_parts).chain(verdicts))
     }
 
-    pub(super) fn of(parts: [(&'static str, CheckResult); 3]) -> Self {
+    /// Combines the results of the checkers. The first must be the workload's.
+    /*>>from_parts*/ pub(super) fn of(parts: [(&'static str, CheckResult); 3]) -> Self {
         let summary = parts[0].1.summary.clone();
         let stable_latencies = parts[0].1.stable_latencies;
         let mut findings: Vec<_> = parts.iter().flat_map(|(_, part)| part.findings.iter().cloned()).collect();
@@ -136,10 +137,10 @@ impl Finding {
 }
 
 impl Latencies {
-    pub(super) fn of(mut all: Vec<u64>) -> Option<Self> {
-        all.sort_unstable();
-        let last = all.len().checked_sub(1)?;
-        let [min, median, p95, p99, max] = [0, 50, 95, 99, 100].map(|percent| all[last.min(all.len() * percent / 100)]);
+    /*>>from_samples*/ pub(super) fn of(mut samples: Vec<u64>) -> Option<Self> {
+        samples.sort_unstable();
+        let last = samples.len().checked_sub(1)?;
+        let [min, median, p95, p99, max] = [0, 50, 95, 99, 100].map(|percent| samples[last.min(samples.len() * percent / 100)]);
         Some(Self { min, median, p95, p99, max })
     }
 
@@ -151,9 +152,9 @@ impl Latencies {
 }
 
 impl CheckResult {
-    /// Keeps the first finding of each name.
+    /// Adds a finding, unless one with this `name` already exists.
     pub(super) fn add_finding(&mut self, name: &str, finding: impl FnOnce() -> Finding) {
-        if self.findings.iter().all(|known| known.name != name) {
+        if self.findings.iter().all(|existing| existing.name != name) {
             self.findings.push(finding());
         }
     }
@@ -163,10 +164,10 @@ impl CheckResult {
         let strict = worst(&self.findings, Rules::Strict);
         let mut fields = vec![("valid?", validity(verdict))];
         fields.extend(self.fields);
-        let beyond = self.findings.iter().filter(|finding| finding.rules == Rules::Strict);
-        let beyond: Vec<_> = beyond.map(|finding| (finding.name.as_str(), finding.example())).collect();
-        if !beyond.is_empty() {
-            fields.extend([("strict-valid?", validity(strict)), ("strict-findings", Edn::map(beyond))]);
+        let strict_only = self.findings.iter().filter(|finding| finding.rules == Rules::Strict);
+        let strict_only: Vec<_> = strict_only.map(|finding| (finding.name.as_str(), finding.example())).collect();
+        if !strict_only.is_empty() {
+            fields.extend([("strict-valid?", validity(strict)), ("strict-findings", Edn::map(strict_only))]);
         }
         Edn::map(fields)
     }

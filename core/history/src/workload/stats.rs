@@ -1,4 +1,4 @@
-//! What every workload is held to: each kind of operation succeeds at least once, and enough of all do.
+//! Checks common to all workloads: each kind of operation succeeds at least once, and the overall success rate is high enough.
 
 use super::calls::Call;
 use super::report::{CheckResult, Finding, Rules};
@@ -9,34 +9,34 @@ pub(super) fn check_counts(calls: &[Call]) -> CheckResult {
     let mut functions: BTreeMap<&str, Vec<Call>> = BTreeMap::new();
     calls.iter().for_each(|call| functions.entry(call.invoke.f).or_default().push(*call));
     let mut findings = Vec::new();
-    let mut by_f = Vec::new();
-    for (f, calls) in functions {
-        // A crash is the client's own doing, and has no answer.
-        let is_valid = f == "crash" || count(&calls, Kind::Ok) > 0;
+    let mut by_function = Vec::new();
+    for (function, calls) in functions {
+        // A crash is initiated by the client and has no response.
+        let is_valid = function == "crash" || count(&calls, Kind::Ok) > 0;
         if !is_valid {
-            let sentence = format!("no {f} succeeded, of {}: at first {}", calls.len(), calls[0].failure_text());
+            let sentence = format!("no {function} succeeded, of {}: at first {}", calls.len(), calls[0].failure_text());
             findings.push(Finding::new("never-ok", sentence, [calls[0].end_index]));
         }
-        by_f.push((f, Edn::map([("valid?", is_valid.into())].into_iter().chain(outcomes(&calls)))));
+        by_function.push((function, Edn::map([("valid?", is_valid.into())].into_iter().chain(outcomes(&calls)))));
     }
     if calls.is_empty() {
         let finding = Finding::new("no-operations", "no operation was invoked".to_owned(), []);
         findings.push(finding.undecided().with_rules(Rules::Strict));
     }
-    let fields = outcomes(calls).into_iter().chain([("by-f", Edn::map(by_f))]).collect();
+    let fields = outcomes(calls).into_iter().chain([("by-f", Edn::map(by_function))]).collect();
     CheckResult { findings, fields, ..CheckResult::default() }
 }
 
-pub(super) fn check_availability(calls: &[Call], demanded: Option<f64>) -> CheckResult {
+pub(super) fn check_availability(calls: &[Call], required: Option<f64>) -> CheckResult {
     let ok = count(calls, Kind::Ok);
-    let all = calls.len();
-    let fraction = if all == 0 { 1.0 } else { ok as f64 / all as f64 };
-    let first = calls.iter().filter(|call| call.answer().is_none()).min_by_key(|call| call.invoke.f == "crash");
-    let finding = demanded.filter(|demanded| fraction < *demanded).zip(first).map(|(demanded, call)| {
+    let total = calls.len();
+    let fraction = if total == 0 { 1.0 } else { ok as f64 / total as f64 };
+    let first_failure = calls.iter().filter(|call| call.answer().is_none()).min_by_key(|call| call.invoke.f == "crash");
+    let finding = required.filter(|required| fraction < *required).zip(first_failure).map(|(required, call)| {
         let failure = call.failure_text();
         let time = call.time_text();
         let sentence =
-            format!("{ok} of {all} operations succeeded, below the availability of {demanded}: at {time} {failure}");
+            format!("{ok} of {total} operations succeeded, below the availability of {required}: at {time} {failure}");
         Finding::new("unavailable", sentence, [call.end_index])
     });
     CheckResult {

@@ -1,8 +1,6 @@
 //! `txn-rw-register` and `txn-list-append`: the anomalies of [`transactions`], under Elle's names.
 //!
-//! The strict rules add what Maelstrom does not find: G0 among registers, reads of values that nobody wrote, `internal` under
-//! read committed, and cycles that show only when real time orders the versions of a register. They also do not take a
-//! search that reached its bound for a pass.
+//! The strict rules add what Maelstrom does not find: G0 among registers, reads of values that nobody wrote, `internal` under read committed, and cycles that appear only when real time orders a register's versions. They also do not count a search that exhausted its budget as a pass.
 
 mod interleaved;
 
@@ -14,7 +12,7 @@ use crate::verdict::{self, Anomaly, Caveat};
 use crate::{Access, Action, Consistency, Criterion, Error, History, Holds, Model, Outcome, Value, Verdict, describe};
 use serde_json::Value as Json;
 
-/// Places in [`Options::CONSISTENCY_MODELS`].
+/// The index of read uncommitted in [`Options::CONSISTENCY_MODELS`]. The following constants index the same array.
 const READ_UNCOMMITTED: usize = 0;
 const READ_COMMITTED: usize = 1;
 const SNAPSHOT: usize = 2;
@@ -26,61 +24,61 @@ struct Run<'c> {
     history: History,
     calls: Vec<&'c Call<'c>>,
     has_registers: bool,
-    /// The place of the level that is asked for.
+    /// The index of the required isolation level in [`Options::CONSISTENCY_MODELS`].
     level: usize,
 }
 
 pub(super) fn check(workload: Workload, calls: &[Call], options: &Options) -> CheckResult {
-    let mut part = CheckResult::default();
-    let place = |model: &Criterion| Options::CONSISTENCY_MODELS.iter().position(|name| *name == model.words().0);
-    let levels: Option<Vec<_>> = options.consistency_models.iter().map(place).collect();
+    let mut result = CheckResult::default();
+    let level_index = |model: &Criterion| Options::CONSISTENCY_MODELS.iter().position(|name| *name == model.words().0);
+    let levels: Option<Vec<_>> = options.consistency_models.iter().map(level_index).collect();
     let judged = match levels.and_then(|levels| levels.into_iter().max()) {
-        Some(level) => Run::new(workload, calls, level, &mut part).judge(options, &mut part).map_err(|it| it.message),
+        Some(level) => Run::new(workload, calls, level, &mut result).judge(options, &mut result).map_err(|error| error.message),
         None => Err(format!("expected consistency models among {}", Options::CONSISTENCY_MODELS.join(", "))),
     };
-    if let Err(why) = judged {
-        part.findings
-            .push(Finding::new("not-judged", format!("the transactions were not judged: {why}"), []).undecided());
+    if let Err(reason) = judged {
+        result.findings
+            .push(Finding::new("not-judged", format!("the transactions were not judged: {reason}"), []).undecided());
     }
-    part
+    result
 }
 
 impl<'c> Run<'c> {
-    fn new(workload: Workload, calls: &'c [Call<'c>], level: usize, part: &mut CheckResult) -> Self {
+    fn new(workload: Workload, calls: &'c [Call<'c>], level: usize, result: &mut CheckResult) -> Self {
         let has_registers = workload == Workload::TxnRwRegister;
-        let mut all = Vec::new();
+        let mut operations = Vec::new();
         let is_version =
             |value: &Value| if has_registers { !value.is_empty() } else { matches!(value, Value::List(_)) };
-        let answers = |asked: &Access, answered: &Access| match (asked, answered) {
-            (Access::Read(key, _), Access::Read(same, value)) => {
-                key == same && (*value == Value::Nil || is_version(value))
+        let is_response_to = |requested: &Access, answered: &Access| match (requested, answered) {
+            (Access::Read(key, _), Access::Read(answered_key, value)) => {
+                key == answered_key && (*value == Value::Nil || is_version(value))
             }
-            _ => asked == answered,
+            _ => requested == answered,
         };
         for call in calls {
-            let Some(asked) = accesses(&call.invoke.value) else {
-                part.add_finding("malformed", || call.malformed_finding("a list of steps"));
+            let Some(requested) = accesses(&call.invoke.value) else {
+                result.add_finding("malformed", || call.malformed_finding("a list of steps"));
                 continue;
             };
             let is_answer =
-                |it: &Vec<Access>| it.len() == asked.len() && asked.iter().zip(it).all(|(a, b)| answers(a, b));
+                |response: &Vec<Access>| response.len() == requested.len() && requested.iter().zip(response).all(|(a, b)| is_response_to(a, b));
             let (steps, outcome) = match (call.outcome(), call.answer().and_then(accesses).filter(is_answer)) {
                 (_, Some(answered)) => (answered, Outcome::Ok(Value::Nil)),
-                (Kind::Fail, _) => (asked, Outcome::Failed),
-                _ => (asked, Outcome::Unknown),
+                (Kind::Fail, _) => (requested, Outcome::Failed),
+                _ => (requested, Outcome::Unknown),
             };
             if call.answer().is_some() && outcome == Outcome::Unknown {
-                part.add_finding("malformed", || {
+                result.add_finding("malformed", || {
                     call.malformed_finding("the steps of the request, with its reads filled in")
                 });
             }
-            all.push((call, call.operation(Value::Nil, Action::Transaction(steps), outcome)));
+            operations.push((call, call.operation(Value::Nil, Action::Transaction(steps), outcome)));
         }
-        let calls = all.iter().map(|(call, _)| *call).collect();
-        Self { history: calls::history(Model::Transactions, all), calls, has_registers, level }
+        let calls = operations.iter().map(|(call, _)| *call).collect();
+        Self { history: calls::history(Model::Transactions, operations), calls, has_registers, level }
     }
 
-    fn judge(&self, options: &Options, part: &mut CheckResult) -> Result<(), Error> {
+    fn judge(&self, options: &Options, result: &mut CheckResult) -> Result<(), Error> {
         let history = &self.history;
         let work = options.work;
         let verdict = match self.level {
@@ -94,46 +92,46 @@ impl<'c> Run<'c> {
         let mut weakest = usize::MAX;
         let mut caveat = verdict.caveat;
         let mut findings: Vec<_> = verdict.findings.iter().map(|found| self.finding(found)).collect();
-        // Cycles follow from lists that disagree, and say less about the mistake.
+        // Report conflicting list reads first: the cycles are a consequence of them, and are less informative.
         findings.sort_by_key(|(finding, _)| finding.name != "incompatible-order");
         for (finding, level) in findings {
             if finding.rules == Rules::Maelstrom && anomalies.iter().all(|(name, _)| *name != finding.name) {
                 anomalies.push((finding.name.clone(), finding.example()));
                 weakest = weakest.min(level);
             }
-            part.add_finding(&finding.name.clone(), || finding);
+            result.add_finding(&finding.name.clone(), || finding);
         }
         if self.has_registers && self.level == STRICT_SERIALIZABLE && anomalies.is_empty() {
-            let timed = transactions::strictly_serializable(history, work)?;
-            for (finding, _) in timed.findings.iter().map(|found| self.finding(found)) {
-                part.add_finding(&finding.name.clone(), || finding.with_rules(Rules::Strict));
+            let real_time_verdict = transactions::strictly_serializable(history, work)?;
+            for (finding, _) in real_time_verdict.findings.iter().map(|found| self.finding(found)) {
+                result.add_finding(&finding.name.clone(), || finding.with_rules(Rules::Strict));
             }
-            caveat = timed.caveat;
+            caveat = real_time_verdict.caveat;
         }
         if let Some(finding) = self.has_registers.then(|| interleaved::find(history, &self.calls)).flatten() {
-            part.add_finding("G0", || finding);
+            result.add_finding("G0", || finding);
         }
         if caveat == Some(Caveat::OutOfWork) {
             let finding = Finding::new("out-of-work", "the search for cycles reached its bound".to_owned(), []);
-            part.findings.push(finding.undecided().with_rules(if self.has_registers {
+            result.findings.push(finding.undecided().with_rules(if self.has_registers {
                 Rules::Strict
             } else {
                 Rules::Maelstrom
             }));
         }
         let mut ruled_out = Options::CONSISTENCY_MODELS.into_iter().skip(weakest).map(Edn::keyword);
-        part.fields = vec![
+        result.fields = vec![
             ("anomaly-types", Edn::list(anomalies.iter().map(|(name, _)| Edn::keyword(name)))),
-            ("anomalies", Edn::map(anomalies.iter().map(|(name, it)| (name.as_str(), Edn::list([it.clone()]))))),
+            ("anomalies", Edn::map(anomalies.iter().map(|(name, example)| (name.as_str(), Edn::list([example.clone()]))))),
             ("not", Edn::list(ruled_out.next())),
             ("also-not", Edn::list(ruled_out)),
         ];
-        let open = if caveat.is_some() { ", though the reads do not show the order of all writes" } else { "" };
-        part.summary = format!("no anomaly was found that {} forbids{open}", Options::CONSISTENCY_MODELS[self.level]);
+        let order_note = if caveat.is_some() { ", though the reads do not show the order of all writes" } else { "" };
+        result.summary = format!("no anomaly was found that {} forbids{order_note}", Options::CONSISTENCY_MODELS[self.level]);
         Ok(())
     }
 
-    /// The finding, and the weakest level that it rules out.
+    /// Converts a checker's finding to a workload finding, and returns it with the weakest level that it rules out.
     fn finding(&self, found: &verdict::Finding) -> (Finding, usize) {
         let sentence = self.sentence(found);
         let verdict::Finding::Anomaly { anomaly, edges } = found else {
@@ -156,16 +154,16 @@ impl<'c> Run<'c> {
             name => (name, Rules::Strict),
         };
         let mut entries: Vec<_> =
-            edges.iter().flat_map(|it| [it.from, it.to]).map(|it| self.calls[it].end_index).collect();
+            edges.iter().flat_map(|edge| [edge.from, edge.to]).map(|index| self.calls[index].end_index).collect();
         entries.sort_unstable();
         entries.dedup();
         (Finding::new(&name, sentence, entries).with_rules(rules), level)
     }
 
-    /// The paragraph that [`describe`] has for it, on 1 line.
+    /// Returns the paragraph that [`describe`] produces for `found`, joined into one line.
     fn sentence(&self, found: &verdict::Finding) -> String {
-        let alone = Verdict { findings: vec![found.clone()], ..Verdict::from_holds(Holds::No) };
-        let lines = describe(&self.history, Consistency::Linearizable, &alone);
+        let single_finding = Verdict { findings: vec![found.clone()], ..Verdict::from_holds(Holds::No) };
+        let lines = describe(&self.history, Consistency::Linearizable, &single_finding);
         let mut paragraph = lines.iter().skip_while(|line| !line.is_empty()).skip(1).map(|line| line.trim_start());
         let head = paragraph.next().unwrap_or_default();
         let steps = paragraph.collect::<Vec<_>>().join("; ");

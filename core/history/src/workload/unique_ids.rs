@@ -5,7 +5,7 @@ use super::calls::{Call, canonical_value, format_json};
 use super::report::{CheckResult, Finding};
 use std::collections::BTreeMap;
 
-/// The most duplicated ids that are listed.
+/// Maximum number of duplicated IDs to list.
 const DUPLICATED_MAX: usize = 48;
 
 pub(super) fn check(calls: &[Call]) -> CheckResult {
@@ -35,7 +35,7 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
 fn finding(first: &Call, second: &Call) -> Finding {
     let id = &first.end.value;
     let entries = [first.end_index, second.end_index];
-    let [one, other] = [first, second].map(|call| format!("{} at {}", call.node(), call.time_text()));
-    let sentence = format!("the id {} was given out twice, by {one} and by {other}", format_json(id));
+    let [first_source, second_source] = [first, second].map(|call| format!("{} at {}", call.node(), call.time_text()));
+    let sentence = format!("the id {} was given out twice, by {first_source} and by {second_source}", format_json(id));
     Finding::new("duplicated", sentence, entries)
 }

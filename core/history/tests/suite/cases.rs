@@ -1,4 +1,4 @@
-//! The published cases, in the format of `switchyard solve`, each with what it expects under `then`; and the edges.
+//! Tests of the exercise solvers: edge cases, and published cases in the format of `switchyard solve`, with the expected answer under `then`.
 
 use serde_json::{Value, json};
 use switchyard_history::cases::{kinds, solve};
@@ -103,12 +103,12 @@ fn an_error_has_its_path() {
     }
 }
 
-/// The JSON pointers of all parts of a value.
+/// Returns the JSON pointers of `value` and of everything nested in it, except `then` fields.
 fn parts(value: &Value, pointer: &str) -> Vec<String> {
     let inner: Vec<_> = match value {
-        Value::Array(items) => items.iter().enumerate().map(|(place, item)| (place.to_string(), item)).collect(),
+        Value::Array(items) => items.iter().enumerate().map(|(index, item)| (index.to_string(), item)).collect(),
         Value::Object(fields) => {
-            fields.iter().filter(|(key, _)| *key != "then").map(|(key, it)| (key.clone(), it)).collect()
+            fields.iter().filter(|(key, _)| *key != "then").map(|(key, field)| (key.clone(), field)).collect()
         }
         _ => Vec::new(),
     };
@@ -125,9 +125,9 @@ fn a_case_with_any_part_replaced_is_answered_or_refused() {
     for document in documents() {
         for case in document["cases"].as_array().unwrap() {
             for pointer in parts(case, "") {
-                for other in [json!(null), json!(1), json!(i64::MIN), json!("/"), json!([]), json!({})] {
+                for replacement in [json!(null), json!(1), json!(i64::MIN), json!("/"), json!([]), json!({})] {
                     let mut changed = case.clone();
-                    *changed.pointer_mut(&pointer).unwrap() = other;
+                    *changed.pointer_mut(&pointer).unwrap() = replacement;
                     refused += usize::from(solve(document["kind"].as_str().unwrap(), &changed).is_err());
                 }
             }

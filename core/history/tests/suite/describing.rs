@@ -1,4 +1,4 @@
-//! Verdicts as a reader gets them.
+//! Tests of the English descriptions of verdicts.
 
 use switchyard_history::transactions::strictly_serializable;
 use switchyard_history::{Consistency, Question, Work, describe, judge, read};
@@ -13,7 +13,7 @@ fn described(consistency: &str, text: &str) -> String {
 const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,2,32,38\nB,read,x,1,40.5,50\nC,write,x,1,60,70";
 
 #[test]
-fn a_misfit_is_described_with_each_other_order() {
+fn mismatch_description_lists_each_alternative_source() {
     let expected = "\
 Not linearizable: B's read x → 1 (line 4) fits nowhere.
 5 operations of 3 clients. Model: register, starting empty.
@@ -32,18 +32,18 @@ It needs x = 1. Where could that come from?
 
 #[test]
 fn each_model_names_its_violation() {
-    let once = STALE.rsplit_once('\n').unwrap().0;
+    let written_once = STALE.rsplit_once('\n').unwrap().0;
     let skew =
         "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]}\n{:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}";
-    let open = format!("{skew}\n{{:process 2 :type :ok :value [[:w :x 2]]}}");
+    let undetermined = format!("{skew}\n{{:process 2 :type :ok :value [[:w :x 2]]}}");
     for (consistency, text, sentence) in [
         ("sequential", STALE, "Sequentially consistent."),
         ("causal", STALE, "Causally consistent."),
-        ("sequential", once, "the longest order ends before B's read x → 1 (line 4)."),
-        ("causal", once, "B's read x → 1 (line 4) must see A's write x = 2 (line 2), but returns an older value."),
-        ("read-your-writes", once, "Read-your-writes consistent."),
-        ("monotonic-reads", once, "This assumes that the store orders writes as they were called."),
-        ("bounded-staleness", once, "is 1 version behind: A's write x = 2 (line 2) was answered 10.5 before it began."),
+        ("sequential", written_once, "the longest order ends before B's read x → 1 (line 4)."),
+        ("causal", written_once, "B's read x → 1 (line 4) must see A's write x = 2 (line 2), but returns an older value."),
+        ("read-your-writes", written_once, "Read-your-writes consistent."),
+        ("monotonic-reads", written_once, "This assumes that the store orders writes as they were called."),
+        ("bounded-staleness", written_once, "is 1 version behind: A's write x = 2 (line 2) was answered 10.5 before it began."),
         ("linearizable", "A,read,x,7,0,1", "It needs x = 7, and no operation produces that."),
         (
             "fencing",
@@ -56,7 +56,7 @@ fn each_model_names_its_violation() {
             "client 0's txn [read x → nil, write y = 1] (line 1) read x and did not see a write of line 2 (rw)",
         ),
         ("snapshot-isolation", skew, "Snapshot isolated."),
-        ("snapshot-isolation", &open, "Unknown whether the history is snapshot isolated."),
+        ("snapshot-isolation", &undetermined, "Unknown whether the history is snapshot isolated."),
     ] {
         let described = described(consistency, text);
         assert!(described.contains(sentence), "{consistency}: {described}");

@@ -1,4 +1,4 @@
-//! One program for all tests, since each costs a link.
+//! All integration tests in one binary, because each additional binary costs link time.
 
 mod random;
 mod cases;

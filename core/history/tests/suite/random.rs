@@ -15,15 +15,15 @@ impl Rng {
     }
 
     pub fn shuffle<T>(&mut self, items: &mut [T]) {
-        (1..items.len()).for_each(|place| items.swap(place, self.below(place + 1)));
+        (1..items.len()).for_each(|index| items.swap(index, self.below(index + 1)));
     }
 }
 
-/// An operation at time 0, with an answer.
+/// Creates a successful operation at time 0.
 pub fn operation(client: usize, key: Value, action: Action, answer: Value) -> Operation {
     let outcome = Outcome::Ok(answer);
-    let place = Place::default();
-    Operation { client, name: "test", key, action, outcome, called: 0, answered: Some(0), place }
+    let position = Place::default();
+    Operation { client, name: "test", key, action, outcome, called: 0, answered: Some(0), place: position }
 }
 
 pub fn history(model: Model, operations: Vec<Operation>) -> History {
@@ -31,38 +31,38 @@ pub fn history(model: Model, operations: Vec<Operation>) -> History {
     History { model, initial: Value::Nil, clients: (0..clients).map(Value::Int).collect(), operations, decimals: 0 }
 }
 
-/// All orders of `items`.
+/// Returns all permutations of `items`.
 pub fn permutations(items: &[usize]) -> Vec<Vec<usize>> {
     if items.is_empty() {
         return vec![Vec::new()];
     }
-    let with_first = |place: usize| {
-        let rest = [&items[..place], &items[place + 1..]].concat();
-        permutations(&rest).into_iter().map(move |rest| [vec![items[place]], rest].concat())
+    let with_first = |index: usize| {
+        let rest = [&items[..index], &items[index + 1..]].concat();
+        permutations(&rest).into_iter().map(move |rest| [vec![items[index]], rest].concat())
     };
     (0..items.len()).flat_map(with_first).collect()
 }
 
 /// Makes a relation transitive.
-pub fn close(before: &mut [Vec<bool>]) {
-    let all = 0..before.len();
-    for via in all.clone() {
-        for (from, to) in all.clone().flat_map(|from| all.clone().map(move |to| (from, to))) {
+/*>>transitive_closure*/ pub fn close(before: &mut [Vec<bool>]) {
+    let nodes = 0..before.len();
+    for via in nodes.clone() {
+        for (from, to) in nodes.clone().flat_map(|from| nodes.clone().map(move |to| (from, to))) {
             before[from][to] |= before[from][via] && before[via][to];
         }
     }
 }
 
-/// Counts verdicts, so that a test can insist that it has seen both.
+/// Counts of verdicts, so that a test can assert that both outcomes occurred.
 #[derive(Default, Debug)]
-pub struct Seen([usize; 2]);
+/*>>VerdictCounts*/ pub struct Seen { violated: usize, satisfied: usize }
 
 impl Seen {
-    pub fn note(&mut self, holds: bool) {
-        self.0[usize::from(holds)] += 1;
+    /*>>record*/ pub fn note(&mut self, holds: bool) {
+        if holds { self.satisfied += 1; } else { self.violated += 1; }
     }
 
-    pub fn has_both(&self, least: usize) -> bool {
-        self.0.iter().all(|count| *count >= least)
+    pub fn has_both(&self, min: usize) -> bool {
+        self.violated >= min && self.satisfied >= min
     }
 }

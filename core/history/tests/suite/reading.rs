@@ -1,10 +1,10 @@
-//! Every format says the same, and what is none of them is an error with its place.
+//! Tests of the history parsers: all formats give the same operations, and invalid input gives an error with its position.
 
 use crate::random::Rng;
 use switchyard_history::{Consistency, Holds, Model, Question, Value, describe, judge, read, read_all};
 
-/// A write of 1, a compare-and-set to 2 without an answer, a failed write of 3, and a read of 2.
-const SPELLINGS: [&str; 8] = [
+/// One history in every format: a write of 1, a compare-and-set to 2 without a response, a failed write of 3, and a read of 2.
+/*>>FORMATS*/ const SPELLINGS: [&str; 8] = [
     "INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:ok\t:write\t1\nINFO  jepsen.core - Worker 1 starts
 INFO  jepsen.util - 1   :invoke :cas    [1 2]\nINFO  jepsen.util - 1   :info :cas  :timed-out
 INFO  jepsen.util - :nemesis\t:info\t:start\tnil\n2026-01-05 10:00:01,5{GMT}\tINFO\t[jepsen worker 2] jepsen.util: 2\t:invoke\t:write\t3
@@ -31,7 +31,7 @@ B;CAS;x;\"1;2\";2;2,25;timeout;;\r\nC;write;x;3;3;4;failed;;\r\nA;read;x;2;5;6;o
 fn every_format_gives_the_same_operations() {
     for text in SPELLINGS {
         let history = read(text).unwrap_or_else(|error| panic!("{error}: {text}"));
-        let shown: Vec<_> = history.operations.iter().map(|it| format!("{:?} {:?}", it.action, it.outcome)).collect();
+        let shown: Vec<_> = history.operations.iter().map(|operation| format!("{:?} {:?}", operation.action, operation.outcome)).collect();
         let expected =
             ["Write(Int(1)) Ok(Nil)", "Cas(Int(1), Int(2)) Unknown", "Write(Int(3)) Failed", "Read Ok(Int(2))"];
         assert_eq!(shown, expected, "{text}");
@@ -64,7 +64,7 @@ fn times_are_read_as_programs_print_them() {
 }
 
 #[test]
-fn the_operations_say_the_model_and_how_it_starts() {
+fn model_and_initial_value_are_inferred_from_the_operations() {
     for (rows, model, initial) in [
         ("A,read,x,0,0,1", Model::Register, Value::Int(0)),
         ("A,read,x,,0,1\nA,write,x,0,2,3\nA,read,x,0,4,5", Model::Register, Value::Nil),
@@ -130,12 +130,12 @@ fn an_error_names_line_and_column() {
 fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
     let mut rng = Rng(6);
     let mut judged = 0;
-    let letters: Vec<_> = "\u{1b}\u{9b}\u{0}é\"\\#[]{}(:,;\n\t -.091".chars().collect();
+    let chars: Vec<_> = "\u{1b}\u{9b}\u{0}é\"\\#[]{}(:,;\n\t -.091".chars().collect();
     for round in 0..4_000 {
         let mut text: Vec<_> = SPELLINGS[round % SPELLINGS.len()].chars().collect();
         for _ in 0..=rng.below(3) {
-            let place = rng.below(text.len());
-            text.splice(place..place + rng.below(2), [letters[rng.below(letters.len())]]);
+            let index = rng.below(text.len());
+            text.splice(index..index + rng.below(2), [chars[rng.below(chars.len())]]);
         }
         let consistency = Consistency::ALL[rng.below(Consistency::ALL.len())].1;
         let described = read(&text.iter().collect::<String>()).and_then(|history| {
@@ -156,7 +156,7 @@ fn described(text: &str) -> String {
 }
 
 #[test]
-fn a_line_of_a_log_is_read_whatever_its_logger_puts_first_or_is_listed_as_left_out() {
+fn log_lines_are_parsed_after_any_prefix_or_listed_as_skipped() {
     let log = "INFO [2024-01-02 10:00:00,001] jepsen worker 0 - jepsen.util 0\t:invoke\t:write\t1
 INFO  jepsen.util - 0 :ok :write 1
 INFO [2024-01-02 10:00:00,002] jepsen nemesis - jepsen.util :nemesis\t:info\t:start\tnil
@@ -171,7 +171,7 @@ final :ok :read 2
 }
 
 #[test]
-fn operations_on_one_line_are_told_apart_by_their_columns() {
+fn operations_on_one_line_are_distinguished_by_column() {
     let text =
         "[{:type :invoke :f :write :value 1} {:type :ok :f :write} {:type :invoke :f :read} {:type :ok :f :read}]";
     assert_eq!(described(text), "Not linearizable: T2's read → nil (line 1, column 59) fits nowhere.");

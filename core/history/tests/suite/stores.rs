@@ -1,4 +1,4 @@
-//! The stores, in cases that no exercise covers.
+//! Tests of the store models, for cases that the exercises do not cover.
 
 use switchyard_history::Value;
 use switchyard_history::store::etcd::{Command, Etcd, Refusal, Request};

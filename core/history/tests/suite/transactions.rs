@@ -1,4 +1,4 @@
-//! Levels of isolation against running the transactions: in every order, each on every snapshot that its level allows.
+//! Compares the isolation checker with brute force: executing the transactions in every order, each on every snapshot that the level allows.
 
 use crate::random::{Rng, Seen, close, history, operation, permutations};
 use switchyard_history::transactions::{self, Isolation};
@@ -9,61 +9,60 @@ use switchyard_history::{
 
 const COUNT: usize = 4;
 
-/// Each transaction reads some of two lists, then appends its number to some. A read shows a prefix of `versions`, and a
-/// last transaction reads both in full.
+/// Generates transactions that each read some of two lists and then append their number to some. Returns the history and each list's order of writers. A read returns a prefix of that order, and a final transaction reads both lists in full.
 fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
     let mut versions = [(); 2].map(|()| (0..COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
     rng.shuffle(&mut versions[0]);
-    let one = |by: usize| {
+    let generate = |transaction: usize| {
         let mut accesses = Vec::new();
         for (key, writers) in versions.iter().enumerate() {
             let name = Value::Int(key as i64);
-            let own = writers.iter().position(|writer| *writer == by);
-            let length = if by == COUNT { writers.len() } else { rng.below(own.unwrap_or(writers.len()) + 1) };
+            let write_position = writers.iter().position(|writer| *writer == transaction);
+            let length = if transaction == COUNT { writers.len() } else { rng.below(write_position.unwrap_or(writers.len()) + 1) };
             let list = writers[..length].iter().map(|writer| Value::Int(*writer as i64)).collect();
-            accesses.extend((by == COUNT || rng.below(3) > 0).then(|| Access::Read(name.clone(), Value::List(list))));
-            accesses.extend(own.map(|_| Access::Append(name, Value::Int(by as i64))));
+            accesses.extend((transaction == COUNT || rng.below(3) > 0).then(|| Access::Read(name.clone(), Value::List(list))));
+            accesses.extend(write_position.map(|_| Access::Append(name, Value::Int(transaction as i64))));
         }
-        operation(by, Value::Nil, Action::Transaction(accesses), Value::Nil)
+        operation(transaction, Value::Nil, Action::Transaction(accesses), Value::Nil)
     };
-    (history(Model::Transactions, (0..=COUNT).map(one).collect()), versions)
+    (history(Model::Transactions, (0..=COUNT).map(generate).collect()), versions)
 }
 
-fn runs(history: &History, versions: &[Vec<usize>; 2], order: &[usize], level: Isolation) -> bool {
+/*>>is_valid_execution*/ fn runs(history: &History, versions: &[Vec<usize>; 2], order: &[usize], level: Isolation) -> bool {
     let list = |key: &Value, committed: &[usize]| {
         let writers = &versions[usize::from(*key == Value::Int(1))];
-        committed.iter().filter(|by| writers.contains(by)).map(|by| Value::Int(*by as i64)).collect::<Vec<_>>()
+        committed.iter().filter(|transaction| writers.contains(transaction)).map(|transaction| Value::Int(*transaction as i64)).collect::<Vec<_>>()
     };
-    let commits = |place: usize| {
-        let accesses = history.operations[order[place]].accesses();
+    let commits = |position: usize| {
+        let accesses = history.operations[order[position]].accesses();
         let fits = |access: &Access, start: usize| match access {
             Access::Read(key, value) => value.items() == list(key, &order[..start]),
             // The first to commit wins.
-            _ => list(access.key(), &order[start..place]).is_empty(),
+            _ => list(access.key(), &order[start..position]).is_empty(),
         };
         match level {
-            Isolation::Serializable => accesses.iter().all(|access| fits(access, place)),
-            Isolation::Snapshot => (0..=place).any(|start| accesses.iter().all(|access| fits(access, start))),
-            Isolation::ReadCommitted => accesses.iter().all(|access| (0..=place).any(|start| fits(access, start))),
+            Isolation::Serializable => accesses.iter().all(|access| fits(access, position)),
+            Isolation::Snapshot => (0..=position).any(|start| accesses.iter().all(|access| fits(access, start))),
+            Isolation::ReadCommitted => accesses.iter().all(|access| (0..=position).any(|start| fits(access, start))),
         }
     };
-    versions.iter().all(|writers| order.iter().filter(|by| writers.contains(by)).eq(writers)) && (0..COUNT).all(commits)
+    versions.iter().all(|writers| order.iter().filter(|transaction| writers.contains(transaction)).eq(writers)) && (0..COUNT).all(commits)
 }
 
 #[test]
 fn cycles_agree_with_running_the_transactions() {
     let mut rng = Rng(5);
-    let mut seen = <[Seen; 3]>::default();
+    let mut counts = <[Seen; 3]>::default();
     let orders = permutations(&[0, 1, 2, 3]);
     let mut kinds = std::collections::BTreeSet::new();
     for _ in 0..2_000 {
         let (history, versions) = random(&mut rng);
         let levels = [Isolation::ReadCommitted, Isolation::Snapshot, Isolation::Serializable];
-        for (level, seen) in levels.into_iter().zip(&mut seen) {
+        for (level, counts) in levels.into_iter().zip(&mut counts) {
             let verdict = transactions::check(&history, None, level, Work::DEFAULT).unwrap();
             let holds = orders.iter().any(|order| runs(&history, &versions, order, level));
             assert_eq!(verdict.holds, if holds { Holds::Yes } else { Holds::No }, "{level:?} {history:?}");
-            seen.note(holds);
+            counts.note(holds);
             for finding in verdict.findings {
                 let Finding::Anomaly { anomaly, edges } = finding else { panic!("{finding:?}") };
                 let mut before = vec![vec![false; COUNT + 1]; COUNT + 1];
@@ -74,12 +73,12 @@ fn cycles_agree_with_running_the_transactions() {
             }
         }
     }
-    assert!(seen.iter().all(|seen| seen.has_both(50)), "{seen:?} {kinds:?}");
-    assert!(kinds.len() == 7, "{seen:?} {kinds:?}");
+    assert!(counts.iter().all(|counts| counts.has_both(50)), "{counts:?} {kinds:?}");
+    assert!(kinds.len() == 7, "{counts:?} {kinds:?}");
 }
 
 #[test]
-fn lists_show_what_no_cycle_does() {
+fn list_reads_reveal_anomalies_without_cycles() {
     use Anomaly::{Duplicate, G1a, G1b, G2, IncompatibleOrder, Internal, LostUpdate};
     let cases: [(&[&str], &[Anomaly]); 7] = [
         (&["fail [[:append :x 1]]", "ok [[:r :x [1]]]"], &[G1a]),
@@ -103,7 +102,7 @@ fn lists_show_what_no_cycle_does() {
 #[test]
 fn cycles_with_real_time_agree_with_the_search() {
     let mut rng = Rng(7);
-    let mut seen = Seen::default();
+    let mut counts = Seen::default();
     let mut names = std::collections::BTreeSet::new();
     for _ in 0..2_000 {
         let (mut history, _) = random(&mut rng);
@@ -113,18 +112,18 @@ fn cycles_with_real_time_agree_with_the_search() {
         }
         let verdict = transactions::strictly_serializable(&history, Work::DEFAULT).unwrap();
         assert_eq!(verdict.holds, order::linearizable(&history, Work::DEFAULT).unwrap().holds, "{history:?}");
-        seen.note(verdict.holds == Holds::Yes);
+        counts.note(verdict.holds == Holds::Yes);
         let mut steps = verdict.findings.iter().flat_map(Finding::real_time);
         assert!(steps.all(|(earlier, later)| history.operations[earlier].precedes(&history.operations[later])));
-        names.extend(verdict.findings.iter().filter_map(Finding::elle_name).filter(|it| it.ends_with("-realtime")));
+        names.extend(verdict.findings.iter().filter_map(Finding::elle_name).filter(|name| name.ends_with("-realtime")));
     }
-    assert!(seen.has_both(50), "{seen:?} {names:?}");
-    assert!(names.len() >= 3, "{seen:?} {names:?}");
+    assert!(counts.has_both(50), "{counts:?} {names:?}");
+    assert!(names.len() >= 3, "{counts:?} {names:?}");
 }
 
-/// Transactions without a process, each answered before the next is called.
+/// Builds a history of transactions without process IDs, each of which completes before the next is called.
 fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
-    let events = |it| format!("{{:type :invoke :value [{it}]}}\n{{:type :ok :value [{it}]}}\n");
+    let events = |steps| format!("{{:type :invoke :value [{steps}]}}\n{{:type :ok :value [{steps}]}}\n");
     read(&transactions.into_iter().map(events).collect::<String>()).expect("the events are a history")
 }
 
@@ -139,15 +138,15 @@ fn judged(history: &History, name: &str) -> Verdict {
 #[test]
 fn a_stale_read_in_a_long_history_is_named_with_the_write_that_it_misses() {
     for (write, stale, fresh) in [("append", "[1]", "[1 2]"), ("w", "1", "2")] {
-        let with = |last: &str| {
+        let history_reading = |last: &str| {
             let round = |key| [1, 2].map(|item| format!("[:{write} {key} {item}]"));
             serial((0..500).flat_map(round).chain([format!("[:r 3 {last}]")]))
         };
-        assert_ne!(judged(&with(fresh), "strict-serializable").holds, Holds::No);
-        let verdict = judged(&with(stale), "strict-serializable");
+        assert_ne!(judged(&history_reading(fresh), "strict-serializable").holds, Holds::No);
+        let verdict = judged(&history_reading(stale), "strict-serializable");
         assert_eq!(verdict.findings[0].elle_name().unwrap(), "G-single-realtime");
         assert_eq!(verdict.findings[0].real_time(), [(7, 1_000)]);
-        let described = describe(&with(stale), Consistency::Linearizable, &verdict).concat();
+        let described = describe(&history_reading(stale), Consistency::Linearizable, &verdict).concat();
         assert!(described.contains("(line 15) was answered before line 2001 was called"), "{described}");
     }
 }

@@ -1,124 +1,124 @@
-//! The causal models, the session guarantees, staleness and fencing against their definitions.
+//! Compares the checkers for causal consistency, session guarantees, staleness and fencing with brute-force evaluations of their definitions.
 
 use crate::random::{Rng, Seen, close, history, operation, permutations};
 use switchyard_history::causal::{self, Causal};
 use switchyard_history::session::{self, Guarantee};
 use switchyard_history::{Access, Action, History, Holds, Model, Operation, Value, Work, fencing, staleness};
 
-/// Reads and writes of two keys. A write's value is its place in the history.
+/// Generates random reads and writes of two keys. A write's value is its index in the history.
 fn random(rng: &mut Rng, count: usize, clients: usize) -> History {
     let plan: Vec<_> = (0..count).map(|_| (rng.below(clients), rng.int(2), rng.below(2) == 0)).collect();
-    let one = |(place, (client, key, writes)): (usize, &(usize, Value, bool))| {
+    let generate = |(index, (client, key, writes)): (usize, &(usize, Value, bool))| {
         let sources: Vec<_> = (0..count).filter(|&other| plan[other].2 && plan[other].1 == *key).collect();
         let read = sources.get(rng.below(sources.len() + 1)).map_or(Value::Nil, |source| Value::Int(*source as i64));
         if *writes {
-            operation(*client, key.clone(), Action::Write(Value::Int(place as i64)), Value::Nil)
+            operation(*client, key.clone(), Action::Write(Value::Int(index as i64)), Value::Nil)
         } else {
             operation(*client, key.clone(), Action::Read, read)
         }
     };
-    history(Model::Register, plan.iter().enumerate().map(one).collect())
+    history(Model::Register, plan.iter().enumerate().map(generate).collect())
 }
 
-/// The keys that an operation reads, each with the write that it returns.
+/// Returns the keys that `operation` reads, each with the write whose value it returns.
 fn reads(operation: &Operation) -> Vec<(&Value, Option<usize>)> {
     let source = |value: &Value| if let Value::Int(write) = value { Some(*write as usize) } else { None };
-    let several = operation.accesses().iter().map(|access| match access {
+    let transaction_reads = operation.accesses().iter().map(|access| match access {
         Access::Read(key, value) | Access::Write(key, value) | Access::Append(key, value) => (key, source(value)),
     });
-    let single = operation.answer().filter(|_| operation.action == Action::Read);
-    single.map(|answer| (&operation.key, source(answer))).into_iter().chain(several).collect()
+    let plain_read = operation.answer().filter(|_| operation.action == Action::Read);
+    plain_read.map(|answer| (&operation.key, source(answer))).into_iter().chain(transaction_reads).collect()
 }
 
 fn is_write(operation: &Operation) -> bool {
     matches!(operation.action, Action::Write(_))
 }
 
-/// True when `read` returns the last writes among `writes`.
-fn shows(history: &History, read: usize, writes: &[usize]) -> bool {
+/// Returns whether `read` returns, for each of its keys, the last of `writes`.
+/*>>returns_latest*/ fn shows(history: &History, read: usize, writes: &[usize]) -> bool {
     let writes_key = |write: usize, key| is_write(&history.operations[write]) && history.operations[write].key == key;
     let last = |key: &Value| writes.iter().copied().rfind(|&write| writes_key(write, key.clone()));
     reads(&history.operations[read]).into_iter().all(|(key, source)| last(key) == source)
 }
 
-/// CC, CCv and CM: definitions 4 to 6 of the paper, with the least causal order.
+/// Evaluates CC, CCv and CM by definitions 4 to 6 of Bouajjani et al., *On Verifying Causal Consistency*, using the smallest causal order.
 fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
     let operations = &history.operations;
-    let all = 0..history.operations.len();
+    let indices = 0..history.operations.len();
     let by_client = |a: usize, b: usize| a < b && operations[a].client == operations[b].client;
     let causes = |a, b: usize| by_client(a, b) || reads(&operations[b]).iter().any(|(_, source)| *source == Some(a));
-    let mut before: Vec<Vec<_>> = all.clone().map(|a| all.clone().map(|b| causes(a, b)).collect()).collect();
+    let mut before: Vec<Vec<_>> = indices.clone().map(|a| indices.clone().map(|b| causes(a, b)).collect()).collect();
     close(&mut before);
-    let keeps = |order: &&Vec<usize>| all.clone().all(|a| order[a..].iter().all(|&b| !before[b][order[a]]));
-    let orders: Vec<_> = orders.iter().filter(keeps).collect();
+    let respects_causality = |order: &&Vec<usize>| indices.clone().all(|a| order[a..].iter().all(|&b| !before[b][order[a]]));
+    let orders: Vec<_> = orders.iter().filter(respects_causality).collect();
     let explains = |order: &[usize], read, seen_from: usize| {
         let earlier = order.iter().copied().take_while(|&other| other != read);
         shows(history, read, &earlier.filter(|&other| before[other][seen_from]).collect::<Vec<_>>())
     };
     let explains_session = |order: &[usize], last| {
-        all.clone().filter(|&read| read == last || by_client(read, last)).all(|read| explains(order, read, last))
+        indices.clone().filter(|&read| read == last || by_client(read, last)).all(|read| explains(order, read, last))
     };
     [
-        all.clone().all(|read| orders.iter().any(|order| explains(order, read, read))),
-        orders.iter().any(|order| all.clone().all(|read| explains(order, read, read))),
-        all.clone().all(|last| orders.iter().any(|order| explains_session(order, last))),
+        indices.clone().all(|read| orders.iter().any(|order| explains(order, read, read))),
+        orders.iter().any(|order| indices.clone().all(|read| explains(order, read, read))),
+        indices.clone().all(|last| orders.iter().any(|order| explains_session(order, last))),
     ]
 }
 
 #[test]
 fn bad_patterns_agree_with_the_causal_definitions() {
     let mut rng = Rng(1);
-    let mut seen = Seen::default();
+    let mut counts = Seen::default();
     let orders = permutations(&[0, 1, 2, 3, 4, 5]);
     let mut not_convergent = 0;
     let mut not_memory = 0;
     for _ in 0..2_500 {
         let history = random(&mut rng, 6, 2);
-        let holds = |meaning| causal::check(&history, meaning, Work::DEFAULT).unwrap().holds == Holds::Yes;
+        let holds = |variant| causal::check(&history, variant, Work::DEFAULT).unwrap().holds == Holds::Yes;
         let [weak, convergent, memory] = [Causal::Weak, Causal::Convergent, Causal::Memory].map(holds);
         assert_eq!([weak, convergent, memory], causal_by_definition(&history, &orders), "{history:?}");
-        seen.note(weak);
+        counts.note(weak);
         not_convergent += usize::from(weak && !convergent);
         not_memory += usize::from(weak && !memory);
     }
-    assert!(seen.has_both(100), "{seen:?} {not_convergent} {not_memory}");
-    assert!(not_convergent > 5, "{seen:?} {not_convergent} {not_memory}");
-    assert!(not_memory > 0, "{seen:?} {not_convergent} {not_memory}");
+    assert!(counts.has_both(100), "{counts:?} {not_convergent} {not_memory}");
+    assert!(not_convergent > 5, "{counts:?} {not_convergent} {not_memory}");
+    assert!(not_memory > 0, "{counts:?} {not_convergent} {not_memory}");
 }
 
 /// Tries every set of writes for every read.
 fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guarantee]) -> bool {
     let operations = &history.operations;
-    let forced = |by: usize, own, read| {
-        let earlier = (0..by).filter(|&other| operations[other].client == operations[by].client);
-        let written = earlier.clone().filter(|&other| is_write(&operations[other]) && guarantees.contains(&own));
-        let seen = earlier.flat_map(|other| reads(&operations[other])).filter_map(|(_, source)| source);
-        written.chain(seen.filter(|_| guarantees.contains(&read))).collect::<Vec<_>>()
+    let forced = |index: usize, write_guarantee, read_guarantee| {
+        let earlier = (0..index).filter(|&other| operations[other].client == operations[index].client);
+        let written = earlier.clone().filter(|&other| is_write(&operations[other]) && guarantees.contains(&write_guarantee));
+        let observed = earlier.flat_map(|other| reads(&operations[other])).filter_map(|(_, source)| source);
+        written.chain(observed.filter(|_| guarantees.contains(&read_guarantee))).collect::<Vec<_>>()
     };
     let implied_writes = |write| forced(write, Guarantee::MonotonicWrites, Guarantee::WritesFollowReads);
     let has_set = |read| {
         (0..1 << order.len()).any(|bits| {
             let set: Vec<_> =
-                (0..order.len()).filter(|place| bits >> place & 1 == 1).map(|place| order[place]).collect();
-            let own = forced(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
+                (0..order.len()).filter(|index| bits >> index & 1 == 1).map(|index| order[index]).collect();
+            let required = forced(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
             shows(history, read, &set)
-                && set.iter().flat_map(|&write| implied_writes(write)).chain(own).all(|it| set.contains(&it))
+                && set.iter().flat_map(|&write| implied_writes(write)).chain(required).all(|write| set.contains(&write))
         })
     };
-    (0..order.len()).all(|place| implied_writes(order[place]).iter().all(|earlier| order[..place].contains(earlier)))
+    (0..order.len()).all(|index| implied_writes(order[index]).iter().all(|earlier| order[..index].contains(earlier)))
         && (0..operations.len()).filter(|&read| !is_write(&operations[read])).all(has_set)
 }
 
 #[test]
-fn the_smallest_set_agrees_with_trying_every_set() {
+fn session_checker_agrees_with_trying_every_write_set() {
     let mut rng = Rng(2);
-    let mut seen = <[Seen; 5]>::default();
+    let mut counts = <[Seen; 5]>::default();
     for _ in 0..1_500 {
         let mut history = random(&mut rng, 7, 3);
         let others = history.operations.clone();
         for read in history.operations.iter_mut().filter(|operation| !is_write(operation)) {
             if let Some(other) = others.iter().find(|other| !is_write(other) && other.key != read.key) {
-                let access = |it: &Operation| Access::Read(it.key.clone(), it.answer().unwrap().clone());
+                let access = |operation: &Operation| Access::Read(operation.key.clone(), operation.answer().unwrap().clone());
                 read.action = Action::Transaction([access(read), access(other)][..1 + rng.below(2)].to_vec());
             }
         }
@@ -126,35 +126,35 @@ fn the_smallest_set_agrees_with_trying_every_set() {
         if rng.below(3) == 0 {
             rng.shuffle(&mut order);
         }
-        for (guarantees, seen) in Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]).zip(&mut seen) {
+        for (guarantees, counts) in Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]).zip(&mut counts) {
             let holds = session::check(&history, &order, guarantees, Work::DEFAULT).unwrap().holds == Holds::Yes;
             assert_eq!(
                 holds,
                 session_by_definition(&history, &order, guarantees),
                 "{guarantees:?} {order:?} {history:?}"
             );
-            seen.note(holds);
+            counts.note(holds);
         }
     }
-    assert!(seen.iter().all(|seen| seen.has_both(100)), "{seen:?}");
+    assert!(counts.iter().all(|counts| counts.has_both(100)), "{counts:?}");
 }
 
-/// Gives the operations rising calls, and answers that overlap those of other clients.
-fn time(rng: &mut Rng, history: &mut History) {
+/// Assigns non-decreasing call times, and response times that make different clients' operations overlap.
+/*>>assign_times*/ fn time(rng: &mut Rng, history: &mut History) {
     let mut now = 0;
-    let mut free = vec![0; history.clients.len()];
+    let mut idle_at = vec![0; history.clients.len()];
     for operation in &mut history.operations {
-        now = free[operation.client].max(now + rng.below(3) as i64);
-        free[operation.client] = now + 1 + rng.below(4) as i64;
+        now = idle_at[operation.client].max(now + rng.below(3) as i64);
+        idle_at[operation.client] = now + 1 + rng.below(4) as i64;
         operation.called = now;
-        operation.answered = Some(free[operation.client] - 1);
+        operation.answered = Some(idle_at[operation.client] - 1);
     }
 }
 
 #[test]
 fn a_lag_counts_the_newer_writes_that_were_answered() {
     let mut rng = Rng(3);
-    let mut seen = Seen::default();
+    let mut counts = Seen::default();
     for _ in 0..500 {
         let mut history = random(&mut rng, 10, 3);
         time(&mut rng, &mut history);
@@ -170,21 +170,21 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
             let behind: Vec<_> = missed.map(|write| read.called - write.answered.unwrap()).collect();
             assert_eq!(lag.versions, behind.len());
             assert_eq!(lag.behind, behind.iter().copied().max().unwrap_or(0));
-            seen.note(behind.is_empty());
+            counts.note(behind.is_empty());
         }
     }
-    assert!(seen.has_both(100), "{seen:?}");
+    assert!(counts.has_both(100), "{counts:?}");
 }
 
 #[test]
 fn fencing_agrees_with_looking_at_every_pair() {
     let mut rng = Rng(4);
-    let mut seen = Seen::default();
+    let mut counts = Seen::default();
     for _ in 0..1_000 {
         let mut held = [0; 3];
         let mut tokens = Vec::new();
         let mut granted = 1;
-        let one = |_| {
+        let generate = |_| {
             let client = rng.below(3);
             let acquires = rng.below(2) == 0;
             if acquires {
@@ -195,17 +195,17 @@ fn fencing_agrees_with_looking_at_every_pair() {
             let action = if acquires { Action::Acquire } else { Action::Write(Value::Nil) };
             operation(client, Value::Nil, action, Value::Int(held[client]))
         };
-        let mut history = history(Model::Lock, (0..7).map(one).collect());
+        let mut history = history(Model::Lock, (0..7).map(generate).collect());
         time(&mut rng, &mut history);
-        let is_wrong = |a: usize, b: usize| {
-            let one = &history.operations[a];
-            let other = &history.operations[b];
-            let repeats = a != b && one.action == Action::Acquire && tokens[a] == tokens[b];
-            one.action == other.action && (repeats || (one.precedes(other) && tokens[a] > tokens[b]))
+        let is_violation = |a: usize, b: usize| {
+            let first = &history.operations[a];
+            let second = &history.operations[b];
+            let repeats = a != b && first.action == Action::Acquire && tokens[a] == tokens[b];
+            first.action == second.action && (repeats || (first.precedes(second) && tokens[a] > tokens[b]))
         };
-        let holds = !(0..7).any(|a| (0..7).any(|b| is_wrong(a, b)));
+        let holds = !(0..7).any(|a| (0..7).any(|b| is_violation(a, b)));
         assert_eq!(fencing::check(&history).unwrap().holds == Holds::Yes, holds, "{history:?}");
-        seen.note(holds);
+        counts.note(holds);
     }
-    assert!(seen.has_both(100), "{seen:?}");
+    assert!(counts.has_both(100), "{counts:?}");
 }

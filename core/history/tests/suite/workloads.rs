@@ -58,8 +58,8 @@ fn report(workload: Workload, script: &'static str) -> Report {
     check(workload, &history(script), &Options::default())
 }
 
-/// The names of the findings. Those of the strict rules alone are in brackets, and undecided ones end with `?`.
-fn names(report: &Report) -> String {
+/// Returns the names of the findings. Strict-only findings are in brackets, and undecided ones end with `?`.
+/*>>finding_names*/ fn names(report: &Report) -> String {
     let names = report.findings.iter().map(|finding| {
         let name = finding.name.clone() + if finding.holds == Holds::Unknown { "?" } else { "" };
         if finding.rules == Rules::Strict { format!("[{name}]") } else { name }
@@ -68,10 +68,10 @@ fn names(report: &Report) -> String {
 }
 
 #[track_caller]
-fn expect(workload: Workload, cases: &[(&'static str, &str)]) {
+/*>>assert_findings*/ fn expect(workload: Workload, cases: &[(&'static str, &str)]) {
     let found: Vec<_> = cases.iter().map(|&(script, _)| (script, names(&report(workload, script)))).collect();
-    let wrong: Vec<_> = found.iter().zip(cases).filter(|(found, case)| found.1 != case.1).map(|it| it.0).collect();
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    let mismatches: Vec<_> = found.iter().zip(cases).filter(|(found, case)| found.1 != case.1).map(|pair| pair.0).collect();
+    assert!(mismatches.is_empty(), "{mismatches:#?}");
 }
 
 fn sentence(workload: Workload, script: &'static str) -> String {

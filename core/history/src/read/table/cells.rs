@@ -1,24 +1,24 @@
 //! Rows and cells as spreadsheets save them, each cell with its line and column.
 //!
-//! The first row with the cells of a history decides between comma, semicolon and tab. Empty rows, rows that begin with `#` and Excel's `sep=` are
-//! left out. A cell in quotes ends on its line: no value of a history has a line break, and an open quote is a mistake.
+//! The first row with enough cells for a history determines the separator: comma, semicolon or tab. Empty rows, rows that begin with `#` and Excel's `sep=` line are skipped. A quoted cell must end on its line, because no value in a history has a line break, so an unclosed quote is a mistake.
 
 use crate::{Error, Place};
 
-/// The fewest cells of a history's row, and the most.
+/// Minimum number of cells in a row of a history.
 pub(super) const CELLS_MIN: usize = 5;
+/// Maximum number of cells in a row.
 const CELLS_MAX: usize = 1_000;
 
 #[derive(Clone)]
 pub(super) struct Cell {
-    /// Without its quotes and the blanks around it.
+    /// The cell's content, without quotes and surrounding whitespace.
     pub(super) text: String,
-    pub(super) place: Place,
+    /*>>position*/ pub(super) place: Place,
 }
 
-/// No row is without a cell.
+/// Splits `text` into rows. Every returned row has at least one cell.
 pub(super) fn rows(text: &str) -> Result<Vec<Vec<Cell>>, Error> {
-    let is_blank = |line: &str| line.chars().all(|letter| letter.is_whitespace() || ",;\"".contains(letter));
+    let is_blank = |line: &str| line.chars().all(|ch| ch.is_whitespace() || ",;\"".contains(ch));
     let is_row = |line: &str| !is_blank(line) && !line.trim_start().starts_with('#') && !line.starts_with("sep=");
     let lines = text.lines().enumerate().filter(|(_, line)| is_row(line));
     let separator = lines.clone().find_map(|(_, line)| {
@@ -31,22 +31,22 @@ pub(super) fn rows(text: &str) -> Result<Vec<Vec<Cell>>, Error> {
 
 fn row(text: &str, line: usize, separator: char) -> Result<Vec<Cell>, Error> {
     let mut cells = Vec::new();
-    let mut letters = text.chars().zip(1..).peekable();
+    let mut chars = text.chars().zip(1..).peekable();
     let mut cell = Cell { text: String::new(), place: Place { line, column: 1 } };
     let mut is_quoted = false;
-    while let Some((letter, column)) = letters.next() {
-        match letter {
-            '"' if is_quoted && letters.next_if(|(next, _)| *next == '"').is_some() => cell.text.push('"'),
+    while let Some((ch, column)) = chars.next() {
+        match ch {
+            '"' if is_quoted && chars.next_if(|(next, _)| *next == '"').is_some() => cell.text.push('"'),
             '"' if is_quoted || cell.text.is_empty() => is_quoted = !is_quoted,
-            _ if letter == separator && !is_quoted => {
+            _ if ch == separator && !is_quoted => {
                 let next = Cell { text: String::new(), place: Place { line, column: column + 1 } };
                 cells.push(std::mem::replace(&mut cell, next));
                 if cells.len() == CELLS_MAX {
                     return Err(cell.place.error(format!("this row is too long: expected at most {CELLS_MAX} cells")));
                 }
             }
-            _ if letter.is_whitespace() && cell.text.is_empty() => cell.place.column += usize::from(!is_quoted),
-            _ => cell.text.push(letter),
+            _ if ch.is_whitespace() && cell.text.is_empty() => cell.place.column += usize::from(!is_quoted),
+            _ => cell.text.push(ch),
         }
     }
     if is_quoted {

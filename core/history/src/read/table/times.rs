@@ -1,7 +1,6 @@
-//! Times as programs print them, made plain decimals: `5e-05`, `1,200.5`, `250ms`, `10:00:00.25`, `2026-03-01T10:00:00.25Z`.
+//! Conversion of common time formats to plain decimals: `5e-05`, `1,200.5`, `250ms`, `10:00:00.25`, `2026-03-01T10:00:00.25Z`.
 //!
-//! Digits are moved and never rounded: a fraction in binary would lose nanoseconds, and with them the order of operations.
-//! Clocks and dates count in seconds from the first of them, and a date without a zone is taken for UTC.
+//! The conversion shifts digits and never rounds, because floating point would lose nanoseconds, and with them the order of operations. Clock times and dates become seconds since the earliest one, and a date without a zone is taken as UTC.
 
 use super::cells::Cell;
 use crate::{Error, Value};
@@ -9,10 +8,10 @@ use crate::{Error, Value};
 const DAY: i64 = 86_400;
 /// Units, and the power of 10 that each is in seconds.
 const UNITS: [(&str, i32); 6] = [("ns", -9), ("us", -6), ("µs", -6), ("μs", -6), ("ms", -3), ("s", 0)];
-/// The farthest that an exponent moves a point; no time has so many digits.
+/// Maximum magnitude of an exponent. No valid time has this many digits.
 const EXPONENT_MAX: i32 = 40;
 
-/// How a time is written. Those of one table are written in one way, or they could not be compared.
+/// A time format. All times in a table must have the same format to be comparable.
 #[derive(Clone, Copy, PartialEq)]
 enum Form {
     Number,
@@ -21,7 +20,7 @@ enum Form {
     Date,
 }
 
-/// Rewrites the cells that are times, and leaves the others for the caller to refuse.
+/// Rewrites the cells that hold times as plain decimals, and leaves the others for the caller to reject.
 pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     for cell in cells.iter_mut() {
         cell.text = cell.text.chars().map(to_half_width).collect();
@@ -30,10 +29,10 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     check_thousands(cells)?;
     let mut first = None;
     let mut instants = Vec::new();
-    for (place, cell) in cells.iter_mut().enumerate() {
+    for (index, cell) in cells.iter_mut().enumerate() {
         let (form, text) = match (parse_instant(&cell.text), parse_number(&cell.text)) {
             (Some((form, seconds, fraction)), _) => {
-                instants.push((place, seconds));
+                instants.push((index, seconds));
                 (form, fraction.to_owned())
             }
             // 0 is the same in every unit.
@@ -41,30 +40,30 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
             (None, Some(number)) => number,
             (None, None) => continue,
         };
-        let (known, line) = *first.get_or_insert((form, cell.place.line));
-        if known != form {
+        let (expected_form, line) = *first.get_or_insert((form, cell.place.line));
+        if expected_form != form {
             let found = Value::from(&*cell.text);
             return Err(cell.place.error(format!("expected a time in the form of those in line {line}, not {found}")));
         }
         cell.text = text;
     }
-    // Clocks of late evening and early morning, and of nothing between, have passed midnight.
-    let hours = |range: std::ops::Range<i64>| instants.iter().filter(|(_, at)| range.contains(&(at / 3_600))).count();
-    if instants.first().is_some_and(|(_, at)| *at >= DAY / 2) && hours(0..6) + hours(18..24) == instants.len() {
-        instants.iter_mut().filter(|(_, at)| *at < DAY / 2).for_each(|(_, at)| *at += DAY);
+    // Clock times that are all in the late evening or early morning are assumed to cross midnight.
+    let hours = |range: std::ops::Range<i64>| instants.iter().filter(|(_, seconds)| range.contains(&(seconds / 3_600))).count();
+    if instants.first().is_some_and(|(_, seconds)| *seconds >= DAY / 2) && hours(0..6) + hours(18..24) == instants.len() {
+        instants.iter_mut().filter(|(_, seconds)| *seconds < DAY / 2).for_each(|(_, seconds)| *seconds += DAY);
     }
-    let start = instants.iter().map(|(_, at)| *at).min().unwrap_or(0);
-    for (place, at) in instants {
-        cells[place].text = format!("{}.{}", at - start, cells[place].text);
+    let start = instants.iter().map(|(_, seconds)| *seconds).min().unwrap_or(0);
+    for (index, seconds) in instants {
+        cells[index].text = format!("{}.{}", seconds - start, cells[index].text);
     }
     Ok(())
 }
 
-/// A letter in its usual width: Chinese and Japanese keyboards have wide ones too.
-pub(super) fn to_half_width(letter: char) -> char {
-    match letter {
-        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
-        _ => letter,
+/// Converts a full-width character, as typed on Chinese and Japanese keyboards, to its ASCII equivalent.
+pub(super) fn to_half_width(ch: char) -> char {
+    match ch {
+        '！'..='～' => char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch),
+        _ => ch,
     }
 }
 
@@ -72,33 +71,33 @@ fn is_digits(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// True when `mark` stands between groups of thousands, before the fraction if there is one.
-fn is_grouped_by(text: &str, mark: char) -> bool {
-    let whole = text.split(|letter| letter != mark && ".,".contains(letter)).next().unwrap_or_default();
-    let Some((head, rest)) = whole.split_once(mark) else { return false };
+/// Returns whether `separator` divides the integer part of `text` into groups of thousands.
+fn is_grouped_by(text: &str, separator: char) -> bool {
+    let integer = text.split(|ch| ch != separator && ".,".contains(ch)).next().unwrap_or_default();
+    let Some((head, rest)) = integer.split_once(separator) else { return false };
     let is_group = |group: &str| group.len() == 3 && is_digits(group);
-    (1..=3).contains(&head.len()) && is_digits(head) && !head.starts_with('0') && rest.split(mark).all(is_group)
+    (1..=3).contains(&head.len()) && is_digits(head) && !head.starts_with('0') && rest.split(separator).all(is_group)
 }
 
-/// Takes out the marks between thousands: blanks always, a comma or a point where `1,200.5` or the like proves it.
+/// Removes thousands separators. Spaces and apostrophes are always removed; a comma or point only if a time such as `1,200.5` proves its role.
 fn ungroup(cells: &mut [&mut Cell]) {
-    for mark in [' ', '\u{a0}', '\u{202f}', '\'', ',', '.'] {
-        let proves = |cell: &&mut Cell| is_grouped_by(&cell.text, mark) && cell.text.matches(['.', ',']).count() > 1;
-        if !".,".contains(mark) || cells.iter().any(proves) {
-            let grouped = cells.iter_mut().filter(|cell| is_grouped_by(&cell.text, mark));
-            grouped.for_each(|cell| cell.text.retain(|letter| letter != mark));
+    for separator in [' ', '\u{a0}', '\u{202f}', '\'', ',', '.'] {
+        let proves = |cell: &&mut Cell| is_grouped_by(&cell.text, separator) && cell.text.matches(['.', ',']).count() > 1;
+        if !".,".contains(separator) || cells.iter().any(proves) {
+            let grouped = cells.iter_mut().filter(|cell| is_grouped_by(&cell.text, separator));
+            grouped.for_each(|cell| cell.text.retain(|ch| ch != separator));
         }
     }
 }
 
-/// Times such as 950 and 1,020 side by side may be thousands or fractions, and the two readings differ in order.
+/// Rejects ambiguous separators. Next to 950, the time 1,020 may have a thousands separator or a decimal comma, and the two readings give different orders.
 fn check_thousands(cells: &[&mut Cell]) -> Result<(), Error> {
     let times = || cells.iter().map(|cell| &**cell);
-    let is_grouped = |cell: &&Cell| ['.', ','].into_iter().any(|mark| is_grouped_by(&cell.text, mark));
+    let is_grouped = |cell: &&Cell| ['.', ','].into_iter().any(|separator| is_grouped_by(&cell.text, separator));
     let is_small = |cell: &Cell| cell.text.len() <= 3 && !cell.text.contains(['.', ',']);
     let could_be_grouped = times().all(|cell| is_grouped(&cell) || is_small(cell));
     let has_small = times().any(|cell| is_small(cell) && cell.text.parse::<u16>().is_ok_and(|time| time > 0));
-    let has_both_marks = ['.', ','].iter().all(|mark| times().any(|cell| cell.text.contains(*mark)));
+    let has_both_marks = ['.', ','].iter().all(|separator| times().any(|cell| cell.text.contains(*separator)));
     match times().find(is_grouped).filter(|_| has_both_marks || (could_be_grouped && has_small)) {
         Some(cell) => Err(cell.place.error(format!(
             "{} may be thousands or a fraction: expected no separator, or a fourth decimal",
@@ -108,15 +107,15 @@ fn check_thousands(cells: &[&mut Cell]) -> Result<(), Error> {
     }
 }
 
-/// A number without its exponent and its unit.
+/// Converts a number with an optional exponent and unit to a plain decimal.
 fn parse_number(text: &str) -> Option<(Form, String)> {
     let unit = UNITS.iter().find_map(|(name, power)| Some((text.strip_suffix(name)?.trim_end(), *power)));
     let (text, power) = unit.unwrap_or((text, 0));
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let (sign, mantissa) = mantissa.strip_prefix('-').map_or(("", mantissa), |rest| ("-", rest));
-    let (whole, fraction) = mantissa.split_once(['.', ',']).unwrap_or((mantissa, ""));
+    let (integer, fraction) = mantissa.split_once(['.', ',']).unwrap_or((mantissa, ""));
     let exponent = exponent.parse::<i32>().ok().filter(|exponent| (-EXPONENT_MAX..=EXPONENT_MAX).contains(exponent))?;
-    let digits = format!("{whole}{fraction}");
+    let digits = format!("{integer}{fraction}");
     if digits.is_empty() || !is_digits(&digits) {
         return None;
     }
@@ -124,8 +123,8 @@ fn parse_number(text: &str) -> Option<(Form, String)> {
     let zeros = "0".repeat(shift.unsigned_abs() as usize);
     let plain = match shift {
         0 => text.split(['e', 'E']).next()?.to_owned(),
-        1.. => with_point(sign, &(digits + &zeros), whole.len() + zeros.len()),
-        _ => with_point(sign, &(zeros + &digits), whole.len()),
+        1.. => with_point(sign, &(digits + &zeros), integer.len() + zeros.len()),
+        _ => with_point(sign, &(zeros + &digits), integer.len()),
     };
     Some((if unit.is_some() { Form::WithUnit } else { Form::Number }, plain))
 }
@@ -134,10 +133,10 @@ fn with_point(sign: &str, digits: &str, point: usize) -> String {
     format!("{sign}0{}.{}", &digits[..point], &digits[point..])
 }
 
-/// The whole seconds of a clock since midnight, or of a date since 1970, and the digits of their fraction.
+/// Parses a clock time or a date. Returns its format, the whole seconds since midnight or since 1970, and the fractional digits.
 fn parse_instant(text: &str) -> Option<(Form, i64, &str)> {
     let (day, clock) =
-        text[..text.find(':')?].rfind(['T', ' ']).map_or(("", text), |at| (&text[..at], &text[at + 1..]));
+        text[..text.find(':')?].rfind(['T', ' ']).map_or(("", text), |index| (&text[..index], &text[index + 1..]));
     let clock = clock.trim_end_matches("UTC").trim_end_matches(['Z', ' ']);
     let (clock, zone) = clock.split_at(clock.find(['+', '-']).unwrap_or(clock.len()));
     let (clock, fraction) = clock.trim_end().split_once(['.', ',']).unwrap_or((clock.trim_end(), ""));
@@ -148,25 +147,25 @@ fn parse_instant(text: &str) -> Option<(Form, i64, &str)> {
         _ => return None,
     };
     if let Some(digits) = zone.get(1..) {
-        let ahead = i64::from(format!("{:0<4}", digits.replace(':', "")).parse::<u16>().ok()?);
-        seconds += (ahead / 100 * 3_600 + ahead % 100 * 60) * if zone.starts_with('+') { -1 } else { 1 };
+        let offset_hhmm = i64::from(format!("{:0<4}", digits.replace(':', "")).parse::<u16>().ok()?);
+        seconds += (offset_hhmm / 100 * 3_600 + offset_hhmm % 100 * 60) * if zone.starts_with('+') { -1 } else { 1 };
     }
     let (form, days) = if day.is_empty() { (Form::Clock, 0) } else { (Form::Date, parse_date(day)?) };
     is_digits(fraction).then_some((form, days * DAY + seconds, fraction))
 }
 
-fn numbers(text: &str, marks: &[char]) -> Option<Vec<i64>> {
-    text.split(marks).map(|part| part.parse::<u16>().ok().map(i64::from)).collect()
+fn numbers(text: &str, separators: &[char]) -> Option<Vec<i64>> {
+    text.split(separators).map(|part| part.parse::<u16>().ok().map(i64::from)).collect()
 }
 
-/// Days since 1970 of `2026-03-01`, `2026/03/01` or `01.03.2026`.
+/// Parses `2026-03-01`, `2026/03/01` or `01.03.2026` into days since 1970.
 fn parse_date(text: &str) -> Option<i64> {
     let (year, month, day) = match *numbers(text, &['-', '/', '.'])? {
         [year @ 1970..=9999, month @ 1..=12, day @ 1..=31] => (year, month, day),
         [day @ 1..=31, month @ 1..=12, year @ 1970..=9999] if text.contains('.') => (year, month, day),
         _ => return None,
     };
-    // Years that begin in March end in their leap day.
+    // Start the year in March, so that the leap day is its last day.
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
     Some(year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469)
 }

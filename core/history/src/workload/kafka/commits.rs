@@ -1,7 +1,6 @@
 //! Committed offsets. A poll commits the highest offset that it returned of each key, and an `assign` lists them.
 //!
-//! The protocol does not say whether a lower commit replaces a higher one, so both are accepted. A listed offset is wrong
-//! if nobody committed it, or if a higher commit began after all commits of it and was acknowledged before the listing.
+//! The protocol does not specify whether a lower commit replaces a higher one, so both behaviours are accepted. A listed offset is wrong if nobody committed it, or if a higher commit began after all commits of it and was acknowledged before the listing.
 
 use super::Errors;
 use super::logs::{format_call, format_key};
@@ -12,17 +11,17 @@ use std::collections::BTreeMap;
 /// The commits of a key, in the order of their invocations.
 #[derive(Default)]
 struct Commits<'c> {
-    /// For each offset, the index at which its last commit ends. One that is not `ok` never does.
+    /// The history index at which the last commit of each offset ends. A commit that is not `ok` never ends (`usize::MAX`).
     ends: BTreeMap<i64, usize>,
-    /// Those that were acknowledged, each with its offset.
+    /// The acknowledged commits, each with its offset.
     acknowledged: Vec<(i64, &'c Call<'c>)>,
 }
 
-/// How many of the latest commits before a listing are held against it. Each client has at most 1 that is still open.
+/// Number of recent commits that a listing is checked against. Each client has at most one commit still pending.
 const RECENT_COMMITS_MAX: usize = 64;
 
 pub(super) fn check(steps: &Steps, errors: &mut Errors) {
-    // A listing can show every commit that began before its own end, so that is where it takes its turn.
+    // A listing can include every commit that began before the listing ended, so it is sorted by its end.
     let mut steps: Vec<_> = steps.iter().collect();
     steps.sort_by_key(|(call, step)| if matches!(step, Step::Assign(_)) { call.end_index } else { call.invoke_index });
     let mut keys: BTreeMap<&str, Commits> = BTreeMap::new();
@@ -50,21 +49,21 @@ impl<'c> Commits<'c> {
     }
 
     fn check(&self, assign: &Call, key: &str, listed: Option<i64>, errors: &mut Errors) {
-        let said = || {
+        let describe_listing = || {
             let offset = listed.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
             format!("{} listed {offset} as committed for key {}", format_call(assign), format_key(key))
         };
         let end = listed.and_then(|offset| self.ends.get(&offset).copied());
-        // Many nodes list 0 for a key without a commit, from which a client starts all the same.
+        // Many nodes list 0 for a key without a commit, which is where a client would start anyway.
         if end.is_none() && listed.is_some_and(|offset| offset != 0) {
-            return errors.add("unexpected-commit", &[assign], || format!("{}, which no client committed", said()));
+            return errors.add("unexpected-commit", &[assign], || format!("{}, which no client committed", describe_listing()));
         }
         let supersedes = |(offset, commit): &&(i64, &Call)| {
             commit.end_index < assign.invoke_index && Some(*offset) > listed && Some(commit.invoke_index) > end
         };
         if let Some((offset, commit)) = self.acknowledged.iter().rev().take(RECENT_COMMITS_MAX).find(supersedes) {
             errors.add("lost-commit", &[commit, assign], || {
-                format!("{}, though {} had acknowledged the commit of {offset}", said(), format_call(commit))
+                format!("{}, though {} had acknowledged the commit of {offset}", describe_listing(), format_call(commit))
             });
         }
     }

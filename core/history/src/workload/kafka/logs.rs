@@ -1,4 +1,4 @@
-//! The logs as all sends and polls together show them, and the findings that need no client's order.
+//! Reconstruction of the `kafka` workload's logs from all sends and polls, and the checks that do not depend on client order.
 
 use super::Errors;
 use super::steps::{Record, Step, Steps};
@@ -13,12 +13,12 @@ pub(super) struct Logs<'c>(BTreeMap<&'c str, Log<'c>>);
 
 #[derive(Default)]
 struct Log<'c> {
-    /// For each offset its message, and the first call that showed it.
+    /// The message at each offset, with the first call that revealed it.
     records: BTreeMap<i64, (&'c Json, &'c Call<'c>)>,
-    /// The converse.
+    /// The offset of each message, with the first call that revealed it.
     offsets: BTreeMap<Value, (i64, &'c Call<'c>)>,
-    /// For each offset, when the first record from there on had been shown.
-    known_from: BTreeMap<i64, u64>,
+    /// The earliest time at which a record at or after each offset was observed.
+    /*>>first_seen_from*/ known_from: BTreeMap<i64, u64>,
     /// Each message that was polled, with the first poll.
     polled: BTreeMap<Value, (&'c Json, &'c Call<'c>)>,
     highest_polled: Option<i64>,
@@ -55,36 +55,36 @@ impl<'c> Logs<'c> {
         Self(logs)
     }
 
-    /// The first offset of `key` after `offset` at which a message was seen.
+    /// Returns the first offset of `key` after `offset` at which a message was seen.
     pub(super) fn next_offset(&self, key: &str, offset: i64) -> Option<i64> {
         self.0.get(key)?.records.range((Excluded(offset), Unbounded)).next().map(|(next, _)| *next)
     }
 
-    /// Holds what was sent against what was polled.
+    /// Compares the sent messages with the polled ones.
     pub(super) fn check_messages(&self, steps: &Steps, errors: &mut Errors) {
         let mut sent = BTreeSet::new();
         for &(send, ref step) in steps {
             let Step::Send { key, message, offset } = *step else { continue };
             let Some(log) = self.0.get(key) else { continue };
-            let named = || format!("message {} of key {}", format_json(message), format_key(key));
+            let describe_message = || format!("message {} of key {}", format_json(message), format_key(key));
             match (log.polled.get(&canonical_value(message)), offset) {
                 (Some((_, poll)), _) if send.outcome() == Kind::Fail => errors.add("G1a", &[send, poll], || {
-                    format!("{} was polled from {}, though {} to its send", named(), poll.node(), send.failure_text())
+                    format!("{} was polled from {}, though {} to its send", describe_message(), poll.node(), send.failure_text())
                 }),
                 (None, Some(offset)) => {
-                    let never =
-                        || format!("{} got offset {offset} from {}, and was never polled", named(), format_call(send));
+                    let never_polled =
+                        || format!("{} got offset {offset} from {}, and was never polled", describe_message(), format_call(send));
                     if let Some(later) = log.highest_polled.filter(|later| *later > offset) {
-                        errors.add("lost-write", &[send], || format!("{}, though offset {later} was", never()));
+                        errors.add("lost-write", &[send], || format!("{}, though offset {later} was", never_polled()));
                     }
-                    errors.add("unseen", &[send], never);
+                    errors.add("unseen", &[send], never_polled);
                 }
                 _ => {}
             }
             sent.insert((key, canonical_value(message)));
         }
         for (key, log) in &self.0 {
-            for (_, (message, poll)) in log.polled.iter().filter(|(it, _)| !sent.contains(&(key, (*it).clone()))) {
+            for (_, (message, poll)) in log.polled.iter().filter(|(value, _)| !sent.contains(&(key, (*value).clone()))) {
                 errors.add("unexpected", &[poll], || {
                     format!(
                         "{} returned message {} of key {}, which nobody sent",
@@ -97,7 +97,7 @@ impl<'c> Logs<'c> {
         }
     }
 
-    /// The poll that ends furthest behind: by how many seconds a later record had been known when it began.
+    /// Returns the poll with the greatest lag: the seconds for which a later record had already been observed when the poll began.
     pub(super) fn worst_lag(&self, steps: &Steps) -> Option<Edn> {
         let mut worst = None;
         for (call, step) in steps {
@@ -105,7 +105,7 @@ impl<'c> Logs<'c> {
             for (key, records) in polled {
                 let highest = records.iter().map(|(offset, _)| *offset).max()?;
                 let later = self.0[key].known_from.range((Excluded(highest), Unbounded)).next();
-                let lag = later.map_or(0, |(_, known)| call.invoke.time.saturating_sub(*known));
+                let lag = later.map_or(0, |(_, first_seen)| call.invoke.time.saturating_sub(*first_seen));
                 worst = worst.max(Some((lag, call.invoke.time, *key)));
             }
         }
@@ -116,22 +116,22 @@ impl<'c> Logs<'c> {
 
 impl<'c> Log<'c> {
     fn add_record(&mut self, call: &'c Call<'c>, key: &str, (offset, message): Record<'c>, errors: &mut Errors) {
-        let known = self.known_from.entry(offset).or_insert(u64::MAX);
-        *known = call.end.time.min(*known);
+        let first_seen = self.known_from.entry(offset).or_insert(u64::MAX);
+        *first_seen = call.end.time.min(*first_seen);
         let (other, first) = *self.records.entry(offset).or_insert((message, call));
         if other != message {
             errors.add("inconsistent-offsets", &[first, call], || {
-                let [one, two] = [(other, first), (message, call)]
-                    .map(|(it, by)| format!("{} by {}", format_json(it), format_call(by)));
-                format!("offset {offset} of key {} has 2 messages: {one}, and {two}", format_key(key))
+                let [first_text, second_text] = [(other, first), (message, call)]
+                    .map(|(value, source)| format!("{} by {}", format_json(value), format_call(source)));
+                format!("offset {offset} of key {} has 2 messages: {first_text}, and {second_text}", format_key(key))
             });
         }
         let (other, first) = *self.offsets.entry(canonical_value(message)).or_insert((offset, call));
         if other != offset {
             errors.add("duplicate", &[first, call], || {
-                let [one, two] =
-                    [(other, first), (offset, call)].map(|(it, by)| format!("{it} by {}", format_call(by)));
-                format!("message {} of key {} has 2 offsets: {one}, and {two}", format_json(message), format_key(key))
+                let [first_text, second_text] =
+                    [(other, first), (offset, call)].map(|(value, source)| format!("{value} by {}", format_call(source)));
+                format!("message {} of key {} has 2 offsets: {first_text}, and {second_text}", format_json(message), format_key(key))
             });
         }
     }
@@ -141,7 +141,7 @@ pub(super) fn format_key(key: &str) -> String {
     format_json(&key.into())
 }
 
-/// Such as `n1 at 4.2 s`.
+/// Formats a call's node and time, such as `n1 at 4.2 s`.
 pub(super) fn format_call(call: &Call) -> String {
     format!("{} at {}", call.node(), call.time_text())
 }

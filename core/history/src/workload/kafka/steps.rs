@@ -4,17 +4,17 @@ use crate::workload::calls::{Call, items};
 use crate::workload::report::CheckResult;
 use serde_json::Value as Json;
 
-/// An offset, and the message there.
+/// An offset and the message stored at it.
 pub(super) type Record<'c> = (i64, &'c Json);
 
 pub(super) enum Step<'c> {
-    /// With an offset when it was acknowledged.
+    /// A send. `offset` is set if the send was acknowledged.
     Send {
         key: &'c str,
         message: &'c Json,
         offset: Option<i64>,
     },
-    /// Invariant: no key is without records.
+    /// A poll, with the records returned for each key. Invariant: every key has at least one record.
     Poll(Vec<(&'c str, Vec<Record<'c>>)>),
     /// The committed offsets that the node listed, if it was asked.
     Assign(Vec<(&'c str, Option<i64>)>),
@@ -23,11 +23,11 @@ pub(super) enum Step<'c> {
 
 pub(super) type Steps<'c> = [(&'c Call<'c>, Step<'c>)];
 
-pub(super) fn parse<'c>(calls: &'c [Call<'c>], part: &mut CheckResult) -> Vec<(&'c Call<'c>, Step<'c>)> {
+pub(super) fn parse<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<(&'c Call<'c>, Step<'c>)> {
     let mut steps = Vec::new();
     for call in calls {
         let step = step(call, &call.end.value).or_else(|| {
-            part.add_finding("malformed", || {
+            result.add_finding("malformed", || {
                 call.malformed_finding("keys that are strings, and offsets that are integers of 64 bits")
             });
             step(call, &call.invoke.value)
@@ -42,13 +42,14 @@ fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
         ("send", _) => {
             let [_, key, message] = items(&call.invoke.value[0]) else { return None };
             let is_acknowledged = call.answer().is_some() && !std::ptr::eq(value, &call.invoke.value);
+            // An acknowledged send has the value `[["send", key, [offset, message]]]`.
             let offset = if is_acknowledged { Some(value[0][2][0].as_i64()?) } else { None };
             Step::Send { key: key.as_str()?, message, offset }
         }
         ("poll", _) => Step::Poll(polled(&value[0][1])?),
         ("assign", Json::Object(offsets)) => {
             let offset = |json: &Json| if json.is_null() { Some(None) } else { json.as_i64().map(Some) };
-            Step::Assign(offsets.iter().map(|(key, it)| Some((key.as_str(), offset(it)?))).collect::<Option<_>>()?)
+            Step::Assign(offsets.iter().map(|(key, committed)| Some((key.as_str(), offset(committed)?))).collect::<Option<_>>()?)
         }
         ("assign", _) => Step::Assign(Vec::new()),
         ("crash", _) => Step::Crash,

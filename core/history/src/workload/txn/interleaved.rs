@@ -1,17 +1,16 @@
-//! G0 among registers, whose reads do not show the order of writes.
+//! Detection of dirty writes (Adya's G0) on registers, whose reads do not reveal the order of writes.
 //!
-//! A node is taken to know the writes that it has acknowledged. Let 2 overlapping transactions both write x and y there, and
-//! a later one read x from the first and y from the second. Then each overwrote the other: a cycle of ww.
+//! A node is assumed to have applied the writes that it acknowledged. Suppose that two overlapping transactions both write x and y on one node, and a later one reads x from the first and y from the second. Then each overwrote the other, which is a write-write cycle.
 
 use crate::workload::calls::Call;
 use crate::workload::report::{Finding, Rules};
 use crate::{Access, History, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many reads of a transaction are compared in pairs.
+/// Maximum number of a transaction's reads that are compared pairwise.
 const READS_MAX: usize = 16;
 
-/// `calls` are those of the history's operations.
+/// Finds two transactions whose writes interleave. `calls[i]` must be the call of `history.operations[i]`.
 pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
     let committed = || history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some());
     let mut writers = BTreeMap::new();
@@ -33,15 +32,16 @@ pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
             (write.end_index < read.invoke_index && write.invoke.node == read.invoke.node).then_some((key, writer))
         });
         let reads: Vec<_> = reads.take(READS_MAX).collect();
-        let mut pairs = reads.iter().flat_map(|one| reads.iter().map(move |other| (*one, *other)));
+        let mut pairs = reads.iter().flat_map(|read| reads.iter().map(move |other| (*read, *other)));
         let ((x, first), (y, second)) = pairs.find(|&((x, first), (y, second))| {
             let overlap = first < second && calls[second].invoke_index < calls[first].end_index;
             overlap && x != y && written.contains(&(first, y)) && written.contains(&(second, x))
         })?;
-        Some(finding([x, y], [first, second, reader].map(|it| calls[it])))
+        Some(finding([x, y], [first, second, reader].map(|index| calls[index])))
     })
 }
 
+/// Builds the finding. `calls` holds the two writers and then the reader.
 fn finding([x, y]: [&Value; 2], calls: [&Call; 3]) -> Finding {
     let [first, second, reader] = calls.map(|call| call.invoke_index + 1);
     let sentence = format!(

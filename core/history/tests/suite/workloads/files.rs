@@ -1,4 +1,4 @@
-//! The files of a run, and values that no node should send.
+//! Tests of the files written for a workload run, including invalid and extreme values from nodes.
 
 use super::{history, report};
 use serde_json::json;
@@ -35,8 +35,8 @@ fn both_files_of_a_history_are_read_back() {
         let mut history = history(script);
         history.insert(1, Entry::nemesis(1, "stop-partition", json!(" 7 :ok :read 1")));
         for text in [history_edn(&history), history_txt(&history)] {
-            let back = read(&text).unwrap();
-            assert_eq!(judge(&back, &Question::about(&back)).unwrap().holds, holds, "{text}");
+            let parsed = read(&text).unwrap();
+            assert_eq!(judge(&parsed, &Question::about(&parsed)).unwrap().holds, holds, "{text}");
         }
     }
 }
@@ -53,22 +53,22 @@ fn results_have_a_part_for_each_checker() {
 }
 
 #[test]
-fn any_value_in_any_place_gives_a_report_that_can_be_printed_and_read() {
+fn report_is_printable_and_parsable_for_arbitrary_values() {
     let deep = (0..127).fold(json!(1), |inner, _| json!([inner]));
     let atoms = [json!(null), json!(i64::MIN), json!(u64::MAX), json!(-1e308), json!("\u{1b}[2J\n\u{9b}\""), deep];
-    let shapes = |it: &serde_json::Value| {
-        let send = json!([["send", "\u{9b}", [i64::MAX, it]]]);
-        let poll = json!([["poll", {"\n": [[i64::MAX, it], [0, it]]}]]);
-        [it.clone(), json!([it, [it, it]]), json!([["w", it, it], ["r", it, it]]), json!({"\n": it}), send, poll]
+    let shapes = |atom: &serde_json::Value| {
+        let send = json!([["send", "\u{9b}", [i64::MAX, atom]]]);
+        let poll = json!([["poll", {"\n": [[i64::MAX, atom], [0, atom]]}]]);
+        [atom.clone(), json!([atom, [atom, atom]]), json!([["w", atom, atom], ["r", atom, atom]]), json!({"\n": atom}), send, poll]
     };
     let values: Vec<_> = atoms.iter().flat_map(shapes).collect();
     for shift in [0, 1, 6] {
         let mut history = Vec::new();
         for f in ["add", "read", "write", "cas", "send", "poll", "assign", "txn"] {
-            for (asked, answered) in values.iter().zip(values.iter().cycle().skip(shift)) {
-                let mut call = Entry::invoke(u64::MAX - shift as u64, 0, "n\u{7}", f, asked.clone());
+            for (request, response) in values.iter().zip(values.iter().cycle().skip(shift)) {
+                let mut call = Entry::invoke(u64::MAX - shift as u64, 0, "n\u{7}", f, request.clone());
                 call.is_final = shift == 1;
-                history.extend([call.clone(), call.completed(0, Kind::Ok, answered.clone())]);
+                history.extend([call.clone(), call.completed(0, Kind::Ok, response.clone())]);
             }
         }
         for (name, workload) in Workload::ALL {

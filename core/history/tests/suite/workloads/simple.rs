@@ -1,4 +1,4 @@
-//! Echo, ids, sets, counters and registers, and what all workloads are held to.
+//! Tests of the echo, ID, set, counter and register workloads, and of the checks common to all workloads.
 
 use super::{expect, history, names, report, sentence};
 use serde_json::json;
@@ -43,7 +43,7 @@ fn availability_is_the_share_of_ok() {
 }
 
 #[test]
-fn a_set_keeps_what_is_known_and_nothing_else() {
+fn set_checker_reports_lost_and_unexpected_values() {
     expect(
         Broadcast,
         &[
@@ -139,7 +139,7 @@ fn a_register_is_linearizable_with_its_errors() {
 }
 
 #[test]
-fn a_search_at_its_bound_is_not_a_pass() {
+fn exhausted_work_budget_gives_an_unknown_verdict() {
     let mut options = Options::default();
     options.work = Work(0);
     let counter = history("0 add 1 => ok; 1 add 1 => info; final; 0 read null => ok 1");

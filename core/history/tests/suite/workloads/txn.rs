@@ -1,10 +1,10 @@
-//! Transactions: under which level each anomaly counts, and for which rules.
+//! Tests of the transaction workloads: at which isolation levels, and under which rules, each anomaly is reported.
 
 use super::{history, names, sentence};
 use switchyard_history::workload::Workload::{self, TxnListAppend, TxnRwRegister};
 use switchyard_history::workload::{Options, check};
 
-/// The findings under each level, from read uncommitted to strict serializability.
+/// Returns the names of the findings at each level, from read uncommitted to strict serializability.
 fn levels(workload: Workload, script: &'static str) -> [String; 5] {
     Options::CONSISTENCY_MODELS.map(|name| {
         let mut options = Options::default();
@@ -52,7 +52,7 @@ fn dirty_writes_of_registers_are_found_only_by_the_strict_rules() {
 }
 
 #[test]
-fn versions_have_no_cycle() {
+fn cyclic_versions_are_reported() {
     let script = r#"0 txn [["r",1,null],["w",1,1]]; 1 txn [["r",1,null],["w",1,2]] => ok [["r",1,1],["w",1,2]];
                     0 => ok [["r",1,2],["w",1,1]]"#;
     assert_eq!(levels(TxnRwRegister, script)[0], "cyclic-versions");
@@ -65,7 +65,7 @@ fn a_transaction_reads_its_own_writes() {
 }
 
 #[test]
-fn an_answer_invents_nothing() {
+fn invented_values_in_a_response_are_reported() {
     assert_eq!(levels(TxnRwRegister, r#"0 txn [["r",1,null]] => ok [["r",1,9]]"#), ["[unexpected]"; 5]);
     assert_eq!(levels(TxnRwRegister, r#"0 txn [["w",1,1]] => ok [["w",1,2]]"#), ["[malformed]"; 5]);
 }
