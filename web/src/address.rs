@@ -1,4 +1,4 @@
-//! The address bar: its fragment holds the run, so that a copied link opens the same moment.
+//! Access to the address bar. The URL fragment encodes the run, so that a copied link opens it at the same simulated time.
 
 use crate::browser;
 use js_sys::Object;
@@ -8,53 +8,53 @@ use switchyard_picture::text::Lang;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
 
-/// Where the browser keeps a typed student id.
-const STUDENT: &str = "student";
-/// The longest solution that is read from an address, which is the longest script that the interpreter accepts.
+/// Browser storage key for the student ID that the user typed.
+/*>>STUDENT_ID_KEY*/ const STUDENT: &str = "student";
+/// Maximum size of a solution that is read from the URL. The limit equals the longest script that the interpreter accepts.
 const MAX_SOLUTION_BYTES: usize = 20_000;
 
-/// The fragment without its `#`; empty when there is none.
+/// Returns the URL fragment without its `#`, or an empty string if there is none.
 pub fn fragment() -> String {
     let hash = location().and_then(|location| location.hash().ok()).unwrap_or_default();
     hash.strip_prefix('#').unwrap_or_default().to_owned()
 }
 
-/// The exercise that the address asks for.
+/// Returns the URL's `exercise` parameter: the key or link of the exercise to open.
 pub fn exercise() -> Option<String> {
     parameter("exercise")
 }
 
-/// True when the address leaves it to the student to type an id.
+/// Returns whether the URL has an empty `student` parameter, which means that the student must type an ID.
 pub fn asks_for_student() -> bool {
     parameter("student").is_some_and(|id| id.is_empty())
 }
 
-/// True for a figure on a slide.
+/// Returns whether this page is embedded in a presentation slide.
 pub fn is_on_slide() -> bool {
     is_embedded() && parameter("slide").is_some()
 }
 
-/// The id that completion codes carry: that of the address, or the typed one if the address asks for it; else empty.
+/// Returns the student ID for completion codes: the URL's `student` parameter, or the typed ID if that parameter is empty. Returns an empty string if there is no ID.
 pub fn student() -> String {
     if asks_for_student() { browser::load(STUDENT) } else { parameter("student") }.unwrap_or_default()
 }
 
-/// Keeps the id that the student has typed.
+/// Saves the ID that the student typed in browser storage.
 pub fn set_student(id: &str) {
     browser::store(STUDENT, id);
 }
 
-/// Returns the student's earlier solution of a code exercise, if the page around this figure has supplied one.
+/// Returns the student's earlier solution of a code exercise, if this page is embedded and the host page has supplied one.
 pub fn solution() -> Option<String> {
     parameter("solution").filter(|source| is_embedded() && (1..=MAX_SOLUTION_BYTES).contains(&source.len()))
 }
 
-/// The key of the role that the address asks to write a policy for; empty for a bare `write`.
+/// Returns the URL's `write` parameter: the key of the policy role to open the script editor for. The key is empty for a bare `write`.
 pub fn script_role() -> Option<String> {
     parameter("write")
 }
 
-/// What may be the key of a scenario: `#KEY`, `#scenario=KEY`, or `?scenario=KEY` where no fragment follows.
+/// Returns the unvalidated scenario key in the URL: `#KEY`, `#scenario=KEY`, or `?scenario=KEY` if there is no fragment.
 pub fn scenario() -> Option<String> {
     match fragment() {
         fragment if fragment.is_empty() => parameter("scenario"),
@@ -62,72 +62,69 @@ pub fn scenario() -> Option<String> {
     }
 }
 
-/// A parameter after the `?` or the `#`.
+/// Returns the parameter `name` from the query string or, failing that, from the fragment.
 fn parameter(name: &str) -> Option<String> {
-    let asked = [location()?.search().ok()?, location()?.hash().ok()?];
+    let query_and_fragment = [location()?.search().ok()?, location()?.hash().ok()?];
     let params =
-        asked.iter().filter_map(|part| UrlSearchParams::new_with_str(part.trim_start_matches(['?', '#'])).ok());
+        query_and_fragment.iter().filter_map(|part| UrlSearchParams::new_with_str(part.trim_start_matches(['?', '#'])).ok());
     params.into_iter().find_map(|params| params.get(name))
 }
 
-/// The whole link with `fragment`.
+/// Returns this page's URL with its fragment replaced by `fragment`.
 pub fn link(fragment: &str) -> String {
     let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
     let base = href.split('#').next().unwrap_or_default();
     if fragment.is_empty() { base.to_owned() } else { format!("{base}#{fragment}") }
 }
 
-/// Where the site is, as an absolute address with a slash at its end: what a saved figure says of it, which may be nothing,
-/// or the folder above this page's.
+/// Returns the site's absolute root URL, with a trailing slash. A saved standalone page supplies the URL in its `data-site` attribute, which may be empty. Otherwise the root is the parent of this page's folder.
 pub fn site() -> String {
-    if let Some(said) = browser::root().and_then(|root| root.get_attribute("data-site")) {
-        return said;
+    if let Some(site_url) = browser::root().and_then(|root| root.get_attribute("data-site")) {
+        return site_url;
     }
     let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
     Url::new_with_base("../", &href).map_or_else(|_| String::new(), |url| url.href())
 }
 
-/// The playground's address with `fragment`, from any page.
+/// Returns the playground's URL with `fragment`. Works from any page of the site.
 pub fn playground(fragment: &str) -> String {
     format!("{}play/#{fragment}", site())
 }
 
-/// The playground's address with an exercise. It stands before the `#`, which the run takes, so that it outlasts a reload; only
-/// one that is longer than servers commonly accept stands after it.
-pub fn of_exercise(link: &str) -> String {
+/// Returns the playground URL that opens the exercise `link`. The exercise goes in the query string so that it survives a reload, because the run overwrites the fragment. Only a link longer than servers commonly accept goes in the fragment.
+/*>>exercise_url*/ pub fn of_exercise(link: &str) -> String {
     const QUERY_MAX: usize = 7_000;
     format!("{}play/{}exercise={link}", site(), if link.len() > QUERY_MAX { '#' } else { '?' })
 }
 
-/// Where teachers read how a figure gets into their page: for who opens a figure's page by itself, without asking for
-/// anything.
-pub fn guide(lang: Lang) -> Option<String> {
+/// Returns the URL of the teachers' guide to embedding, if the embed page was opened directly: outside a frame, without parameters and not from a saved file.
+/*>>embed_guide_url*/ pub fn guide(lang: Lang) -> Option<String> {
     let window = browser::window()?;
     let parent = window.parent().ok()??;
-    let asked = [location()?.search().ok()?, location()?.hash().ok()?].concat();
+    let query_and_fragment = [location()?.search().ok()?, location()?.hash().ok()?].concat();
     let folder = lang.code();
-    let bare =
-        Object::is(&parent, &window) && asked.is_empty() && browser::root()?.get_attribute("data-site").is_none();
-    bare.then(|| format!("{}embed/guide/{folder}/index.html", site()))
+    let is_opened_directly =
+        Object::is(&parent, &window) && query_and_fragment.is_empty() && browser::root()?.get_attribute("data-site").is_none();
+    is_opened_directly.then(|| format!("{}embed/guide/{folder}/index.html", site()))
 }
 
 /// Writes `fragment` into the address bar without a new entry in the history and without a `hashchange`.
 pub fn replace_fragment(fragment: &str) {
     let history = browser::window().and_then(|window| window.history().ok());
     if let Some(history) = history {
-        // A browser may refuse too many changes a minute; the next one will get through.
+        // A browser may rate-limit history changes. The error is ignored because a later write will succeed.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&link(fragment)));
     }
 }
 
-/// The same with a new entry in the history.
+/// Writes `fragment` into the address bar as a new history entry, without a `hashchange`.
 pub fn push_fragment(fragment: &str) {
     if let Some(history) = browser::window().and_then(|window| window.history().ok()) {
         let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&link(fragment)));
     }
 }
 
-/// Goes to another address, as a link would.
+/// Navigates to `address`, as following a link would.
 pub fn go_to(address: &str) {
     if let Some(location) = location() {
         let _ = location.set_href(address);
@@ -138,11 +135,11 @@ fn location() -> Option<Location> {
     Some(browser::window()?.location())
 }
 
-/// Fetches the interpreter if what the address asks for has a script, so that opening it blocks nothing.
+/// Fetches the script interpreter if the run or exercise in the URL has a script, so that opening it does not block.
 pub async fn preload_interpreter() {
     switchyard_interpreter::preload_if_needed(|| {
         if is_embedded() {
-            drop(embed_options().map(|wanted| wanted.has_script()))
+            drop(embed_options().map(|options| options.has_script()))
         } else {
             [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::probe_for_script(text))
         }
@@ -150,25 +147,25 @@ pub async fn preload_interpreter() {
     .await;
 }
 
-/// True when this page is a figure in another.
+/// Returns whether this page is the embedded player, which is shown inside a host page.
 pub fn is_embedded() -> bool {
     browser::root().is_some_and(|root| root.has_attribute("data-embed"))
 }
 
-/// What this page was asked for.
+/// Reads the embedded player's options from the `data-embed` attribute, the fragment and the query string, in that order of precedence.
 ///
 /// # Errors
-/// The first parameter that is not as it should be.
+/// Returns an error if a parameter is invalid. The message describes the first such parameter.
 pub fn embed_options() -> Result<EmbedOptions, String> {
     let location = browser::window().map(|window| window.location());
     let text = |part: Option<String>| part.unwrap_or_default();
     let params = |text: &str| UrlSearchParams::new_with_str(text.trim_start_matches(['?', '#'])).ok();
-    let [own, hash, search] = [
-        // A saved figure has its parameters with it.
+    let [attribute, hash, search] = [
+        // A saved standalone page stores its parameters in this attribute.
         params(&text(browser::root().and_then(|root| root.get_attribute("data-embed")))),
-        params(&text(location.as_ref().and_then(|place| place.hash().ok()))),
-        params(&text(location.as_ref().and_then(|place| place.search().ok()))),
+        params(&text(location.as_ref().and_then(|location| location.hash().ok()))),
+        params(&text(location.as_ref().and_then(|location| location.search().ok()))),
     ];
-    let value = |key: &str| [&own, &hash, &search].into_iter().flatten().find_map(|params| params.get(key));
+    let value = |key: &str| [&attribute, &hash, &search].into_iter().flatten().find_map(|params| params.get(key));
     EmbedOptions::read(value)
 }

@@ -1,4 +1,4 @@
-//! The page's root: owns the player and the person's choices, turns commands into changes, and changes into one frame.
+//! The root component. Owns the player and the UI state, applies commands to them, and renders the result from a single `Frame`.
 
 mod builder;
 mod builtin;
@@ -84,17 +84,17 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::{Callback, Component, Context, DragEvent, Html, classes, html};
 
-/// What reaches the root.
+/// A message to the root component.
 pub enum Msg {
     /// A command from a component.
     Command(Box<Command>),
-    /// A verb from the keyboard.
-    Do(&'static Action),
+    /// An action triggered by a keyboard shortcut.
+    /*>>Shortcut*/ Do(&'static Action),
     /// An animation frame, at this time in milliseconds.
     Tick(f64),
-    /// The stage has another size.
+    /// The stage (the animated drawing of the system) was resized.
     Resized,
-    /// Workers stand elsewhere on the map.
+    /// The positions of the workers on the tile map changed.
     WorkersMoved,
     /// The tab was hidden or shown.
     Hidden(bool),
@@ -102,30 +102,30 @@ pub enum Msg {
     HashChanged,
     /// The page is about to be loaded again, for a new version.
     Reloading,
-    /// The file of this name was read; with the table whose columns can be chosen, if it is one.
+    /// A file was read. Holds the file name, the result, and the column dialog if the file is a table whose columns can be chosen.
     FileOpened(String, Box<OpenResult>, Option<ColumnDialog>),
-    /// The address bar should say where we are.
+    /// The timer for writing the current run into the address bar expired.
     WriteAddress,
-    /// The browser should keep where we are.
+    /// The autosave timer expired.
     AutosaveDue,
-    /// The background worker told something.
+    /// A message from the web worker that runs a sweep.
     FromWorker(WorkerMessage),
-    /// The worker that searches for the builder told something.
+    /// A message from a web worker that runs the builder's capacity search.
     FromSearch(WorkerMessage),
-    /// The page around this one wants something: the number of the order, and what.
+    /// A command from the host page that embeds this one, preceded by its request ID.
     HostCommand(f64, HostCommand),
 }
 
-/// What there is to paint.
+/// The set of stages (animated drawings of the system) to paint.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stages {
     None,
     One,
-    /// The picture of a subject.
+    /// A topic-specific picture instead of the standard stage.
     Picture,
-    /// Of two branches.
+    /// One stage for each of two compared branches.
     Two,
-    /// A ring for each protocol.
+    /// A ring of replicas for each compared consensus protocol.
     Protocols,
 }
 
@@ -137,10 +137,10 @@ struct DrawnStages {
     has_editor: bool,
 }
 
-/// All that decides where things stand on the stage.
+/// The state that determines the stage's layout. The stage is measured again whenever this state changes.
 #[derive(PartialEq)]
 struct StageGeometry {
-    run: u32,
+    /*>>run_id*/ run: u32,
     workers: usize,
     classes: usize,
     pane: Pane,
@@ -151,56 +151,57 @@ struct StageGeometry {
     has_selection: bool,
 }
 
-/// The page.
+/// The root component of the page.
 pub struct App {
     player: Player,
     frame: Frame,
-    /// Follows the frame.
+    /// Comparison of the results before and after the knob (the scenario's parameter slider) was moved. Updated with `frame`.
     knob_comparison: KnobComparison,
     ui: Rc<Ui>,
     emit: Callback<Command>,
     painter: Painter,
     /// Paints the stage of the branch that is compared.
     branch_painter: Painter,
-    /// Paint the rings of the protocols that are compared.
+    /// One painter for each compared protocol's ring of replicas.
     lane_painters: Vec<Painter>,
     picture_painter: PicturePainter,
-    /// When the picture may be drawn again, in milliseconds.
-    picture_ms: f64,
+    /// Earliest time at which the picture may be redrawn, in milliseconds.
+    /*>>next_picture_ms*/ picture_ms: f64,
     animation_frame: AnimationFrame,
     resize_watcher: Option<ResizeWatcher>,
     drawn: DrawnStages,
     _listeners: Vec<EventListener>,
-    /// The time of the last animation frame in microseconds; `None` while time stands still.
-    last_us: Option<u64>,
+    /// Time of the last animation frame in microseconds, or `None` while playback is stopped.
+    /*>>last_frame_us*/ last_us: Option<u64>,
     panels_ms: f64,
-    /// When the drawing of the panels began, and how long they rest after it; in milliseconds.
-    drawing_ms: f64,
-    resting_ms: f64,
-    /// Where many workers stand on the stage.
+    /// Time at which the latest rendering of the panels began, in milliseconds.
+    /*>>render_start_ms*/ drawing_ms: f64,
+    /// Pause between two renderings of the panels, in milliseconds.
+    /*>>panel_pause_ms*/ resting_ms: f64,
+    /// Positions of the worker tiles on the stage, used when there are many workers.
     tiles: Tiles,
-    /// What the stage was last measured for; `None` when it must be measured again.
+    /// The state for which the stage was last measured, or `None` if it must be measured again.
     geometry: Option<StageGeometry>,
-    /// True when time was stopped because the tab was hidden.
+    /// Whether playback was paused because the tab was hidden.
     should_resume: bool,
     address_timer: Option<Timeout>,
-    /// What the page last knew to stand in the address bar.
+    /// The URL fragment that the page last read or wrote.
     last_fragment: String,
     note_timer: Option<Timeout>,
-    /// The worker that sweeps, while one does.
+    /// The web worker of the sweep in progress, if any.
     sweep_worker: Option<BackgroundWorker>,
-    /// The worker that searches for the builder, while one does.
+    /// The web workers of the builder's capacity search, while one is in progress.
     search_pool: Option<SearchPool>,
-    /// The name of the file that is being read. Whatever begins meanwhile goes before it.
+    /// Name of the file being read. A run that is opened in the meantime supersedes the file.
     loading_file: Option<String>,
     /// The note that names the chosen sheet, if the last file was a workbook with several.
     sheet_note: Option<String>,
     announcer: Announcer,
     embedding: Embedding,
-    /// True when something was done to the run from the inspector: what had the focus there may be gone.
+    /// Whether an input was just applied from the inspector, which may have removed the focused element.
     refocus: bool,
     autosave: Autosave,
-    /// Hears when the whole screen is taken back, while the run is presented.
+    /// Listener that detects leaving fullscreen during a presentation.
     fullscreen_listener: Option<EventListener>,
 }
 
@@ -278,16 +279,16 @@ impl Component for App {
                 return false;
             }
             Msg::WriteAddress => {
-                // Not while time passes: the next stop writes it. A knob is kept over a reload at once.
-                // Nor over what the user wrote there since: that is about to be followed.
+                // Skip the write during playback, because the next pause does it. A changed knob is written at once so that it survives a reload.
+                // Never overwrite a fragment that the user has edited since, because it is about to be opened.
                 if (!self.player.playing() || self.ui.knob.is_some()) && address::fragment() == self.last_fragment {
-                    // A run too long for a link leaves the bar empty.
+                    // A run that is too long for a link leaves the fragment empty.
                     let _ = self.write_address();
                 }
                 return false;
             }
             Msg::Reloading => {
-                // A run too long for a link is kept, and offered afterwards.
+                // A run that is too long for a link is autosaved and offered after the reload.
                 let _ = self.write_address();
                 self.run_autosave(cx);
                 return false;
@@ -307,8 +308,8 @@ impl Component for App {
                 self.on_command(cx, *command);
             }
             Msg::Do(action) => {
-                let situation = ActionContext::of(&self.frame, &self.ui);
-                match situation.command(action) {
+                let action_context = ActionContext::of(&self.frame, &self.ui);
+                match action_context.command(action) {
                     Ok(command) => self.on_command(cx, command),
                     Err(reason) => self.show_note(cx, reason),
                 }
@@ -317,13 +318,13 @@ impl Component for App {
                 self.should_resume = hidden && self.player.playing() || !hidden && self.should_resume;
                 self.player.set_playing(!hidden && self.should_resume);
                 if hidden {
-                    // It may not come back.
+                    // A hidden tab may never be shown again.
                     self.run_autosave(cx);
                 }
             }
             Msg::HashChanged if self.ui.embed.is_some() => return false,
             Msg::HashChanged => self.follow_address(cx),
-            Msg::HostCommand(id, order) => self.execute_host_command(cx, id, order),
+            Msg::HostCommand(id, command) => self.execute_host_command(cx, id, command),
             Msg::FromSearch(message) => self.on_search_message(message),
             Msg::FromWorker(message) => self.on_worker_message(message),
         }
@@ -337,7 +338,7 @@ impl Component for App {
         self.player.look_ahead(self.ui.looks_ahead());
         self.refresh_frame();
         if self.frame.branch != branch {
-            // Another history: what was picked may be another event there.
+            // The selected sequence number may refer to a different event on the new branch.
             self.ui_mut().forget_event();
         }
         self.announcer.update(&self.frame, self.ui.lang, self.drawing_ms);
@@ -352,7 +353,7 @@ impl Component for App {
         let tiles = self.tiles.clone();
         let scene = Scene { frame, ui, knob_comparison: self.knob_comparison.clone(), emit, tiles };
         let dialog = match self.ui.dialog {
-            // The view of a cluster lays its own.
+            // The cluster view renders this dialog itself.
             Dialog::None | Dialog::Cluster => html! {},
             Dialog::Help => help(&scene),
             Dialog::Templates => templates(&scene),
@@ -373,32 +374,32 @@ impl Component for App {
         };
         let is_covered = self.ui.race.is_some() || self.frame.compared.is_some() || self.ui.editor.is_some();
         let embed = self.ui.embed;
-        let task = self.ui.exercise.as_ref().filter(|_| !is_covered);
-        if let Some(room) = self.ui.presentation {
+        let active_exercise = self.ui.exercise.as_ref().filter(|_| !is_covered);
+        if let Some(presentation) = self.ui.presentation {
             return html! {
                 <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
                     <Stylesheet text={self.ui.selection().style()} />
                     { notice(&scene) }{ halt_notice(&scene) }
-                    { present(&scene, room) }
+                    { present(&scene, presentation) }
                     { dialog }
                     { banner(&scene) }
                     { note(&scene) }
                 </div>
             };
         }
-        // Panels and inspector wait until they are asked for; what is selected is always told.
+        // The panels and the inspector are hidden until requested, but a selection still opens the inspector.
         let shows_details = self.ui.shows_details() && !self.ui.shows_protocols(&self.frame);
-        // A figure in another page keeps its sizes, whatever is picked in it.
-        let dense = shows_details && embed.is_none() || task.is_some();
+        // An embedded player keeps its dimensions regardless of the selection.
+        let dense = shows_details && embed.is_none() || active_exercise.is_some();
         let mode = Mode::of(&self.frame, &self.ui);
-        let shown = match mode {
+        let content = match mode {
             Mode::Cluster(dump) => html! { <>{ cluster(&scene, dump) }</> },
             Mode::Jobs(table) => html! { <>{ jobs(&scene, table) }</> },
-            Mode::Race(contest) => html! { <>{ race(&scene, contest) }</> },
-            Mode::Compare(beside) => html! { <>{ compare(&scene, beside) }</> },
-            Mode::Script(writing) => html! {
+            Mode::Race(race_state) => html! { <>{ race(&scene, race_state) }</> },
+            Mode::Compare(compared) => html! { <>{ compare(&scene, compared) }</> },
+            Mode::Script(editor_state) => html! {
                 <>
-                    { editor(&scene, writing) }
+                    { editor(&scene, editor_state) }
                     if embed.is_none() && self.ui.selected != Selected::System { { inspector(&scene) } }
                 </>
             },
@@ -411,10 +412,10 @@ impl Component for App {
             },
             Mode::Run => html! {
                 <>
-                    if embed.is_none() && task.is_none() { { headline(&scene) } }
+                    if embed.is_none() && active_exercise.is_none() { { headline(&scene) } }
                     if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
-                    if let Some(task) = task { { exercise::sidebar(&scene, task) } }
-                    if embed.is_none() && (shows_details || task.is_none() && self.ui.selected != Selected::System) { { inspector(&scene) } }
+                    if let Some(active_exercise) = active_exercise { { exercise::sidebar(&scene, active_exercise) } }
+                    if embed.is_none() && (shows_details || active_exercise.is_none() && self.ui.selected != Selected::System) { { inspector(&scene) } }
                     if embed.map_or(shows_details, |embed| embed.panel.is_some()) { { panels(&scene) } }
                 </>
             },
@@ -424,14 +425,14 @@ impl Component for App {
             _ => Default::default(),
         };
         html! {
-            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.embed_attribute())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
+            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.embed_attribute())} data-task={active_exercise.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
                 ondragover={on_drag(&scene, true)} ondragleave={on_drag(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
                 { notice(&scene) }{ halt_notice(&scene) }{ notes::bar(&scene) }
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
                     if embed.is_some() { { embedding::heading(&scene) } }
-                    { shown }
+                    { content }
                 </main>
                 if mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { transport(&scene, faults) } }
                 if embed.is_some() { { embedding::footer(&scene) } }
@@ -448,33 +449,33 @@ impl Component for App {
         }
     }
 
-    fn rendered(&mut self, cx: &Context<Self>, first: bool) {
-        if first {
+    fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
+        if is_first_render {
             self.offer_closed_tab();
             self.post_events(true);
             self.follow_run_in_builder();
             self.request_frame();
         }
-        // The stage goes when a race comes, and is another one when it is back, or when another stands beside it.
-        let presents = self.ui.presentation.is_some();
-        let one = if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
+        // The stage element is removed during a race, and is recreated afterwards or when a second stage is added, so the resize watcher must be reattached.
+        let is_presented = self.ui.presentation.is_some();
+        let single_stage = if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
         let stages = match Mode::of(&self.frame, &self.ui) {
-            _ if presents && self.frame.protocol_frames.is_empty() => one,
-            _ if presents => Stages::Protocols,
+            _ if is_presented && self.frame.protocol_frames.is_empty() => single_stage,
+            _ if is_presented => Stages::Protocols,
             Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) | Mode::Builder(_) => Stages::None,
             Mode::Compare(_) => Stages::Two,
             Mode::Protocols => Stages::Protocols,
-            Mode::Script(_) | Mode::Run => one,
+            Mode::Script(_) | Mode::Run => single_stage,
         };
-        let shown = DrawnStages { stages, is_presented: presents, has_editor: self.ui.editor.is_some() };
-        if shown != self.drawn {
-            self.drawn = shown;
+        let drawn = DrawnStages { stages, is_presented, has_editor: self.ui.editor.is_some() };
+        if drawn != self.drawn {
+            self.drawn = drawn;
             let resized = || cx.link().callback(|()| Msg::Resized);
             self.resize_watcher = (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
             self.geometry = None;
         }
         if let Some(document) = browser::document() {
-            // The lanes of protocols stand in the yard, and have painters of their own.
+            // The protocol lanes share the stage's container (`#yard`) but have their own painters.
             if stages == Stages::Protocols {
                 self.collect_lanes(&document)
             } else {
@@ -493,7 +494,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Takes the player's present state, with all that follows from it: the comparison, the grade and the host's events.
+    /// Takes a new frame from the player, and updates what depends on it: the knob comparison, the builder, the exercise grade and the events for the host page.
     fn refresh_frame(&mut self) {
         self.frame = self.player.frame();
         if Mode::of(&self.frame, &self.ui).shows_run() {
@@ -504,7 +505,7 @@ impl App {
         self.post_events(false);
     }
 
-    /// Paints the moment of the frame, and measures first where the layout may be another.
+    /// Paints the current frame. Measures the stage first if its layout may have changed.
     fn paint(&mut self) {
         let Some(document) = browser::document() else { return };
         let view = &self.frame.view;
@@ -519,14 +520,14 @@ impl App {
             shows_details: self.ui.shows_details(),
             has_selection: self.ui.selected != Selected::System,
         });
-        let is_new = geometry != self.geometry;
+        let geometry_changed = geometry != self.geometry;
         if self.drawn.stages == Stages::Protocols {
-            self.paint_lanes(&document, is_new);
+            self.paint_lanes(&document, geometry_changed);
         }
         if self.drawn.stages == Stages::Picture {
-            self.picture_painter.paint(&document, &self.frame, &self.ui, is_new);
+            self.picture_painter.paint(&document, &self.frame, &self.ui, geometry_changed);
         }
-        if is_new {
+        if geometry_changed {
             self.geometry = geometry;
             self.painter.measure(&document);
             self.branch_painter.measure(&document);
@@ -538,10 +539,10 @@ impl App {
         }
     }
 
-    /// Language and theme, where style sheets and screen readers look for them.
+    /// Sets the language and theme attributes on the root element, for style sheets and screen readers.
     fn apply_theme(&self) {
         let Some(root) = browser::root() else { return };
-        // Well-formed names and values, which is all that the browser objects to.
+        // The browser only rejects malformed attributes, so these calls cannot fail.
         let _ = root.set_attribute("lang", self.ui.lang.tag());
         let _ = match self.ui.shown_theme() {
             Theme::Auto => root.remove_attribute("data-theme"),
@@ -554,7 +555,7 @@ impl App {
 fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let (Some(window), Some(document)) = (browser::window(), browser::document()) else { return Vec::new() };
     let link = cx.link().clone();
-    let keys = EventListener::new_with_options(
+    let on_keydown = EventListener::new_with_options(
         &document,
         "keydown",
         EventListenerOptions::enable_prevent_default(),
@@ -567,34 +568,34 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
         },
     );
     let link = cx.link().clone();
-    let shown = document.clone();
-    let hiding = EventListener::new(&document, "visibilitychange", move |_| {
-        link.send_message(Msg::Hidden(shown.hidden()));
+    let watched_document = document.clone();
+    let on_visibility_change = EventListener::new(&document, "visibilitychange", move |_| {
+        link.send_message(Msg::Hidden(watched_document.hidden()));
     });
     let link = cx.link().clone();
-    let address = EventListener::new(&window, "hashchange", move |_| {
+    let on_hash_change = EventListener::new(&window, "hashchange", move |_| {
         link.send_future(async {
             address::preload_interpreter().await;
             Msg::HashChanged
         });
     });
     let link = cx.link().clone();
-    let leaving = EventListener::new(&window, "switchyard-reload", move |_| link.send_message(Msg::Reloading));
-    let mut all = vec![keys, hiding, address, leaving];
-    all.extend(embedded.then(|| embedding::listener(cx)).flatten());
-    all.extend(address::is_on_slide().then(|| keyboard::forward_slide_keys(&document)));
-    all
+    let on_reload = EventListener::new(&window, "switchyard-reload", move |_| link.send_message(Msg::Reloading));
+    let mut listeners = vec![on_keydown, on_visibility_change, on_hash_change, on_reload];
+    listeners.extend(embedded.then(|| embedding::listener(cx)).flatten());
+    listeners.extend(address::is_on_slide().then(|| keyboard::forward_slide_keys(&document)));
+    listeners
 }
 
-fn on_drag(scene: &Scene, over: bool) -> Callback<DragEvent> {
+fn on_drag(scene: &Scene, is_over: bool) -> Callback<DragEvent> {
     let emit = scene.emit.clone();
-    let dropping = scene.ui.is_dragging_file;
+    let was_dragging = scene.ui.is_dragging_file;
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
-        // Leaving a part of the page for another part of it is not leaving.
-        let over = over && has_files(&event) || !over && event.related_target().is_some() && dropping;
-        if over != dropping {
-            emit.emit(Command::DragFile(over));
+        // `dragleave` also fires when the pointer moves between elements of the page, which does not end the drag.
+        let is_over = is_over && has_files(&event) || !is_over && event.related_target().is_some() && was_dragging;
+        if is_over != was_dragging {
+            emit.emit(Command::DragFile(is_over));
         }
     })
 }

@@ -1,8 +1,6 @@
-//! The page's end of the background worker, for slow or rare work: sweeps, figures, data for files, and the readers of files.
+//! The page's interface to the background web worker, which does slow or rare work: sweeps, figures, data exports and file imports.
 //!
-//! The worker is the program in `web/engine`, and is fetched when it is first needed; [`switchyard_picture::worker`] has the
-//! messages. A worker does one job after the other, and is ended at any moment: so there is nothing to be tidied up, and
-//! cancelling never waits.
+//! The worker is the program in `web/engine`, and is fetched when it is first needed. [`switchyard_picture::worker`] defines the messages. A worker runs its jobs one after another and can be terminated at any time, so there is nothing to clean up and cancelling never blocks.
 
 mod search;
 
@@ -24,16 +22,16 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::Callback;
 
-/// What a sweep would do: the loads between two, and how often each is run.
+/// The settings of a load sweep: the range of loads, and the number of runs at each load.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SweepPlan {
     /// The lowest load.
     pub load_min: f64,
     /// The highest load.
     pub load_max: f64,
-    /// How many loads, both ends included.
+    /// Number of loads, including both ends of the range.
     pub points: usize,
-    /// How many seeds.
+    /// Number of seeds to run at each load.
     pub seeds: u32,
 }
 
@@ -44,18 +42,18 @@ impl Default for SweepPlan {
 }
 
 impl SweepPlan {
-    /// The loads.
+    /// Returns the loads to run.
     ///
     /// # Errors
-    /// What is wrong with the plan, in words.
+    /// Returns an error if the range or the number of points is invalid.
     pub fn loads(&self) -> Result<Vec<f64>, String> {
         race::loads_between(self.load_min, self.load_max, self.points)
     }
 
-    /// The sweep of these lanes through this scenario.
+    /// Returns the job that sweeps `config` once for each lane in `choices`.
     ///
     /// # Errors
-    /// What is wrong with the plan, in words.
+    /// Returns an error if the range or the number of points is invalid.
     pub fn job(&self, config: RunConfig, choices: &[LaneChoice]) -> Result<Job, String> {
         Ok(Job::Sweep {
             scenario: Box::new(config.scenario),
@@ -67,22 +65,22 @@ impl SweepPlan {
     }
 }
 
-/// How far a sweep is.
+/// The progress of a sweep.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum SweepStatus {
-    /// None was requested.
+    /// No sweep was requested.
     #[default]
     Idle,
-    /// So much is done, 0 to 1, and these loads are known.
+    /// A sweep in progress, with the completed fraction (0 to 1) and the results so far.
     Running(f64, Rc<Curves>),
-    /// All is known.
+    /// A sweep that has ended, with its results.
     Done(Rc<Curves>),
-    /// It came to nothing.
+    /// A failed sweep, with the error message.
     Failed(String),
 }
 
 impl SweepStatus {
-    /// What is known.
+    /// Returns the results so far, if there are any.
     pub fn curves(&self) -> Option<&Rc<Curves>> {
         match self {
             Self::Running(_, curves) | Self::Done(curves) => Some(curves),
@@ -91,64 +89,64 @@ impl SweepStatus {
     }
 }
 
-/// The page's end: a worker with its jobs. It ends when this is dropped.
+/// A handle to a background web worker. Dropping the handle terminates the worker.
 pub struct BackgroundWorker(Worker);
 
 impl BackgroundWorker {
-    /// Starts a worker, gives it the job, and passes on what it tells.
+    /// Starts a worker, sends it `job`, and forwards its messages to `callback`.
     ///
     /// # Errors
-    /// Why there is no worker, in the browser's words.
-    pub fn start(job: &Job, tell: &Callback<WorkerMessage>) -> Result<Self, String> {
-        let started = Self::new(tell)?;
-        started.send_job(job).map(|()| started)
+    /// Returns an error with the browser's message if the worker cannot be started.
+    pub fn start(job: &Job, callback: &Callback<WorkerMessage>) -> Result<Self, String> {
+        let worker = Self::new(callback)?;
+        worker.send_job(job).map(|()| worker)
     }
 
-    fn new(tell: &Callback<WorkerMessage>) -> Result<Self, String> {
-        let heard = tell.clone();
-        let failed = tell.clone();
+    fn new(callback: &Callback<WorkerMessage>) -> Result<Self, String> {
+        let message_callback = callback.clone();
+        let error_callback = callback.clone();
         let on_message = move |data: JsValue| match data.as_string().map(|text| from_text(&text)) {
-            None => heard
+            None => message_callback
                 .emit(WorkerMessage::Written(data.unchecked_into::<Array>().get(0).as_string().unwrap_or_default())),
             Some(Ok(WorkerMessage::Ready)) => {}
-            Some(Ok(news)) => heard.emit(news),
-            Some(Err(error)) => heard.emit(WorkerMessage::Failed(error.to_string())),
+            Some(Ok(message)) => message_callback.emit(message),
+            Some(Err(error)) => message_callback.emit(WorkerMessage::Failed(error.to_string())),
         };
-        Worker::start(NAME, on_message, move |message| failed.emit(WorkerMessage::Failed(message))).map(Self)
+        Worker::start(NAME, on_message, move |message| error_callback.emit(WorkerMessage::Failed(message))).map(Self)
     }
 
-    /// Asks the worker in `place`, which is started when it is not there yet.
+    /// Sends `job` to the worker in `slot`, starting a worker if the slot is empty.
     ///
     /// # Errors
-    /// Why there is no worker, or why it does not take it, in the browser's words.
-    pub fn start_or_send(place: &mut Option<Self>, job: &Job, tell: &Callback<WorkerMessage>) -> Result<(), String> {
-        match place {
-            Some(there) => there.send_job(job),
-            None => Self::start(job, tell).map(|started| *place = Some(started)),
+    /// Returns an error with the browser's message if the worker cannot be started or the job cannot be sent.
+    pub fn start_or_send(slot: &mut Option<Self>, job: &Job, callback: &Callback<WorkerMessage>) -> Result<(), String> {
+        match slot {
+            Some(worker) => worker.send_job(job),
+            None => Self::start(job, callback).map(|worker| *slot = Some(worker)),
         }
     }
 
-    /// Gives it another job, to be done after those before.
+    /// Sends `job` to the worker, which runs it after all earlier jobs.
     ///
     /// # Errors
-    /// Why it does not take it, in the browser's words.
+    /// Returns an error with the browser's message if the job cannot be sent.
     pub fn send_job(&self, job: &Job) -> Result<(), String> {
         self.0.post(serde_json::to_string(job).map_err(|error| error.to_string())?.into())
     }
 
-    /// Asks the worker in `place` about a cluster, and starts it when it is not there yet.
+    /// Sends `question` about a Kubernetes cluster to the worker in `slot`, starting a worker if the slot is empty.
     ///
     /// # Errors
-    /// Why there is no worker, or why it does not take it, in the browser's words.
+    /// Returns an error with the browser's message if the worker cannot be started or the request cannot be sent.
     pub fn ask_about_cluster(
-        place: &mut Option<Self>,
+        slot: &mut Option<Self>,
         question: &Question,
         files: &[File],
-        tell: &Callback<WorkerMessage>,
+        callback: &Callback<WorkerMessage>,
     ) -> Result<(), String> {
-        match place {
-            Some(there) => there,
-            None => place.insert(Self::new(tell)?),
+        match slot {
+            Some(worker) => worker,
+            None => slot.insert(Self::new(callback)?),
         }
         .request(&Request::Cluster(question.clone()), files.iter().map(JsValue::from))
     }
@@ -159,10 +157,10 @@ impl BackgroundWorker {
     }
 }
 
-/// Reads a file of any format. A worker is fetched only for one that [`library::open_light`] leaves to it.
+/// Reads a file of any supported format. A worker is fetched only if [`library::open_light`] cannot handle the format.
 ///
 /// # Errors
-/// What is wrong with the file, or with the worker.
+/// Returns an error if the file is invalid or the worker fails.
 pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
     if let Some(opened) = library::open_light(name, bytes, columns) {
         return opened;
@@ -170,15 +168,15 @@ pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Open
     let mut settle = None;
     let reply = Promise::new(&mut |resolve, reject| settle = Some((resolve, reject)));
     let (resolve, reject) = settle.expect("a promise calls its executor at once");
-    let tell = Callback::from(move |news| match news {
+    let callback = Callback::from(move |message| match message {
         WorkerMessage::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
-        WorkerMessage::Failed(why) => drop(reject.call1(&JsValue::NULL, &why.into())),
+        WorkerMessage::Failed(error) => drop(reject.call1(&JsValue::NULL, &error.into())),
         WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
     });
-    let worker = BackgroundWorker::new(&tell)?;
+    let worker = BackgroundWorker::new(&callback)?;
     worker.request(&Request::Open(name.to_owned(), columns.cloned()), [Uint8Array::from(bytes).into()])?;
     let text = |value: JsValue| value.as_string().unwrap_or_default();
-    file::decode(&JsFuture::from(reply).await.map(text).map_err(|why| OpenError::from(text(why)))?)
+    file::decode(&JsFuture::from(reply).await.map(text).map_err(|error| OpenError::from(text(error)))?)
 }
 
 #[cfg(test)]
@@ -186,27 +184,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_job_and_its_curves_survive_the_line() {
+    fn sweep_job_and_curves_round_trip_through_json() {
         let scenario = library::builtin(0).unwrap();
-        let own = LaneChoice::of(&scenario);
+        let choice = LaneChoice::of(&scenario);
         let plan = SweepPlan { load_min: 0.2, load_max: 0.4, points: 2, seeds: 1 };
-        let job = plan.job(scenario.clone().into(), &[own.clone(), own]).unwrap();
-        let Job::Sweep { settings: asked, .. } = &job else { panic!("no sweep") };
-        let asked = asked.clone();
-        let Job::Sweep { scenario: read, settings, rhos, seeds, .. } =
+        let job = plan.job(scenario.clone().into(), &[choice.clone(), choice]).unwrap();
+        let Job::Sweep { settings: expected_settings, .. } = &job else { panic!("no sweep") };
+        let expected_settings = expected_settings.clone();
+        let Job::Sweep { scenario: decoded, settings, rhos, seeds, .. } =
             from_text(&serde_json::to_string(&job).unwrap()).unwrap()
         else {
             panic!("no sweep")
         };
-        assert_eq!(&*read, &scenario);
+        assert_eq!(&*decoded, &scenario);
         assert_eq!(&rhos, &vec![0.2, 0.4]);
         assert_eq!(seeds, 1);
-        assert_eq!(settings, asked);
-        let mut sweep = race::Sweep::new(&read, &settings, rhos, seeds).unwrap();
+        assert_eq!(settings, expected_settings);
+        let mut sweep = race::Sweep::new(&decoded, &settings, rhos, seeds).unwrap();
         while !sweep.advance(u64::MAX).unwrap() {}
         let text = serde_json::to_string(&WorkerMessage::Progress(0.25, sweep.curves())).unwrap();
         match from_text(&text).unwrap() {
-            WorkerMessage::Progress(share, curves) => assert_eq!((share, curves), (0.25, sweep.curves())),
+            WorkerMessage::Progress(progress, curves) => assert_eq!((progress, curves), (0.25, sweep.curves())),
             _ => panic!("{text}"),
         }
         assert!(matches!(from_text("\"Ready\"").unwrap(), WorkerMessage::Ready));

@@ -1,4 +1,4 @@
-//! Dashboards of resilience, autoscaling and batch jobs. Each stands under the stage, and in a panel.
+//! Dashboards for resilience, autoscaling and batch jobs. Each can appear below the stage (the drawing of the system) or in a panel.
 
 pub mod batch;
 pub mod elastic;

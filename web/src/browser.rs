@@ -1,4 +1,4 @@
-//! The browser's interfaces: those of [`switchyard_browser`], and those that only the playground needs. Everything fails softly.
+//! Browser APIs: re-exports from [`switchyard_browser`], and helpers that only the playground needs. None of them panics when the browser refuses a call.
 
 pub mod save;
 
@@ -14,37 +14,41 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, Response};
 
-/// Where there is room for two panels side by side, in CSS pixels.
+/// Minimum window width for two panels side by side, in CSS pixels.
 pub const WIDE_WINDOW_PX: f64 = 1_200.0;
+/// Window width below which the phone layout applies, in CSS pixels.
+const PHONE_WIDTH_LIMIT_PX: f64 = 640.0;
+/// Upper limit of a JavaScript `Date`, in milliseconds since 1970.
+const DATE_LIMIT_MS: u64 = 8_640_000_000_000_000;
 
-/// Asks the browser for the whole screen, or gives it back. It may refuse: then the page fills its window.
-pub fn set_fullscreen(fill: bool) {
-    let owner =
-        if fill { root().map(JsValue::from) } else { document().filter(|_| is_fullscreen()).map(JsValue::from) };
-    let name = if fill { "requestFullscreen" } else { "exitFullscreen" };
-    let Some(owner) = owner else { return };
-    let asked = Reflect::get(&owner, &name.into()).ok().and_then(|ask| ask.dyn_into::<js_sys::Function>().ok());
-    // The answer is a promise, of which a refusal has to be taken note of.
-    let answer =
-        asked.and_then(|ask| ask.call0(&owner).ok()).and_then(|answer| answer.dyn_into::<js_sys::Promise>().ok());
-    if let Some(answer) = answer {
+/// Enters or leaves fullscreen. If the browser refuses to enter it, the page just fills its window.
+pub fn set_fullscreen(enable: bool) {
+    let receiver =
+        if enable { root().map(JsValue::from) } else { document().filter(|_| is_fullscreen()).map(JsValue::from) };
+    let name = if enable { "requestFullscreen" } else { "exitFullscreen" };
+    let Some(receiver) = receiver else { return };
+    let method = Reflect::get(&receiver, &name.into()).ok().and_then(|function| function.dyn_into::<js_sys::Function>().ok());
+    // Await the returned promise, so that a refusal is not reported as an unhandled rejection.
+    let promise =
+        method.and_then(|function| function.call0(&receiver).ok()).and_then(|promise| promise.dyn_into::<js_sys::Promise>().ok());
+    if let Some(promise) = promise {
         spawn_local(async move {
-            let _ = JsFuture::from(answer).await;
+            let _ = JsFuture::from(promise).await;
         });
     }
 }
 
-/// True while a run is presented.
+/// Returns whether the page is in presentation mode.
 pub fn is_presenting() -> bool {
     root().is_some_and(|root| root.has_attribute("data-present"))
 }
 
-/// True while the page has the whole screen.
+/// Returns whether the page is in fullscreen.
 pub fn is_fullscreen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
-/// The width of the window in CSS pixels.
+/// Returns the width of the window in CSS pixels.
 pub fn width() -> f64 {
     let width = window().and_then(|window| window.inner_width().ok());
     width.and_then(|width| width.as_f64()).unwrap_or_default()
@@ -53,40 +57,40 @@ pub fn width() -> f64 {
 /// Moves the focus to the element with this id.
 pub fn focus(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
-        // Elements of drawings are focused alike, under another interface. One that cannot be focused leaves the focus.
+        // SVG elements have the same `focus` method, so the unchecked cast works for them too. If the element cannot be focused, the focus is unchanged.
         let _ = element.unchecked_into::<HtmlElement>().focus();
     }
 }
 
-/// The same once what is drawn now is there.
+/// Moves the focus to the element with `id` after the pending render has finished.
 pub fn focus_soon(id: String) {
     Timeout::new(0, move || focus(&id)).forget();
 }
 
-/// What has the focus; the page as a whole does not count.
+/// Returns the focused element, unless it is the document's body.
 pub fn focused() -> Option<Element> {
     document()?.active_element().filter(|element| element.tag_name() != "BODY")
 }
 
-/// True when the focus is within what this selector finds, or nowhere.
+/// Returns whether the focus is inside an element that matches `selector`, or nothing is focused.
 pub fn focus_is_in(selector: &str) -> bool {
     focused().is_none_or(|focused| focused.closest(selector).is_ok_and(|found| found.is_some()))
 }
 
-/// True when an element with this id is in the document.
+/// Returns whether the document has an element with `id`.
 pub fn element_exists(id: &str) -> bool {
     document().is_some_and(|document| document.get_element_by_id(id).is_some())
 }
 
-/// How high the first element of this kind is with all that is in it, in CSS pixels.
+/// Returns the scroll height of the first element that matches `selector`, in CSS pixels.
 pub fn height_of(selector: &str) -> Option<u32> {
     u32::try_from(element(selector)?.scroll_height()).ok()
 }
 
-/// Selects the text of an element, and copies it in the old way, which a frame may do without a permission.
+/// Selects the text of the element that matches `selector` and copies it with the legacy `execCommand`, which needs no permission inside an iframe.
 pub fn select_and_copy(selector: &str) -> Option<()> {
-    let shown = element(selector)?;
-    window()?.get_selection().ok()??.select_all_children(&shown).ok()?;
+    let target = element(selector)?;
+    window()?.get_selection().ok()??.select_all_children(&target).ok()?;
     document()?.unchecked_into::<web_sys::HtmlDocument>().exec_command("copy").ok()?.then_some(())
 }
 
@@ -98,24 +102,23 @@ pub fn click(id: &str) {
     }
 }
 
-/// What was chosen in a chooser. After a choice by pointer the keys are the page's again; after a choice by keyboard
-/// the focus stays.
+/// Returns the value of the `<select>` that fired `event`. After a choice by pointer, the element is blurred so that the page's shortcuts work again. After a choice by keyboard, it keeps the focus.
 pub fn selected_value(event: &Event) -> Option<String> {
-    let chooser: HtmlSelectElement = event.target()?.dyn_into().ok()?;
-    // A browser that cannot tell leaves the focus where it is.
-    if !chooser.matches(":focus-visible").unwrap_or(true) {
-        // A chooser that cannot lose the focus keeps it.
-        let _ = chooser.blur();
+    let select: HtmlSelectElement = event.target()?.dyn_into().ok()?;
+    // If the browser does not support `:focus-visible`, leave the focus unchanged.
+    if !select.matches(":focus-visible").unwrap_or(true) {
+        // A failure is harmless: the element just keeps the focus.
+        let _ = select.blur();
     }
-    Some(chooser.value())
+    Some(select.value())
 }
 
-/// True where there is room for one part of the page at a time, as on a phone: as style sheets have it.
+/// Returns whether the window only fits one pane at a time, as on a phone. The media query matches the style sheets.
 pub fn is_narrow() -> bool {
     matches_media("(max-width: 639px), (max-width: 1023px) and (max-height: 559px)")
 }
 
-/// True where fingers point.
+/// Returns whether the primary pointer is coarse, as on a touch screen.
 pub fn is_touch_device() -> bool {
     matches_media("(pointer: coarse)")
 }
@@ -125,74 +128,74 @@ fn window_px() -> f64 {
     width.unwrap_or(1_024.0)
 }
 
-/// About how wide the timeline is, in CSS pixels, from the window alone: asking the element would make the browser lay out.
+/// Estimates the timeline's width in CSS pixels from the window's width, because measuring the element would force a layout.
 pub fn timeline_px() -> f64 {
     let width = window_px();
-    // A phone gives it the whole width; elsewhere the other controls of the transport stand beside it.
-    let beside = if width < 640.0 { 24.0 } else { 560.0 };
-    (width - beside).max(120.0)
+    // On a phone the timeline has a row to itself. Elsewhere it shares the row with the playback controls.
+    let controls_width = if width < PHONE_WIDTH_LIMIT_PX { 24.0 } else { 560.0 };
+    (width - controls_width).max(120.0)
 }
 
-/// The height of the window in CSS pixels.
+/// Returns the height of the window in CSS pixels.
 pub fn height() -> f64 {
     window().and_then(|window| window.inner_height().ok()).and_then(|height| height.as_f64()).unwrap_or(800.0)
 }
 
-/// True where two panels have room side by side.
+/// Returns whether two panels fit side by side.
 pub fn is_wide() -> bool {
     let width = window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
     width.unwrap_or(WIDE_WINDOW_PX) >= WIDE_WINDOW_PX
 }
 
-/// True where inspector and panels share a drawer, as in `drawer.css`.
+/// Returns whether the inspector and the panels share a drawer. The limits match `drawer.css`.
 pub fn has_drawer() -> bool {
     width() >= 1024.0 && height() < 800.0
 }
 
-/// The text of a file of the site.
+/// Fetches the site's file at `address` as text.
 ///
 /// # Errors
-/// Why it does not come.
+/// Returns an error if the request fails or the response has an error status.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
-    let said = |error: JsValue| format!("{address}: {}", js_sys::Error::from(error).message());
+    let describe_error = |error: JsValue| format!("{address}: {}", js_sys::Error::from(error).message());
     let window = window().ok_or("there is no window")?;
-    let answer = JsFuture::from(window.fetch_with_str(address)).await.map_err(said)?.unchecked_into::<Response>();
-    if !answer.ok() {
-        return Err(format!("{address}: {}", answer.status()));
+    let response = JsFuture::from(window.fetch_with_str(address)).await.map_err(describe_error)?.unchecked_into::<Response>();
+    if !response.ok() {
+        return Err(format!("{address}: {}", response.status()));
     }
-    let text = JsFuture::from(answer.text().map_err(said)?).await.map_err(said)?;
+    let text = JsFuture::from(response.text().map_err(describe_error)?).await.map_err(describe_error)?;
     text.as_string().ok_or_else(|| format!("{address}: no text"))
 }
 
-/// Milliseconds since the page was opened.
+/// Returns the milliseconds since the page was opened.
 pub fn now_ms() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
 }
 
-/// A moment, in milliseconds since 1970: as people who speak the language of this tag read it, and as machines do.
+/// Formats `ms` (milliseconds since 1970) twice: for the locale `tag`, and in ISO 8601.
 pub fn date_and_time(ms: u64, tag: &str) -> (String, String) {
     let date = Date::new(&JsValue::from_f64(ms as f64));
     let style = Object::new();
     for part in ["dateStyle", "timeStyle"] {
-        // An object made here takes every key.
+        // Setting a property on a new object cannot fail.
         let _ = Reflect::set(&style, &part.into(), &"short".into());
     }
-    // Later than any calendar, it has no name; asking for one would be an error.
-    let known = ms < 8_640_000_000_000_000;
-    (date.to_locale_string(tag, &style).into(), if known { date.to_iso_string().into() } else { String::new() })
+    // `toISOString` throws for a date that is out of range.
+    let is_in_range = ms < DATE_LIMIT_MS;
+    (date.to_locale_string(tag, &style).into(), if is_in_range { date.to_iso_string().into() } else { String::new() })
 }
 
-/// Today, as file names have it.
+/// Returns today's UTC date as `YYYY-MM-DD`, for file names.
 pub fn today() -> String {
     String::from(Date::new_0().to_iso_string()).chars().take(10).collect()
 }
 
-/// What the browser says it prefers to speak.
+/// Returns the browser's preferred language tag.
 pub fn preferred_language() -> String {
     window().and_then(|window| window.navigator().language()).unwrap_or_default()
 }
 
-/// Calls `changed` whenever the element with this id has another size.
-pub fn watch_size(id: &str, changed: yew::Callback<()>) -> Option<ResizeWatcher> {
-    ResizeWatcher::of(&document()?.get_element_by_id(id)?, move || changed.emit(()))
+/// Calls `on_resize` whenever the element with `id` changes size.
+pub fn watch_size(id: &str, on_resize: yew::Callback<()>) -> Option<ResizeWatcher> {
+    ResizeWatcher::of(&document()?.get_element_by_id(id)?, move || on_resize.emit(()))
 }

@@ -1,7 +1,6 @@
 //! The panic report: the message, the seed and the last commands, ready to be copied.
 //!
-//! The box is made without Yew, which may be what broke. The page's state lies in ruins after a panic, so nothing but a
-//! fresh start is offered.
+//! The report is built without Yew, which may be the cause of the panic. The page's state is unreliable after a panic, so the only recovery offered is a reload.
 
 use crate::{address, browser};
 use std::cell::{Cell, RefCell};
@@ -12,7 +11,7 @@ use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlTextAreaElement};
 
-/// How many of the last actions are told.
+/// Maximum number of recent actions in the report.
 const ACTIONS_MAX: usize = 20;
 
 thread_local! {
@@ -21,12 +20,12 @@ thread_local! {
     static SHOWN: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Remembers the seed of the present run.
+/// Records the seed of the current run for the report.
 pub fn remember_seed(seed: u64) {
     SEED.set(seed);
 }
 
-/// Remembers something that was done.
+/// Records `action` for the report, dropping the oldest beyond `ACTIONS_MAX`.
 pub fn record_action(action: String) {
     ACTIONS.with_borrow_mut(|actions| {
         if actions.len() == ACTIONS_MAX {
@@ -36,12 +35,12 @@ pub fn record_action(action: String) {
     });
 }
 
-/// True once the program has broken: from then on nothing may touch its state.
+/// Returns whether the program has panicked. Its state must not be used after that.
 pub fn has_panicked() -> bool {
     SHOWN.get()
 }
 
-/// To be called by the panic hook.
+/// Shows the report for the first panic. Called by the panic hook.
 pub fn show(info: &PanicHookInfo<'_>) {
     if SHOWN.replace(true) {
         return;
@@ -57,38 +56,38 @@ pub fn show(info: &PanicHookInfo<'_>) {
         actions.unwrap_or_default().join("\n  "),
     );
     if let Some(document) = browser::document() {
-        // Without a body there is nowhere to show anything.
+        // If this fails, for example without a `<body>`, there is nowhere to report it.
         let _ = build(&document, &report);
     }
 }
 
 fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     let lang = Lang::of_tag(&browser::root().and_then(|root| root.get_attribute("lang")).unwrap_or_default());
-    let make = |tag: &str, class: &str, text: &str| -> Result<Element, JsValue> {
+    let create_element = |tag: &str, class: &str, text: &str| -> Result<Element, JsValue> {
         let element = document.create_element(tag)?;
         element.set_class_name(class);
         element.set_text_content(Some(text));
         Ok(element)
     };
-    let area = make("div", "crash", "")?;
-    area.set_attribute("role", "alertdialog")?;
-    area.set_attribute("data-testid", "crash-box")?;
-    area.append_child(&*make("h2", "", lang.translate(Text::BrokenTitle))?)?;
-    area.append_child(&*make("p", "", lang.translate(Text::BrokenText))?)?;
-    let text: HtmlTextAreaElement = make("textarea", "", "")?.unchecked_into();
+    let dialog = create_element("div", "crash", "")?;
+    dialog.set_attribute("role", "alertdialog")?;
+    dialog.set_attribute("data-testid", "crash-box")?;
+    dialog.append_child(&*create_element("h2", "", lang.translate(Text::BrokenTitle))?)?;
+    dialog.append_child(&*create_element("p", "", lang.translate(Text::BrokenText))?)?;
+    let text: HtmlTextAreaElement = create_element("textarea", "", "")?.unchecked_into();
     text.set_value(report);
     text.set_read_only(true);
-    area.append_child(&text)?;
-    let copy = make("button", "plain boxed", lang.translate(Text::CopyText))?;
+    dialog.append_child(&text)?;
+    let copy = create_element("button", "plain boxed", lang.translate(Text::CopyText))?;
     let on_copy = Closure::<dyn Fn()>::new(move || {
         text.select();
-        // The text is selected, so that it can be copied by hand where this is refused.
+        // The text is selected, so the user can copy it manually if the browser refuses.
         drop(browser::copy(&text.value()));
     });
     copy.add_event_listener_with_callback("click", on_copy.as_ref().unchecked_ref())?;
     on_copy.forget();
-    area.append_child(&copy)?;
-    let reload = make("button", "plain", lang.translate(Text::Reload))?;
+    dialog.append_child(&copy)?;
+    let reload = create_element("button", "plain", lang.translate(Text::Reload))?;
     let on_reload = Closure::<dyn Fn()>::new(|| {
         if let Some(window) = browser::window() {
             let _ = window.location().reload();
@@ -96,7 +95,7 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     });
     reload.add_event_listener_with_callback("click", on_reload.as_ref().unchecked_ref())?;
     on_reload.forget();
-    area.append_child(&reload)?;
-    document.body().ok_or(JsValue::NULL)?.append_child(&area)?;
+    dialog.append_child(&reload)?;
+    document.body().ok_or(JsValue::NULL)?.append_child(&dialog)?;
     Ok(())
 }

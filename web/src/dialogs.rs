@@ -1,4 +1,4 @@
-//! Modal dialogs over the page, one for each [`Sheet`](crate::state::Sheet) that belongs to no mode.
+//! Modal dialogs, one for each variant of [`Dialog`](crate::state::Dialog) that does not belong to a mode.
 
 pub mod embed;
 pub mod maker;

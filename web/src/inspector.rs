@@ -1,4 +1,4 @@
-//! The inspector: what is selected, how it is, why it is so, what happened to it, and what can be done about it.
+//! The inspector: a side panel with the selected object's state, the decisions about it, its history and its actions.
 
 mod chain;
 mod container;
@@ -20,7 +20,7 @@ use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-/// The inspector.
+/// Renders the inspector for the current selection.
 pub fn inspector(scene: &Scene) -> Html {
     let body = match scene.ui.selected {
         Selected::System => system::system(scene),
@@ -32,13 +32,13 @@ pub fn inspector(scene: &Scene) -> Html {
         Selected::Service(id) => service::service(scene, id),
         Selected::Container(id) => html! { <container::ContainerTimeline scene={scene.clone()} {id} /> },
     };
-    // Where the inspector is a drawer, even the whole system can be closed.
-    let whole = scene.ui.selected == Selected::System;
+    // If the whole system is selected, the close button is only needed in layouts where the inspector is a drawer.
+    let is_system_selected = scene.ui.selected == Selected::System;
     html! {
         <section class="side" data-testid="inspector" aria-label={scene.translate(Text::Inspector)}>
-            <button class={classes!("round", "aside-close", whole.then_some("narrow"))} aria-label={scene.translate(Text::Close)}
+            <button class={classes!("round", "aside-close", is_system_selected.then_some("narrow"))} aria-label={scene.translate(Text::Close)}
                 title={scene.translate(Text::Deselect)} onclick={scene.on(Command::Select(Selected::System))}>{ icon("close") }</button>
-            if let Some(asked) = scene.ui.explained_event { <chain::CauseChain scene={scene.clone()} {asked} /> }
+            if let Some(explained) = scene.ui.explained_event { <chain::CauseChain scene={scene.clone()} {explained} /> }
             { body }
         </section>
     }

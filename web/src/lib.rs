@@ -1,29 +1,25 @@
-//! The playground: a page on which a reader watches a simulated cluster, breaks it, rewinds it and shares it.
+//! The playground: a web page on which a user watches a simulated cluster, injects faults, rewinds the run and shares it.
 //!
-//! One owner, one direction. [`app::App`] owns the [`Player`](switchyard_picture::player::Player), which turns real time into
-//! simulated time, and the reader's choices, [`state::Ui`]. It hands both down as an immutable [`state::Scene`], and components
-//! send [`state::Command`]s up. Components render text and controls, at most 10 times per second; animation is
-//! drawn by [`stage::paint`]. A paused page writes nothing. Words, layouts and stills need no browser, and are
-//! in [`switchyard_picture`].
+//! State has one owner, and data flows in one direction. [`app::App`] owns the [`Player`](switchyard_picture::player::Player), which turns real time into simulated time, and the UI state, [`state::Ui`]. It passes both down as an immutable [`state::Scene`], and components send [`state::Command`]s up. Components render text and controls at most 10 times per second, and [`stage::paint`] draws the animation. A paused page does not modify the DOM. Texts, layouts and still figures need no browser, and are in [`switchyard_picture`].
 //!
-//! # The map
+//! # Layers
 //!
-//! A layer uses only those before it, and the modules within a layer form no cycle; `tests/suite/layers.rs` holds both.
+//! A layer uses only the layers listed before it, and the modules within a layer form no cycle. `tests/suite/layers.rs` checks both rules.
 //!
 //! | layer | what it is |
 //! | --- | --- |
 //! | [`browser`], [`address`], [`crash_box`], [`background`] | document and storage; the address bar; the report of a panic; the background worker |
-//! | [`state`] | the reader's choices, each mode's state, commands, the rules of verbs, links and saved runs |
+//! | [`state`] | the UI state, each mode's state, commands, the availability of actions, links and saved runs |
 //! | [`widgets`] | components that several parts share |
 //! | [`boards`] | dashboards of resilience, autoscaling and batch jobs, for stage and panels |
 //! | [`stage`] | gateway, control plane and workers, and the painter of messages |
 //! | [`panels`], [`inspector`] | the tabs under the stage; the details of what is selected |
 //! | [`dialogs`] | modal dialogs |
-//! | [`shell`] | top bar, headline, transport, tooltips, keyboard, files |
+//! | [`shell`] | top bar, headline, playback controls, tooltips, keyboard, files |
 //! | [`modes`] | race, comparison, protocols, jobs, cluster, exercise, script editor, builder, presentation |
 //! | [`app`] | the root component: what each command changes |
 
-// The library without `solve` and `lab`, under its usual paths.
+// Import the build of the library without `solve` and `lab` under the full library's name.
 extern crate switchyard_playground as switchyard;
 
 pub mod browser;
@@ -43,15 +39,15 @@ pub mod app;
 
 /// Mounts the playground in the document.
 pub async fn start() {
-    // `boot.js` has said that this browser is too old.
+    // `boot.js` sets this attribute if the browser is too old.
     if browser::root().is_some_and(|root| root.has_attribute("data-old")) {
         return;
     }
     yew::set_custom_panic_hook(Box::new(crash_box::show));
     address::preload_interpreter().await;
-    let place = browser::document().and_then(|document| document.get_element_by_id("playground"));
-    match place {
-        Some(place) => yew::Renderer::<app::App>::with_root(place).render(),
+    let mount_point = browser::document().and_then(|document| document.get_element_by_id("playground"));
+    match mount_point {
+        Some(mount_point) => yew::Renderer::<app::App>::with_root(mount_point).render(),
         None => yew::Renderer::<app::App>::new().render(),
     };
 }

@@ -1,4 +1,4 @@
-//! Views that take the place of the stage, or stand beside it.
+//! Views that replace the stage (the animated drawing of the system) or appear next to it.
 
 pub mod race;
 pub mod compare;

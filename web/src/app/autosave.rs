@@ -19,33 +19,34 @@ use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
-/// How long after a change the state is kept, in milliseconds.
+/// Delay between a change and its autosave, in milliseconds.
 const DEBOUNCE_MS: u32 = 500;
-/// How often it is kept while time passes, in milliseconds; and the least share of the time that goes into it.
+/// Minimum interval between autosaves during playback, in milliseconds.
 const INTERVAL_MS: f64 = 5_000.0;
-const SHARE: f64 = 100.0;
-/// Under this the browser remembers that there may be something to offer: most visits ask no more than that.
+/// Minimum ratio of the pause after an autosave to the time that the autosave took.
+/*>>PAUSE_FACTOR*/ const SHARE: f64 = 100.0;
+/// Browser storage key that is set while there may be an autosave to recover. Most visits check only this key and never query the saved runs.
 const RECOVERY_FLAG: &str = "left";
 
-/// What the page knows of its own state's being kept.
+/// The autosave state of this tab.
 #[derive(Default)]
 pub struct Autosave {
-    /// The number under which it is kept, once it is.
+    /// ID of the autosave entry, once one exists.
     id: Option<String>,
-    /// True when something was done by hand that is saved nowhere.
+    /// Whether the user has made changes that are not saved anywhere else.
     is_dirty: bool,
-    /// True once anything was done: then nothing is offered any more.
+    /// Whether the user has done anything yet. Recovery is no longer offered after that.
     has_acted: bool,
-    /// What was kept last.
+    /// The encoded link that was autosaved last.
     last_saved: String,
-    /// What a person called the run that this one comes from.
+    /// The name that the user gave to the saved run from which the current run derives.
     name: Option<String>,
     timer: Option<Timeout>,
-    /// True when the browser does not keep it: then it is not asked again. A person who saves hears why.
+    /// Whether the browser failed to store an autosave. No further autosaves are tried, but a manual save still reports the reason.
     storage_failed: Rc<Cell<bool>>,
 }
 
-/// True for a command that does something to the run that is to be had nowhere else.
+/// Returns whether `command` changes the run in a way that would be lost without saving.
 fn is_edit(command: &Command) -> bool {
     matches!(
         command,
@@ -60,7 +61,7 @@ fn is_edit(command: &Command) -> bool {
     )
 }
 
-/// True for what the reader asks for; notes that go by themselves and the like are none of it.
+/// Returns whether `command` is a deliberate action on the page, unlike a note timing out, a focus change or a change of theme.
 fn is_user_action(command: &Command) -> bool {
     !matches!(
         command,
@@ -75,7 +76,7 @@ fn is_user_action(command: &Command) -> bool {
 }
 
 impl App {
-    /// Sees what a command means for the state that is kept.
+    /// Updates the autosave state and the recovery offer for `command`.
     pub(super) fn track_command(&mut self, command: &Command) {
         if self.ui.embed.is_some() {
             return;
@@ -91,12 +92,12 @@ impl App {
         }
     }
 
-    /// Something was done that is to be had nowhere else.
+    /// Records that the run has unsaved changes, unless the page is embedded.
     pub(super) fn mark_dirty(&mut self) {
         self.autosave.is_dirty = self.ui.embed.is_none();
     }
 
-    /// Lets the state be kept once things are calm, if there is something to keep.
+    /// Schedules an autosave after `DEBOUNCE_MS` if there are unsaved changes and none is scheduled.
     pub(super) fn schedule_autosave(&mut self, cx: &Context<Self>) {
         if self.autosave.is_dirty && self.autosave.timer.is_none() {
             self.autosave_after(cx, DEBOUNCE_MS);
@@ -108,7 +109,7 @@ impl App {
         self.autosave.timer = Some(Timeout::new(ms, move || link.send_message(Msg::AutosaveDue)));
     }
 
-    /// Keeps the state, and again while time passes.
+    /// Autosaves any unsaved changes, and schedules the next autosave during playback.
     pub(super) fn run_autosave(&mut self, cx: &Context<Self>) {
         self.autosave.timer = None;
         if self.autosave.is_dirty && !self.autosave.storage_failed.get() {
@@ -117,7 +118,7 @@ impl App {
     }
 
     fn autosave_now(&mut self, cx: &Context<Self>) {
-        let began = browser::now_ms();
+        let start_ms = browser::now_ms();
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let text = if is_worth_keeping(&link) { link.encode() } else { String::new() };
         if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.autosave.last_saved {
@@ -127,23 +128,23 @@ impl App {
                 id
             });
             let name = self.autosave.name.clone().unwrap_or_default();
-            let left =
+            let closed_tab =
                 ClosedTab { address: self.last_fragment.clone(), whole: self.last_fragment == text, declined: false };
-            let entry = SavedRun { left: Some(left), ..SavedRun::of(&link, id.clone(), &name, store::now_ms()) };
+            let entry = SavedRun { left: Some(closed_tab), ..SavedRun::of(&link, id.clone(), &name, store::now_ms()) };
             self.autosave.last_saved.clone_from(&text);
             browser::store(RECOVERY_FLAG, "1");
-            let refused = Rc::clone(&self.autosave.storage_failed);
+            let storage_failed = Rc::clone(&self.autosave.storage_failed);
             spawn_local(async move {
-                refused.set(store::put(&[(entry, Some(&text))]).await.is_err());
+                storage_failed.set(store::put(&[(entry, Some(&text))]).await.is_err());
             });
         }
         if self.player.playing() {
-            let pause = ((browser::now_ms() - began) * SHARE).max(INTERVAL_MS);
+            let pause = ((browser::now_ms() - start_ms) * SHARE).max(INTERVAL_MS);
             self.autosave_after(cx, pause as u32);
         }
     }
 
-    /// The state is to be had elsewhere, or is not wanted: nothing of it stays behind.
+    /// Deletes this tab's autosave, because the run is saved elsewhere or is no longer wanted.
     pub(super) fn discard_autosave(&mut self) {
         let Autosave { id, has_acted, storage_failed, .. } = std::mem::take(&mut self.autosave);
         self.autosave = Autosave { has_acted, storage_failed, ..Autosave::default() };
@@ -152,7 +153,7 @@ impl App {
         }
     }
 
-    /// Looks for what a tab that is gone left, if the browser remembers that one may have.
+    /// Offers to restore the autosave of a closed tab, if `RECOVERY_FLAG` indicates that there may be one.
     pub(super) fn offer_closed_tab(&self) {
         if self.ui.embed.is_none() && browser::load(RECOVERY_FLAG).is_some() {
             self.find_abandoned();
@@ -164,15 +165,15 @@ impl App {
         let address = self.last_fragment.clone();
         spawn_local(async move {
             let Ok(listing) = store::entries().await else { return };
-            let alive = alive::ids().await;
-            let (found, old) = find_closed_tabs(&listing.entries, &alive, &address, store::now_ms());
-            // What cannot be deleted now is old the next time, too.
-            let _ = store::delete(&old).await;
-            let some = listing.entries.iter().any(|entry| entry.left.is_some() && !old.contains(&entry.id));
-            if !some {
+            let open_tab_ids = alive::ids().await;
+            let (recovery, expired_ids) = find_closed_tabs(&listing.entries, &open_tab_ids, &address, store::now_ms());
+            // If the deletion fails, it is retried on the next visit.
+            let _ = store::delete(&expired_ids).await;
+            let has_autosaves = listing.entries.iter().any(|entry| entry.left.is_some() && !expired_ids.contains(&entry.id));
+            if !has_autosaves {
                 browser::remove(RECOVERY_FLAG);
             }
-            match found {
+            match recovery {
                 Recovery::Offer(entry) => {
                     emit.emit(Command::Saved(SaveCommand::Offer(Offer::Continue(Box::new(entry)))))
                 }
@@ -182,32 +183,32 @@ impl App {
         });
     }
 
-    /// Takes the offer away; what was left behind is not offered a second time.
+    /// Dismisses the current offer. A closed tab's autosave is marked as declined so that it is not offered again.
     fn decline_offer(&mut self) {
         let Some(Offer::Continue(entry)) = self.ui_mut().offer.take() else { return };
-        let left = entry.left.clone().map(|left| ClosedTab { declined: true, ..left });
-        // Offered again, if need be.
-        spawn_local(async move { drop(store::put(&[(SavedRun { left, ..*entry }, None)]).await) });
+        let closed_tab = entry.left.clone().map(|closed_tab| ClosedTab { declined: true, ..closed_tab });
+        // If this write fails, the run is merely offered again.
+        spawn_local(async move { drop(store::put(&[(SavedRun { left: closed_tab, ..*entry }, None)]).await) });
     }
 
-    /// Does what is requested about kept runs.
+    /// Handles a command that concerns saved runs.
     pub(super) fn on_save_command(&mut self, cx: &Context<Self>, request: SaveCommand) {
         let lang = self.ui.lang;
         match request {
             SaveCommand::Save => self.save_run(),
             SaveCommand::Saved(Ok(name)) => {
                 self.discard_autosave();
-                // The sheet has said so itself.
+                // The saved-runs dialog shows its own confirmation.
                 if self.ui.dialog != Dialog::SavedRuns {
                     self.show_note(cx, lang.fill(Text::SavedAs, &[&name]));
                 }
                 self.autosave.name = Some(name);
             }
-            SaveCommand::Saved(Err(trouble)) => {
-                self.ui_mut().offer = Some(Offer::File(lang.fill(Text::NotSaved, &[&trouble.describe(lang)])));
+            SaveCommand::Saved(Err(error)) => {
+                self.ui_mut().offer = Some(Offer::File(lang.fill(Text::NotSaved, &[&error.describe(lang)])));
             }
             SaveCommand::File => self.save_file(cx),
-            // Who has begun already is not held up.
+            // Do not interrupt a user who has already started working.
             SaveCommand::Offer(Offer::Continue(_)) if self.autosave.has_acted => {}
             SaveCommand::Offer(offer) => self.ui_mut().offer = Some(offer),
             SaveCommand::Decline => self.decline_offer(),
@@ -217,24 +218,24 @@ impl App {
             SaveCommand::Import(name, bytes) => {
                 let emit = self.emit.clone();
                 spawn_local(async move {
-                    let brought = import::import_runs(lang, vec![(name.clone(), Ok(bytes))]).await;
-                    emit.emit(Command::Saved(match brought {
-                        Ok(said) => SaveCommand::Notify(said),
-                        Err(trouble) => {
-                            SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), trouble.describe(lang))
+                    let imported = import::import_runs(lang, vec![(name.clone(), Ok(bytes))]).await;
+                    emit.emit(Command::Saved(match imported {
+                        Ok(message) => SaveCommand::Notify(message),
+                        Err(error) => {
+                            SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), error.describe(lang))
                         }
                     }));
                 });
             }
-            SaveCommand::Notify(said) => {
+            SaveCommand::Notify(message) => {
                 self.ui_mut().dialog = Dialog::SavedRuns;
-                self.show_note(cx, said);
+                self.show_note(cx, message);
             }
             SaveCommand::Fail(title, detail) => self.ui_mut().banner = Some(Banner::error(title, detail)),
         }
     }
 
-    /// The run as it is now, and its default name.
+    /// Returns a link to the current run, and the default name to save it under.
     fn run_and_name(&self) -> (RunLink, String) {
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let name = self.autosave.name.clone();
@@ -251,7 +252,7 @@ impl App {
         });
     }
 
-    /// Saves the run as a file: whatever its length, it can be opened again.
+    /// Saves the run as a file, which can be reopened even if the run is too long for a link.
     fn save_file(&mut self, cx: &Context<Self>) {
         let (link, name) = self.run_and_name();
         let name = file::name_of(&name);
@@ -262,8 +263,8 @@ impl App {
                 self.discard_autosave();
                 self.show_note(cx, lang.fill(Text::FileSaved, &[&name]));
             }
-            Err(why) => {
-                let title = lang.fill(Text::ExportFailed, &[&why]);
+            Err(error) => {
+                let title = lang.fill(Text::ExportFailed, &[&error]);
                 self.ui_mut().banner = Some(Banner::error(title, String::new()));
             }
         }
@@ -281,14 +282,14 @@ impl App {
                     switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text)).await;
                     SaveCommand::Open(entry, text)
                 }
-                Err(trouble) => {
-                    SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), trouble.describe(lang))
+                Err(error) => {
+                    SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), error.describe(lang))
                 }
             }));
         });
     }
 
-    /// Shows a kept run; what a tab left is kept on under its number.
+    /// Opens a saved run. If `entry` is a closed tab's autosave, this tab continues autosaving under its ID.
     fn open_stored(&mut self, cx: &Context<Self>, entry: SavedRun, text: &str) {
         if !self.follow_link(text) {
             return;
@@ -301,6 +302,7 @@ impl App {
         }
     }
 
+    /// Takes over the autosave entry `id`, unless this tab already has one.
     fn adopt(&mut self, id: String) {
         if self.autosave.id.is_none() {
             alive::hold_tab_lock(&id);
@@ -310,8 +312,8 @@ impl App {
     }
 }
 
-/// Forgets the state that is kept under this number.
+/// Deletes the autosave entry `id`.
 fn delete_autosave(id: String) {
-    // What stays is offered once too often.
+    // If the deletion fails, the run is merely offered once more.
     spawn_local(async move { drop(store::delete(&[id]).await) });
 }

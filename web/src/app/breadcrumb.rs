@@ -3,9 +3,9 @@
 use crate::state::{Command, Selected};
 use switchyard::scenario::Input;
 
-/// What the crash box says was done, in a few words: no texts, no files.
+/// Returns a short description of `command` for the crash report. The contents of texts and files are left out.
 pub fn describe(command: &Command) -> String {
-    let word = match command {
+    let description = match command {
         Command::Play(true) => "play",
         Command::Play(false) => "pause",
         Command::Step => "step",
@@ -22,7 +22,7 @@ pub fn describe(command: &Command) -> String {
         Command::Fork | Command::RenameBranch(..) | Command::DeleteBranch(_) | Command::Compare(_) => {
             "change the branches"
         }
-        Command::Jump(kind, way) => return format!("jump {way:?} to {}", kind.name()),
+        Command::Jump(kind, direction) => return format!("jump {direction:?} to {}", kind.name()),
         Command::AddBreakpoint(_) | Command::RemoveBreakpoint(_) => "change the stops",
         Command::Select(Selected::Replica(node)) => return format!("look at {node}"),
         Command::Select(Selected::Worker(node)) => return format!("look at {node}"),
@@ -31,12 +31,12 @@ pub fn describe(command: &Command) -> String {
         Command::Select(Selected::Container(container)) => return format!("look at {container}"),
         Command::Select(_) => "look",
         Command::ShowPanel(tab) => tab.key(),
-        Command::OpenBuiltin(place) => return format!("built-in scenario {place}"),
+        Command::OpenBuiltin(index) => return format!("built-in scenario {index}"),
         Command::OpenScaled(workers) => return format!("{workers} workers"),
         Command::OpenText(text) => return format!("apply {} bytes", text.len()),
         Command::OpenSheet(name, sheet) => return format!("open {name}, {} bytes of cells", sheet.text.len()),
         Command::OpenFile(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
-        Command::SetKnob(place) => return format!("knob {place}"),
+        Command::SetKnob(index) => return format!("knob {index}"),
         Command::ShowPicture(_) => "picture",
         Command::Share => "share",
         Command::ToggleDialog(_) | Command::CloseDialog => "dialog",
@@ -72,11 +72,11 @@ pub fn describe(command: &Command) -> String {
         | Command::CloseTopmost
         | Command::Database(_) => "page",
     };
-    word.to_owned()
+    description.to_owned()
 }
 
 fn describe_input(input: &Input) -> String {
-    let (verb, what) = match input {
+    let (verb, target) = match input {
         Input::Crash(node) => ("crash", node.as_str()),
         Input::Restart(node) => ("restart", node.as_str()),
         Input::Pause(node) => ("pause", node.as_str()),
@@ -91,7 +91,7 @@ fn describe_input(input: &Input) -> String {
         Input::SetPlace(policy) => ("place", policy.key()),
         Input::SetPredict(policy) => ("predict", policy.key()),
         Input::Partition(_) => ("partition", ""),
-        Input::Cut(way) => ("cut", way.to.as_str()),
+        Input::Cut(link) => ("cut", link.to.as_str()),
         Input::Heal(_) => ("heal", ""),
         Input::Timeout(node) => ("timeout", node.as_str()),
         Input::Transfer(node) => ("transfer", node.as_str()),
@@ -110,5 +110,5 @@ fn describe_input(input: &Input) -> String {
         Input::Up(_) => ("start services", ""),
         other => (other.resilience_key().unwrap_or("nudge the control plane"), ""),
     };
-    format!("{verb} {what}")
+    format!("{verb} {target}")
 }

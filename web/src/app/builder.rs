@@ -1,4 +1,4 @@
-//! Handling of the builder's requests. An edit runs the edited scenario anew, and is undone like any other new scenario.
+//! Request handling for the system builder. An edit reruns the edited scenario, and is undone like any other scenario change.
 
 use super::{App, Msg};
 use crate::background::{SearchPool, WorkerMessage};
@@ -17,19 +17,19 @@ impl App {
         match request {
             BuildRequest::Open(template) => self.open_builder(template),
             BuildRequest::Close => self.ui_mut().builder = None,
-            BuildRequest::Select(part) => self.with_builder(|it| {
-                it.selected = part;
-                it.has_sheet = true;
+            BuildRequest::Select(part) => self.with_builder(|builder| {
+                builder.selected = part;
+                builder.has_sheet = true;
             }),
-            BuildRequest::CloseSheet => self.with_builder(|it| it.has_sheet = false),
-            BuildRequest::ShowYaml(shows_yaml) => self.with_builder(|it| it.shows_yaml = shows_yaml),
+            BuildRequest::CloseSheet => self.with_builder(|builder| builder.has_sheet = false),
+            BuildRequest::ShowYaml(shows_yaml) => self.with_builder(|builder| builder.shows_yaml = shows_yaml),
             BuildRequest::Edit(edit) => self.edit_system(&edit),
-            BuildRequest::Vary(path) => self.with_builder(|it| {
-                it.varied = Some(path);
-                it.search = None;
+            BuildRequest::Vary(path) => self.with_builder(|builder| {
+                builder.varied = Some(path);
+                builder.search = None;
             }),
             BuildRequest::Find => self.start_search(cx),
-            BuildRequest::Cancel => self.with_builder(|it| it.search = None),
+            BuildRequest::Cancel => self.with_builder(|builder| builder.search = None),
             BuildRequest::UseAnswer => self.use_answer(),
         }
     }
@@ -56,16 +56,16 @@ impl App {
         ui.editor = None;
     }
 
-    /// Keeps the builder in step with the run, however that was changed.
+    /// Synchronises the builder with the run, regardless of how the run was changed.
     pub(super) fn follow_run_in_builder(&mut self) {
         if let Some(old) = &self.ui.builder {
             let session = self.frame.session();
             let is_stale = old.run_id != self.frame.run_id || old.inputs != session.inputs();
             let mut new = is_stale.then(|| old.carried_over(&session, self.frame.run_id));
             drop(session);
-            let known = new.as_ref().unwrap_or(old);
-            if let Some(end) = self.frame.final_frame.as_ref().filter(|_| known.outcome.is_none()) {
-                new = Some(BuilderState { outcome: Some(Rc::new(Outcome::of(&known.system, end))), ..known.clone() });
+            let current = new.as_ref().unwrap_or(old);
+            if let Some(final_frame) = self.frame.final_frame.as_ref().filter(|_| current.outcome.is_none()) {
+                new = Some(BuilderState { outcome: Some(Rc::new(Outcome::of(&current.system, final_frame))), ..current.clone() });
             }
             if old.is_search_due {
                 self.emit.emit(Command::Build(BuildRequest::Find));
@@ -85,9 +85,9 @@ impl App {
         let at = self.player.destination();
         let is_paused = !self.player.playing() && !self.frame.at_end() || browser::prefers_reduced_motion();
         let rerun = edit.apply(config, &system).and_then(|config| self.rerun(config, None).map_err(OpenError::from));
-        if let Err(refusal) = rerun {
+        if let Err(error) = rerun {
             let title = self.ui.lang.translate(Text::BuildRefused).to_owned();
-            self.ui_mut().banner = Some(Banner::error(title, describe_error(self.ui.lang, &refusal)));
+            self.ui_mut().banner = Some(Banner::error(title, describe_error(self.ui.lang, &error)));
             return;
         }
         self.mark_dirty();
@@ -118,36 +118,36 @@ impl App {
         });
         match SearchPool::start(config, plan, &cx.link().callback(Msg::FromSearch)) {
             Ok(pool) => self.search_pool = Some(pool),
-            Err(why) => self.fail_search(&why),
+            Err(error) => self.fail_search(&error),
         }
     }
 
     pub(super) fn on_search_message(&mut self, message: WorkerMessage) {
         let Some(pool) = &mut self.search_pool else { return };
-        let taken = match message {
+        let result = match message {
             WorkerMessage::Tried(trial, outcome) => pool.on_tried(trial, outcome),
-            WorkerMessage::Failed(why) => Err(why),
+            WorkerMessage::Failed(error) => Err(error),
             _ => return,
         };
-        match taken {
+        match result {
             Ok(progress) => {
                 let search = Search { findings: Rc::new(pool.search.findings()), progress };
                 self.search_pool.take_if(|_| progress.is_none());
                 self.with_builder(|builder| builder.search = Some(search));
             }
-            Err(why) => self.fail_search(&why),
+            Err(error) => self.fail_search(&error),
         }
     }
 
-    fn fail_search(&mut self, why: &str) {
-        let title = self.ui.lang.fill(Text::SweepFailed, &[&self.ui.lang.translate_error(why)]);
+    fn fail_search(&mut self, error: &str) {
+        let title = self.ui.lang.fill(Text::SweepFailed, &[&self.ui.lang.translate_error(error)]);
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         self.with_builder(|builder| builder.search = None);
     }
 
-    /// The findings stay: they hold for every value of what it varied.
-    fn use_answer(&mut self) {
-        let Some((search, path)) = self.ui.builder.as_ref().and_then(|it| it.search.clone().zip(it.varied.clone()))
+    /// Sets the varied parameter to the minimum that the search found. The findings are kept because they hold for every value of that parameter.
+    /*>>apply_search_result*/ fn use_answer(&mut self) {
+        let Some((search, path)) = self.ui.builder.as_ref().and_then(|builder| builder.search.clone().zip(builder.varied.clone()))
         else {
             return;
         };
@@ -158,8 +158,8 @@ impl App {
     }
 }
 
-/// The part that an edit has made or moved, in the edited system.
-fn made_by(edit: &Edit, system: &System) -> Option<Part> {
+/// Returns the part of the edited `system` that `edit` added or moved.
+/*>>part_affected_by*/ fn made_by(edit: &Edit, system: &System) -> Option<Part> {
     match edit {
         Edit::AddBehind(_) | Edit::AddInFront(_) => Some(Part::Tier(system.tiers.len() - 1)),
         Edit::Fault(_, Some(new)) => system.faults.iter().position(|fault| fault == new).map(Part::Fault),

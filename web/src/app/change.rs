@@ -1,4 +1,4 @@
-//! Command handling: each command changes the run through the player, or the user's choices.
+//! Command handling. Each command changes either the run, through the player, or the UI state.
 
 use super::breadcrumb::describe;
 use super::builtin::identify_builtin;
@@ -27,12 +27,12 @@ use switchyard_picture::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
-/// How long a note stays, in milliseconds.
+/// Time for which a note is shown, in milliseconds.
 const NOTE_MS: u32 = 2_600;
-/// How long the address waits for more changes, in milliseconds.
-const ADDRESS_MS: u32 = 400;
+/// Debounce delay before the address bar is updated, in milliseconds.
+/*>>ADDRESS_DEBOUNCE_MS*/ const ADDRESS_MS: u32 = 400;
 
-/// The run that the page opens on: the one in the address, or the default one.
+/// Returns a player for the page's initial run: the run in the URL, or the default scenario.
 pub fn first_run(ui: &mut Ui) -> Player {
     let fragment = address::fragment();
     if let Some(jobs) = JobTable::of_fragment(&fragment)
@@ -47,29 +47,29 @@ pub fn first_run(ui: &mut Ui) -> Player {
     {
         return player;
     }
-    let named = address::scenario().and_then(|key| index_of(&key));
+    let builtin_index = address::scenario().and_then(|key| index_of(&key));
     if let Some(key) = address::script_role()
         && !link::is_link(&fragment)
-        && let Some(player) = script::initial_player(ui, &key, named.and_then(library::builtin))
+        && let Some(player) = script::initial_player(ui, &key, builtin_index.and_then(library::builtin))
     {
         return player;
     }
-    let fragment = if named.is_some() { String::new() } else { fragment };
+    let fragment = if builtin_index.is_some() { String::new() } else { fragment };
     if !fragment.is_empty() {
         ui.cluster = ClusterDump::of_link(&fragment);
     }
     if !fragment.is_empty() && ui.cluster.is_none() {
         match share::open_fragment(&fragment) {
-            Ok(shared) => return apply_loaded_link(ui, shared),
+            Ok(loaded) => return apply_loaded_link(ui, loaded),
             Err(detail) => {
                 let detail = ui.lang.translate_error(&detail);
                 ui.banner = Some(Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
             }
         }
     }
-    let player = library::builtin(named.unwrap_or(0)).and_then(|scenario| Player::new(scenario).ok());
+    let player = library::builtin(builtin_index.unwrap_or(0)).and_then(|scenario| Player::new(scenario).ok());
     let mut player = player.expect("a test begins every built-in scenario");
-    if named.is_some() {
+    if builtin_index.is_some() {
         ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
     }
     if ui.cluster.is_some() {
@@ -80,48 +80,48 @@ pub fn first_run(ui: &mut Ui) -> Player {
     player
 }
 
-/// The place of the built-in scenario with this key.
+/// Returns the index of the built-in scenario with `key`.
 fn index_of(key: &str) -> Option<usize> {
-    library::builtins().position(|(known, _)| known == key)
+    library::builtins().position(|(candidate, _)| candidate == key)
 }
 
-/// The run of an exercise, at its start; `None` and a banner when the key or the link names none.
-fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
+/// Opens the exercise with the key or link `key` and returns a player at its start. Shows a banner and returns `None` if there is no such exercise.
+/*>>open_exercise*/ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     let opened = ActiveExercise::parse(key).map_err(|detail| {
         Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), ui.lang.translate_error(&detail))
     });
-    let task = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
-    let mut player = Player::new(task.assignment.config()).ok()?;
-    player.open_exercise_at(task.assignment.file().at);
+    let exercise = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
+    let mut player = Player::new(exercise.assignment.config()).ok()?;
+    player.open_exercise_at(exercise.assignment.file().at);
     ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
-    ui.editor = EditorState::of(task.scenario(), Some(&task));
-    ui.exercise = Some(Rc::new(task));
+    ui.editor = EditorState::of(exercise.scenario(), Some(&exercise));
+    ui.exercise = Some(Rc::new(exercise));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
 }
 
-/// Shows what was shared; language, theme and layout stay the reader's own.
-fn apply_loaded_link(ui: &mut Ui, mut shared: LoadedLink) -> Player {
-    if let Some(turned) = &shared.ui.knob
-        && !turned.base_scenario.runs_like(shared.player.session().borrow().scenario())
+/// Applies the UI state of a shared link and returns its player. The user's language, theme and layout are kept.
+fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
+    if let Some(knob) = &loaded.ui.knob
+        && !knob.base_scenario.runs_like(loaded.player.session().borrow().scenario())
     {
-        shared.player.set_baseline((*turned.base_scenario).clone().into());
+        loaded.player.set_baseline((*knob.base_scenario).clone().into());
     }
-    let banner = shared.banner(ui.lang);
-    let (builtin_index, scaled_workers) = identify_builtin(&shared.player);
+    let banner = loaded.banner(ui.lang);
+    let (builtin_index, scaled_workers) = identify_builtin(&loaded.player);
     let exercise =
-        ActiveExercise::of_config(shared.player.session().borrow().config(), ui.exercise.as_deref()).map(Rc::new);
-    let editor = EditorState::of(shared.player.session().borrow().scenario(), exercise.as_deref());
-    shared.ui.builder.take_if(|_| exercise.is_some());
-    let editor = editor.filter(|_| shared.ui.builder.is_none());
+        ActiveExercise::of_config(loaded.player.session().borrow().config(), ui.exercise.as_deref()).map(Rc::new);
+    let editor = EditorState::of(loaded.player.session().borrow().scenario(), exercise.as_deref());
+    loaded.ui.builder.take_if(|_| exercise.is_some());
+    let editor = editor.filter(|_| loaded.ui.builder.is_none());
     let Ui { lang, theme, layout, .. } = *ui;
-    *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, editor, ..shared.ui };
-    crash_box::remember_seed(shared.player.session().borrow().scenario().seed);
-    shared.player
+    *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, editor, ..loaded.ui };
+    crash_box::remember_seed(loaded.player.session().borrow().scenario().seed);
+    loaded.player
 }
 
 impl App {
-    /// Does what `command` asks for. The match has no wildcard, so a command that does nothing does not compile.
+    /// Executes `command`. The match has no wildcard, so an unhandled command is a compile error.
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
         crash_box::record_action(describe(&command));
@@ -150,10 +150,10 @@ impl App {
             Command::Compare(branch) => self.compare_branch(branch),
             Command::Jump(kind, direction) => self.jump(cx, kind, direction),
             Command::SetJumpTarget(kind) => self.ui_mut().jump_target = kind,
-            Command::AddBreakpoint(sentence) => self.add_breakpoint(sentence),
-            Command::RemoveBreakpoint(place) => self.player.remove_stop(place),
+            Command::AddBreakpoint(condition) => self.add_breakpoint(condition),
+            Command::RemoveBreakpoint(index) => self.player.remove_stop(index),
 
-            Command::OpenBuiltin(place) => self.begin_builtin(place),
+            Command::OpenBuiltin(index) => self.begin_builtin(index),
             Command::OpenScaled(workers) => self.begin_scaled(workers),
             Command::Begin(config, at) => self.begin_at(*config, at),
             Command::OpenText(text) => self.apply_scenario_text(&text),
@@ -172,7 +172,7 @@ impl App {
             Command::Share => self.share(),
             Command::LinkCopied(true) => self.show_note(cx, self.ui.lang.translate(Text::Copied).to_owned()),
             Command::LinkCopied(false) => self.show_note(cx, self.ui.lang.translate(Text::CopyFailed).to_owned()),
-            // A well-formed name, which is all that the browser objects to.
+            // The browser only rejects malformed attribute names, so this cannot fail.
             Command::LinkToPlayground(link) => _ = link.set_attribute("href", &self.playground_url()),
 
             Command::Cluster(dump) => self.change_cluster(cx, dump),
@@ -188,7 +188,7 @@ impl App {
 
             Command::Select(subject) => select(self.ui_mut(), subject),
             Command::ShowPicture(shown) => self.ui_mut().prefers_picture = Some(shown),
-            Command::SetKnob(place) => self.turn_knob(place),
+            Command::SetKnob(index) => self.turn_knob(index),
             Command::Focus(subject) => self.ui_mut().remember_focus(subject),
             Command::ShowPanel(tab) => self.ui_mut().show_panel(tab),
             Command::PinPanel(pinned_tab) => self.set_layout(Layout { pinned_tab, ..self.ui.layout }),
@@ -202,9 +202,9 @@ impl App {
             Command::SwitchLanguage => self.switch_language(),
             Command::SetTheme(theme) => self.choose_theme(theme),
             Command::DismissBanner => self.ui_mut().banner = None,
-            Command::ShowNote(said) => self.show_note(cx, said.to_owned()),
+            Command::ShowNote(message) => self.show_note(cx, message.to_owned()),
             Command::HideNote => self.ui_mut().note = None,
-            Command::DragFile(dropping) => self.ui_mut().is_dragging_file = dropping,
+            Command::DragFile(is_dragging) => self.ui_mut().is_dragging_file = is_dragging,
             Command::FocusFilter => focus_event_filter(self.ui_mut()),
             Command::CloseTopmost => self.close_topmost(cx),
         }
@@ -213,7 +213,7 @@ impl App {
     }
 
     pub(super) fn apply_input(&mut self, cx: &Context<Self>, input: Input) {
-        // Where nothing is left to happen, another policy would change nothing: the run begins again under it.
+        // A policy change has no effect on a finished run, so replay the run under the new policy.
         if self.frame.at_end() && input.sets_policy() && self.ui.exercise.is_none() {
             self.player.replay();
             self.show_note(cx, self.ui.lang.translate(Text::RunAgain).to_owned());
@@ -224,9 +224,9 @@ impl App {
         }
     }
 
-    /// Begins a built-in scenario under its own address, to which the back button leads again.
-    fn begin_builtin(&mut self, place: usize) {
-        let (Some((key, _)), Some(scenario)) = (library::builtins().nth(place), library::builtin(place)) else {
+    /// Starts the built-in scenario at `index` and adds a history entry, so that the back button returns to it.
+    fn begin_builtin(&mut self, index: usize) {
+        let (Some((key, _)), Some(scenario)) = (library::builtins().nth(index), library::builtin(index)) else {
             return;
         };
         if self.begin_scenario(Ok(scenario), "") && self.ui.embed.is_none() {
@@ -237,8 +237,8 @@ impl App {
 
     fn begin_scaled(&mut self, workers: u16) {
         let Some(scenario) = library::builtin(0) else { return };
-        let own = cost::worker_count(&scenario) == u32::from(workers);
-        self.begin_scenario(Ok(if own { scenario } else { cost::scaled(&scenario, workers) }), "");
+        let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
+        self.begin_scenario(Ok(if has_same_size { scenario } else { cost::scaled(&scenario, workers) }), "");
     }
 
     fn begin_at(&mut self, scenario: RunConfig, at: Option<Time>) {
@@ -261,7 +261,7 @@ impl App {
     fn set_layout(&mut self, layout: Layout) {
         let ui = self.ui_mut();
         if ui.layout.shows_details && !layout.shows_details {
-            // Either would keep the details open.
+            // The details pane or a selected event would keep the details open.
             ui.pane = Pane::Stage;
             ui.forget_event();
         }
@@ -281,7 +281,7 @@ impl App {
         self.apply_theme();
     }
 
-    /// Closes what lies on top; at last, looks at the whole system.
+    /// Closes the topmost dialog, banner or mode. If none is open, selects the whole system.
     fn close_topmost(&mut self, cx: &Context<Self>) {
         if self.ui.dialog != Dialog::None {
             self.ui_mut().dialog = Dialog::None;
@@ -304,7 +304,7 @@ impl App {
         }
     }
 
-    /// The choices, to be changed; a component that holds a frame keeps the old ones.
+    /// Returns the UI state for modification. The state is copied on write, so components that hold the old state are unaffected.
     pub(super) fn ui_mut(&mut self) -> &mut Ui {
         Rc::make_mut(&mut self.ui)
     }
@@ -317,51 +317,52 @@ impl App {
             Some(Timeout::new(NOTE_MS, move || link.send_message(Msg::Command(Box::new(Command::HideNote)))));
     }
 
-    /// Begins another scenario, or says why not. True when it began.
+    /// Starts `scenario`, or shows an error banner. Returns whether the scenario started.
     pub(super) fn begin_scenario(&mut self, scenario: Result<impl Into<RunConfig>, OpenError>, name: &str) -> bool {
-        let begun = scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
-        match begun {
+        let result = scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
+        match result {
             Ok(()) => {
                 self.discard_autosave();
                 self.on_scenario_loaded();
                 true
             }
-            Err(refusal) => {
-                self.refuse_scenario(&refusal, name);
+            Err(error) => {
+                self.refuse_scenario(&error, name);
                 false
             }
         }
     }
 
-    /// Says why a scenario does not begin; `name` is that of its file, or empty.
-    pub(super) fn refuse_scenario(&mut self, refusal: &OpenError, name: &str) {
+    /// Shows a banner that explains why a scenario cannot start. `name` is the scenario's file name, or empty.
+    pub(super) fn refuse_scenario(&mut self, error: &OpenError, name: &str) {
         let lang = self.ui.lang;
         let title = lang.fill(Text::FileFailed, &[if name.is_empty() { lang.translate(Text::Scenario) } else { name }]);
-        let field = if refusal.is_field { refusal.path.clone() } else { String::new() };
-        self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_error(lang, refusal)) });
+        let field = if error.is_field { error.path.clone() } else { String::new() };
+        self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_error(lang, error)) });
     }
 
-    /// Forgets what was known of the run before this one, which may be a variant of it.
+    /// Resets the UI state that belongs to the previous run. The new run may be a variant of that run.
     pub(super) fn on_run_replaced(&mut self) {
-        let known = identify_builtin(&self.player);
+        let (builtin_index, scaled_workers) = identify_builtin(&self.player);
         let ui = self.ui_mut();
-        (ui.builtin_index, ui.scaled_workers) = known;
+        ui.builtin_index = builtin_index;
+ui.scaled_workers = scaled_workers;
         ui.knob = None;
         ui.forget_event();
     }
 
-    /// After another scenario has taken the place of the one that ran: shows what there is to see in it.
+    /// Resets the UI for a newly loaded scenario, and opens the panel, exercise and editor that belong to it.
     pub(super) fn on_scenario_loaded(&mut self) {
         self.stop_reading();
         self.on_run_replaced();
         let tab = panel::initial_tab(self.ui.tab, &self.player.session().borrow());
-        let task = ActiveExercise::of_config(self.player.session().borrow().config(), self.ui.exercise.as_deref())
+        let exercise = ActiveExercise::of_config(self.player.session().borrow().config(), self.ui.exercise.as_deref())
             .map(Rc::new);
-        let writing = EditorState::of(self.player.session().borrow().scenario(), task.as_deref());
+        let editor = EditorState::of(self.player.session().borrow().scenario(), exercise.as_deref());
         let ui = self.ui_mut();
-        ui.builder.take_if(|_| task.is_some());
-        ui.exercise = task;
-        ui.editor = writing.filter(|_| ui.builder.is_none());
+        ui.builder.take_if(|_| exercise.is_some());
+        ui.exercise = exercise;
+        ui.editor = editor.filter(|_| ui.builder.is_none());
         ui.tab = tab;
         ui.forget_selection();
         ui.prefers_picture = None;
@@ -376,8 +377,8 @@ impl App {
         let fragment = match self.write_address() {
             Ok(fragment) => fragment,
             Err(length) => {
-                let why = self.ui.lang.fill(Text::LinkTooLong, &[&length.to_string(), &FRAGMENT_MAX.to_string()]);
-                self.ui_mut().offer = Some(Offer::File(why));
+                let message = self.ui.lang.fill(Text::LinkTooLong, &[&length.to_string(), &FRAGMENT_MAX.to_string()]);
+                self.ui_mut().offer = Some(Offer::File(message));
                 return;
             }
         };
@@ -386,37 +387,36 @@ impl App {
         spawn_local(async move { emit.emit(Command::LinkCopied(is_copied.await)) });
     }
 
-    /// Lets the address follow once things are calm.
+    /// Schedules an update of the address bar, replacing any pending update.
     pub(super) fn schedule_address(&mut self, cx: &Context<Self>) {
         let link = cx.link().clone();
         self.address_timer = Some(Timeout::new(ADDRESS_MS, move || link.send_message(Msg::WriteAddress)));
     }
 
-    /// Writes where we are into the address bar, and gives it back; a run too long for a link leaves the bar empty, and
-    /// tells its length.
+    /// Writes the current state into the URL fragment and returns the fragment. If the run is too long for a link, clears the fragment and returns its length as the error.
     pub(super) fn write_address(&mut self) -> Result<String, usize> {
         let fragment =
             self.ui.cluster.as_ref().map_or_else(|| share::fragment_of(&self.player, &self.ui), ClusterDump::fragment);
         let fragment = if fragment.len() > FRAGMENT_MAX { Err(fragment.len()) } else { Ok(fragment) };
-        // The address of a figure is its author's.
+        // An embedded player keeps the URL that the host page's author gave it.
         if self.ui.embed.is_none() {
             address::replace_fragment(fragment.as_deref().unwrap_or_default());
         }
-        // Read back: a browser may refuse to write, and spells some characters its own way.
+        // Read the fragment back, because a browser may refuse the write or escape some characters differently.
         self.last_fragment = address::fragment();
         fragment
     }
 
-    /// Opens what the address now says; a broken link leaves the run alone.
+    /// Opens the contents of the current URL. An invalid link leaves the run unchanged.
     pub(super) fn follow_address(&mut self, cx: &Context<Self>) {
         let fragment = address::fragment();
-        // What was about to be written is older than this.
+        // A pending write would overwrite the new fragment with older state.
         self.address_timer = None;
-        let was_named = index_of(&std::mem::replace(&mut self.last_fragment, fragment.clone())).is_some();
-        // The back button leads from the first scenario that was chosen to the default one.
-        let named =
-            address::scenario().and_then(|key| index_of(&key)).or((fragment.is_empty() && was_named).then_some(0));
-        if let Some(scenario) = named.and_then(library::builtin) {
+        let was_builtin = index_of(&std::mem::replace(&mut self.last_fragment, fragment.clone())).is_some();
+        // Going back from the first chosen scenario yields an empty fragment, which means the default scenario.
+        let builtin_index =
+            address::scenario().and_then(|key| index_of(&key)).or((fragment.is_empty() && was_builtin).then_some(0));
+        if let Some(scenario) = builtin_index.and_then(library::builtin) {
             self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());
         }
@@ -425,22 +425,22 @@ impl App {
         }
         if let Some(jobs) = JobTable::of_fragment(&fragment) {
             if jobs.practice.is_some() { self.apply_jobs(jobs) } else { self.change_jobs(JobsRequest::Open) }
-        } else if let Some(Ok(task)) = fragment.strip_prefix("exercise=").map(ActiveExercise::parse) {
-            self.begin_exercise(task);
+        } else if let Some(Ok(exercise)) = fragment.strip_prefix("exercise=").map(ActiveExercise::parse) {
+            self.begin_exercise(exercise);
         } else if !(fragment.starts_with("write") && self.open_editor_link() || self.follow_link(&fragment)) {
             self.schedule_address(cx);
         }
     }
 
-    /// Opens a link, or says why not: then the run is left alone. True when it was opened.
+    /// Opens the link in `fragment` and returns whether it succeeded. On failure, shows a banner and leaves the run unchanged.
     pub(super) fn follow_link(&mut self, fragment: &str) -> bool {
         if let Some(dump) = ClusterDump::of_link(fragment).filter(|_| self.ui.embed.is_none()) {
             self.emit.emit(Command::Cluster(Some(dump)));
             return true;
         }
         match share::open_fragment(fragment) {
-            Ok(shared) => {
-                let player = apply_loaded_link(self.ui_mut(), shared);
+            Ok(loaded) => {
+                let player = apply_loaded_link(self.ui_mut(), loaded);
                 self.player.replace(player);
                 self.sweep_worker = None;
                 self.loading_file = None;
@@ -463,7 +463,7 @@ fn select(ui: &mut Ui, subject: Selected) {
     }
     ui.selected = subject;
     ui.forget_event();
-    // What an exercise allows stands beside the stage: the stage stays.
+    // An exercise shows its allowed inputs next to the stage, so do not switch panes during one.
     if ui.exercise.is_none() && (ui.pane != Pane::Panel || subject != Selected::System) {
         ui.pane = if subject == Selected::System { Pane::Stage } else { Pane::Details };
     }
@@ -471,18 +471,18 @@ fn select(ui: &mut Ui, subject: Selected) {
 
 fn focus_event_filter(ui: &mut Ui) {
     ui.show_panel(if ui.layout.pinned_beside(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
-    // The filter is there after the next drawing.
+    // The filter field only exists after the next render.
     browser::focus_soon("event-filter".to_owned());
 }
 
-/// Keys that were at work in the inspector go back to where its subject stands on the stage.
+/// Moves the keyboard focus, if it is in the inspector, back to `subject`'s element on the stage.
 fn return_focus(subject: Selected) {
-    if let Some(word) = about_attribute(subject).filter(|_| browser::focus_is_in(".side")) {
-        let place = if browser::element_exists("field") && word.starts_with("worker") {
+    if let Some(subject_key) = about_attribute(subject).filter(|_| browser::focus_is_in(".side")) {
+        let element_id = if browser::element_exists("field") && subject_key.starts_with("worker") {
             "field".to_owned()
         } else {
-            format!("at-{word}")
+            format!("at-{subject_key}")
         };
-        browser::focus_soon(place);
+        browser::focus_soon(element_id);
     }
 }

@@ -9,10 +9,10 @@ use crate::state::{Command, Dialog};
 use yew::Context;
 
 impl App {
-    /// Shows a cluster, or the run again.
+    /// Shows the cluster in `dump`, or returns to the run if `dump` is `None`.
     pub(super) fn change_cluster(&mut self, cx: &Context<Self>, dump: Option<ClusterDump>) {
         if self.ui.embed.is_some() {
-            // A figure in another page shows runs only.
+            // An embedded player only shows runs, so open the file as a scenario.
             return dump
                 .iter()
                 .filter_map(ClusterDump::only_file)
@@ -30,9 +30,9 @@ impl App {
         browser::focus_soon("stage".to_owned());
     }
 
-    /// A command about the run brings the run back. What opens another run does so when it succeeds.
+    /// Closes the cluster view if `command` concerns the run. A command that opens another run closes the view later, on success.
     pub(super) fn leave_cluster_for(&mut self, command: &Command) {
-        let stays = matches!(
+        let keeps_cluster_open = matches!(
             command,
             Command::Cluster(_)
                 | Command::CloseDialog
@@ -53,7 +53,7 @@ impl App {
                 | Command::HideNote
                 | Command::CloseTopmost
         );
-        if !stays {
+        if !keeps_cluster_open {
             self.ui_mut().cluster = None;
         }
     }

@@ -1,4 +1,4 @@
-//! Handling of tables whose headings are not all understood.
+//! Handling of imported tables whose column headings are not all recognised.
 
 use super::App;
 use super::files::summarise;
@@ -13,7 +13,7 @@ use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
-    /// Asks at once about a table that was refused for its headings. For any other, the banner leads to the choice.
+    /// Opens the column dialog at once for a table that was rejected because of its headings. For any other table, adds a button for the dialog to the banner.
     pub(super) fn offer_columns(&mut self, mapping: Option<ColumnDialog>) {
         let ui = self.ui_mut();
         if mapping.as_ref().is_some_and(|mapping| mapping.chooser.needs_choice() && !mapping.is_answered) {
@@ -28,7 +28,7 @@ impl App {
         ui.column_mapping = mapping.map(Rc::new);
     }
 
-    /// Fills the table of jobs from a row on, unless the reader has to choose first.
+    /// Pastes `text` into the job table starting at `row`, unless the user has to choose the columns first.
     pub(super) fn paste_table(&mut self, row: usize, text: String) {
         let mapping = ColumnChooser::of(&text)
             .map(|chooser| ColumnDialog::new(Origin::Paste(row, text.as_str().into()), chooser));
@@ -53,7 +53,7 @@ impl App {
     pub(super) fn change_columns(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         match request {
-            // A banner would lie under the sheet.
+            // The dialog would cover the banner.
             Request::Show => {
                 ui.dialog = Dialog::Columns;
                 ui.banner = None;
@@ -85,7 +85,7 @@ impl App {
                 }
             },
         }
-        // A wrong choice can be changed.
+        // Let the user reopen the dialog to correct a wrong choice.
         if let Some(banner) = &mut self.ui_mut().banner {
             banner.offers_columns = true;
         }

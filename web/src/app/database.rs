@@ -1,4 +1,4 @@
-//! Handling of requests about a database.
+//! Request handling for an opened database of stored runs.
 
 use super::App;
 use crate::dialogs::database::truncate;
@@ -12,39 +12,39 @@ use yew::Context;
 impl App {
     pub(super) fn change_database(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
-        // A banner would lie under the sheet.
+        // The dialog would cover the banner.
         ui.dialog = Dialog::None;
         ui.banner = None;
         match request {
-            Request::Show(opened) => {
-                ui.database = Some(opened);
+            Request::Show(database) => {
+                ui.database = Some(database);
                 ui.dialog = Dialog::Database;
             }
-            Request::Refuse(name, refusal) => {
+            Request::Refuse(name, error) => {
                 ui.banner =
-                    Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), refusal.describe(ui.lang, &name)));
+                    Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), error.describe(ui.lang, &name)));
             }
-            Request::Run(number) => self.start_stored(cx, number),
+            Request::Run(run_id) => self.start_stored(cx, run_id),
         }
     }
 
-    /// Begins a kept run's scenario, and says whether it takes the course that was kept.
-    fn start_stored(&mut self, cx: &Context<Self>, number: i64) {
-        let (lang, Some(opened)) = (self.ui.lang, self.ui.database.clone()) else { return };
-        let Some(run) = opened.contents.runs.get(&number) else { return };
-        let name = lang.fill(Text::DatabaseRun, &[&number.to_string(), &opened.name]);
+    /// Starts the scenario of the stored run `run_id`, and reports whether it reproduces the stored fingerprint.
+    fn start_stored(&mut self, cx: &Context<Self>, run_id: i64) {
+        let (lang, Some(database)) = (self.ui.lang, self.ui.database.clone()) else { return };
+        let Some(run) = database.contents.runs.get(&run_id) else { return };
+        let name = lang.fill(Text::DatabaseRun, &[&run_id.to_string(), &database.name]);
         let scenario = library::parse(&run.scenario);
         let replay = scenario.as_ref().map_or(ReplayOutcome::Untried, |scenario| run.replay(scenario));
         if !self.begin_scenario(scenario, &name) {
             return;
         }
         let version = truncate(&run.version);
-        let kept = truncate(&run.fingerprint);
+        let stored_fingerprint = truncate(&run.fingerprint);
         self.ui_mut().banner = Some(match replay {
             ReplayOutcome::Same => return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name])),
-            ReplayOutcome::Other(here) => Banner::error(
+            ReplayOutcome::Other(actual_fingerprint) => Banner::error(
                 lang.translate(Text::DatabaseOther).to_owned(),
-                lang.fill(Text::DatabaseFingerprints, &[&version, &kept, &here.to_string()]),
+                lang.fill(Text::DatabaseFingerprints, &[&version, &stored_fingerprint, &actual_fingerprint.to_string()]),
             ),
             ReplayOutcome::Untried => {
                 Banner::notice(lang.fill(Text::Opened, &[&name]), lang.fill(Text::DatabaseUntried, &[&version]))

@@ -26,83 +26,84 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
 use yew::{Context, Html, MouseEvent, TargetCast, html};
 
-/// What an embedded page remembers.
+/// The state of an embedded player.
 #[derive(Default)]
 pub struct Embedding {
-    /// What the address asked for.
+    /// The options from the URL.
     options: Option<EmbedOptions>,
-    /// The first event that was not told yet, and the edition of the run that it is of.
+    /// The session's edition at the last post, and the sequence number of the first event not yet posted to the host page.
     next_to_post: (u64, Seq),
-    /// The height that was asked for last.
+    /// The height last requested from the host page, in CSS pixels.
     height: u32,
 }
 
-/// What an embedded page opens on; `None` when it is not embedded.
+/// Returns the initial player and embedding state, or `None` if the page is not embedded.
 pub fn initial_player(ui: &mut Ui) -> Option<(Player, Embedding)> {
     address::is_embedded().then(|| start_player(ui))
 }
 
 fn start_player(ui: &mut Ui) -> (Player, Embedding) {
-    let wanted = address::embed_options().map(|wanted| EmbedOptions { student: Some(address::student()), ..wanted });
-    let opened = wanted.and_then(|wanted| wanted.open().map(|opened| (opened, wanted)));
-    let ((player, shown), wanted) = match opened {
+    let options = address::embed_options().map(|options| EmbedOptions { student: Some(address::student()), ..options });
+    let opened = options.and_then(|options| options.open().map(|opened| (opened, options)));
+    let ((player, view), options) = match opened {
         Ok(opened) => opened,
         Err(detail) => {
             host_messages::post(&[("event", "error".into()), ("message", (&*detail).into())]);
             let detail = ui.lang.translate_error(&detail);
             ui.banner = Some(Banner::error(ui.lang.translate(Text::EmbedFailed).to_owned(), detail));
-            let plain = EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
-            (plain.open().expect("a test begins every built-in scenario"), plain)
+            let defaults = EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
+            (defaults.open().expect("a test begins every built-in scenario"), defaults)
         }
     };
     if let Some(source) = address::solution()
-        && let Some(Ok(task)) = wanted.exercise.as_deref().map(ActiveExercise::parse)
+        && let Some(Ok(exercise)) = options.exercise.as_deref().map(ActiveExercise::parse)
     {
-        task.adopt_solution(&source);
+        exercise.adopt_solution(&source);
     }
-    apply_view(ui, shown, &player, &wanted);
-    (player, Embedding { options: Some(wanted), ..Embedding::default() })
+    apply_view(ui, view, &player, &options);
+    (player, Embedding { options: Some(options), ..Embedding::default() })
 }
 
-/// Shows what was asked for, in the language and theme that were asked for.
-fn apply_view(ui: &mut Ui, shown: ViewRequest, player: &Player, wanted: &EmbedOptions) {
-    let shown = share::ui_for(shown, player);
+/// Replaces the UI state with `view`, using the language and theme from `options`.
+fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOptions) {
+    let requested_ui = share::ui_for(view, player);
     let (builtin_index, scaled_workers) = identify_builtin(player);
     *ui = Ui {
         builtin_index,
         scaled_workers,
-        lang: wanted.lang.unwrap_or(ui.lang),
-        theme: wanted.theme.unwrap_or(ui.theme),
+        lang: options.lang.unwrap_or(ui.lang),
+        theme: options.theme.unwrap_or(ui.theme),
         banner: ui.banner.take(),
-        exercise: wanted.exercise.as_deref().and_then(|text| ActiveExercise::parse(text).ok()).map(Rc::new),
-        ..shown
+        exercise: options.exercise.as_deref().and_then(|text| ActiveExercise::parse(text).ok()).map(Rc::new),
+        ..requested_ui
     };
-    // A figure shows a script's run; only an exercise brings the editor.
+    // An embedded player shows only the run of a script. The editor opens only for an exercise.
     ui.editor =
-        ui.exercise.as_deref().and_then(|task| EditorState::of(player.session().borrow().scenario(), Some(task)));
+        ui.exercise.as_deref().and_then(|exercise| EditorState::of(player.session().borrow().scenario(), Some(exercise)));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
 }
 
-/// How high a code exercise wants to be, in CSS pixels. In 1 column, that is as high as its parts are drawn.
+/// Returns the preferred height of a code exercise, in CSS pixels. In the one-column layout, this is the total rendered height of its parts.
 fn editor_height(width: f64) -> u32 {
-    const SIDE_BY_SIDE_MIN: u32 = 760;
-    const GAP: u32 = 16;
+    /*>>SIDE_BY_SIDE_HEIGHT*/ const SIDE_BY_SIDE_MIN: u32 = 760;
+    const SIDE_BY_SIDE_MIN_WIDTH: f64 = 1024.0;
+const GAP: u32 = 16;
     let parts = [".desk-head", ".desk-editor", ".desk-result", ".stage", ".desk-names", ".transport", ".embed-foot"];
-    if width >= 1024.0 {
+    if width >= SIDE_BY_SIDE_MIN_WIDTH {
         SIDE_BY_SIDE_MIN
     } else {
-        parts.into_iter().filter_map(browser::height_of).map(|it| it + GAP).sum()
+        parts.into_iter().filter_map(browser::height_of).map(|height| height + GAP).sum()
     }
 }
 
-/// Hears the page around this one.
+/// Returns a listener for commands from the host page.
 pub fn listener(cx: &Context<App>) -> Option<EventListener> {
     let link = cx.link().clone();
     let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
         match host_messages::parse_order(event) {
-            Some((id, Ok(order))) => link.send_message(Msg::HostCommand(id, order)),
+            Some((id, Ok(command))) => link.send_message(Msg::HostCommand(id, command)),
             Some((id, Err(error))) => host_messages::answer(id, Err(error)),
             None => {}
         }
@@ -110,121 +111,121 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
 }
 
 impl App {
-    /// Does what the page around this one orders, and answers.
-    pub(super) fn execute_host_command(&mut self, cx: &Context<Self>, id: f64, order: HostCommand) {
-        let mut done = Ok(());
-        match order {
+    /// Executes a command from the host page and replies to request `id`.
+    pub(super) fn execute_host_command(&mut self, cx: &Context<Self>, id: f64, command: HostCommand) {
+        let mut result = Ok(());
+        match command {
             HostCommand::Play => self.on_command(cx, Command::Play(true)),
             HostCommand::Pause => self.on_command(cx, Command::Play(false)),
             HostCommand::Seek(to) => {
-                // The answer has the state at that moment.
+                // Pause and seek synchronously, so that the reply contains the state at the requested time.
                 self.player.set_playing(false);
                 self.player.seek(to);
             }
             HostCommand::Reset => self.restart(),
             HostCommand::State => {}
-            HostCommand::LoadVariant(link) => done = self.replace_run(link),
+            HostCommand::LoadVariant(link) => result = self.replace_run(link),
             HostCommand::Theme(theme) => {
-                self.embedding.options.iter_mut().for_each(|wanted| wanted.theme = Some(theme));
+                self.embedding.options.iter_mut().for_each(|options| options.theme = Some(theme));
                 self.ui_mut().theme = theme;
                 self.apply_theme();
             }
-            HostCommand::Act(input) => done = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
+            HostCommand::Act(input) => result = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
         }
         let state = switchyard_picture::embed::host_messages::state_json(
             &self.player.session().borrow(),
             self.player.playing(),
         );
-        host_messages::answer(id, done.map(|()| state));
+        host_messages::answer(id, result.map(|()| state));
     }
 
-    /// Takes the run of a link in place of the present one, and goes on from the same moment. Of the same run, a link gives the moment.
+    /// Replaces the current run with the run in `link`, and continues from the same simulated time. If `link` has the current configuration, seeks to the link's time and pauses instead.
     fn replace_run(&mut self, link: String) -> Result<(), String> {
         let (config, at) =
-            RunLink::decode(&link).map(|it| (it.to_config(), it.link.at)).map_err(|it| it.to_string())?;
+            RunLink::decode(&link).map(|decoded| (decoded.to_config(), decoded.link.at)).map_err(|error| error.to_string())?;
         if self.ui.exercise.is_some() {
             return Err("vary: an exercise keeps its scenario".to_owned());
         }
-        let mut to = self.player.destination();
-        let mut plays = self.player.playing();
+        let mut target_time = self.player.destination();
+        let mut is_playing = self.player.playing();
         if *self.player.session().borrow().config() == config {
-            to = at;
-            plays = false;
+            target_time = at;
+            is_playing = false;
         } else {
             self.rerun(config, None)?;
         }
-        self.player.seek(to);
-        self.player.set_playing(plays);
-        if let Some(wanted) = &mut self.embedding.options {
-            wanted.scenario = link;
+        self.player.seek(target_time);
+        self.player.set_playing(is_playing);
+        if let Some(options) = &mut self.embedding.options {
+            options.scenario = link;
         }
         Ok(())
     }
 
-    /// Goes back to what the address asked for; on the playground, to the start of the exercise.
+    /// Resets an embedded player to the state that its URL specifies. In the playground, restarts the exercise.
     pub(super) fn restart(&mut self) {
-        let Some(wanted) = self.embedding.options.clone() else {
-            if let Some(task) = self.ui.exercise.as_deref().cloned() {
-                self.begin_exercise(task);
+        let Some(options) = self.embedding.options.clone() else {
+            if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
+                self.begin_exercise(exercise);
             }
             return;
         };
-        if let Ok((player, shown)) = wanted.open() {
-            apply_view(self.ui_mut(), shown, &player, &wanted);
+        if let Ok((player, view)) = options.open() {
+            apply_view(self.ui_mut(), view, &player, &options);
             self.player.replace(player);
         }
     }
 
-    /// Puts a policy in force in an exercise, and plays. A new try keeps the speed, and what else was done at the start.
+    /// Applies the policy change `input` in an exercise and starts playback. If the exercise restarts for this attempt, the speed and the other inputs made at its start are kept.
     pub(super) fn try_policy(&mut self, cx: &Context<Self>, input: Input) {
-        if let Some(task) = self.ui.exercise.clone().filter(|task| task.starts_over_for_policy(self.frame.at_end())) {
-            let at = task.assignment.file().at;
+        if let Some(exercise) = self.ui.exercise.clone().filter(|exercise| exercise.starts_over_for_policy(self.frame.at_end())) {
+            let at = exercise.assignment.file().at;
             let is_kept = |step: &&Step| step.at == at && discriminant(&step.input) != discriminant(&input);
-            let kept = task.inputs.iter().filter(is_kept).take(task.assignment.exercise().inputs_max.saturating_sub(1));
+            let retained_steps = exercise.inputs.iter().filter(is_kept).take(exercise.assignment.exercise().inputs_max.saturating_sub(1));
             let speed = self.player.speed_override();
             self.restart();
             if let Some(speed) = speed.filter(|_| speed != self.player.speed_override()) {
                 self.player.set_speed(speed);
             }
-            kept.for_each(|step| self.apply_input(cx, step.input.clone()));
+            retained_steps.for_each(|step| self.apply_input(cx, step.input.clone()));
         }
         self.apply_input(cx, input);
         self.player.set_playing(true);
     }
 
-    /// Begins the exercise anew, since an id chooses its seed.
+    /// Sets the student ID and restarts the exercise, because the ID determines its seed.
     pub(super) fn set_student(&mut self, id: &str) {
         address::set_student(id);
-        if let Some(wanted) = &mut self.embedding.options {
-            wanted.student = Some(id.to_owned());
+        if let Some(options) = &mut self.embedding.options {
+            options.student = Some(id.to_owned());
         }
         self.ui_mut().exercise =
-            self.ui.exercise.as_ref().map(|task| Rc::new(ActiveExercise::for_student((*task.assignment).clone())));
+            self.ui.exercise.as_ref().map(|exercise| Rc::new(ActiveExercise::for_student((*exercise.assignment).clone())));
         self.restart();
     }
 
-    /// Begins an exercise, paused at its moment.
-    pub(super) fn begin_exercise(&mut self, task: ActiveExercise) {
-        if self.player.load(task.assignment.config()).is_ok() {
-            self.player.open_exercise_at(task.assignment.file().at);
-            self.ui_mut().exercise = Some(Rc::new(task));
+    /// Opens `exercise`, paused at its start time.
+    pub(super) fn begin_exercise(&mut self, exercise: ActiveExercise) {
+        if self.player.load(exercise.assignment.config()).is_ok() {
+            self.player.open_exercise_at(exercise.assignment.file().at);
+            self.ui_mut().exercise = Some(Rc::new(exercise));
             self.on_scenario_loaded();
         }
     }
 
-    /// Tells what happened since it was told last, and how high the page wants to be.
-    pub(super) fn post_events(&mut self, first: bool) {
+    /// Posts the new events and the preferred height to the host page, if this page is embedded.
+    pub(super) fn post_events(&mut self, is_first_post: bool) {
         if self.ui.embed.is_some() {
-            self.post_all(first);
+            self.post_all(is_first_post);
         }
     }
 
-    fn post_all(&mut self, first: bool) {
-        let (Some(_), Some(wanted)) = (self.ui.embed, &self.embedding.options) else { return };
+    fn post_all(&mut self, is_first_post: bool) {
+        let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
         let height = match &self.ui.editor {
             Some(_) => editor_height(browser::width()),
             None => {
-                wanted.height(browser::width(), browser::height_of(".task"), Picture::of_kind(self.frame.picture_kind))
+                options.height(browser::width(), browser::height_of(".task"), Picture::of_kind(self.frame.picture_kind))
             }
         };
         if height != self.embedding.height {
@@ -232,7 +233,7 @@ impl App {
             host_messages::post(&[("event", "height".into()), ("height", height.into())]);
         }
         let session = self.player.session().borrow();
-        if first {
+        if is_first_post {
             host_messages::post(&[
                 ("event", "ready".into()),
                 ("state", switchyard_picture::embed::host_messages::state_json(&session, self.player.playing()).into()),
@@ -247,7 +248,7 @@ impl App {
         }
     }
 
-    /// Grades what was done in an exercise, and passes a completion code on: to the page around this one, and to the lessons.
+    /// Grades the active exercise, and passes any completion code to the host page or stores it for the lessons.
     pub(super) fn grade(&mut self) {
         if self.ui.exercise.is_some() {
             self.grade_exercise();
@@ -255,12 +256,12 @@ impl App {
     }
 
     fn grade_exercise(&mut self) {
-        let Some(task) = self.ui.exercise.clone().filter(|task| task.assignment.coding().is_none()) else { return };
+        let Some(exercise) = self.ui.exercise.clone().filter(|exercise| exercise.assignment.coding().is_none()) else { return };
         let session = self.player.session().borrow();
-        let graded = (!task.is_graded_for(session.inputs())).then(|| task.graded(session.inputs()));
+        let graded = (!exercise.is_graded_for(session.inputs())).then(|| exercise.graded(session.inputs()));
         drop(session);
-        let seen = graded.as_ref().unwrap_or(&task).reveal_solved(self.frame.view.now, self.frame.at_end());
-        let Some(graded) = seen.or(graded) else { return };
+        let revealed = graded.as_ref().unwrap_or(&exercise).reveal_solved(self.frame.view.now, self.frame.at_end());
+        let Some(graded) = revealed.or(graded) else { return };
         if let Some(code) = graded.code() {
             graded.store_code(code);
             if self.ui.embed.is_some() {
@@ -272,29 +273,29 @@ impl App {
         self.ui_mut().exercise = Some(Rc::new(graded));
     }
 
-    /// Where the run can be looked at in full.
+    /// Returns the URL that opens the current run in the full playground.
     pub(super) fn playground_url(&self) -> String {
         let run = share::fragment_of(&self.player, &self.ui);
-        // The playground knows a built-in exercise by its scenario; any other, and the student, by the address alone.
-        let is_addressed = |it: &&Assignment| it.is_own() || it.coding().is_some() || it.student().is_some();
-        let Some(assignment) = self.ui.exercise.as_ref().map(|task| &*task.assignment).filter(is_addressed) else {
+        // The playground recognises a built-in exercise by its scenario. Any other exercise, and the student ID, must be in the URL.
+        let needs_url_parameter = |assignment: &&Assignment| assignment.is_own() || assignment.coding().is_some() || assignment.student().is_some();
+        let Some(assignment) = self.ui.exercise.as_ref().map(|exercise| &*exercise.assignment).filter(needs_url_parameter) else {
             return address::playground(&run);
         };
         let exercise = if assignment.is_own() { assignment.link() } else { assignment.exercise().key.to_owned() };
         let student = assignment.student().map(|id| format!("&student={}", js_sys::encode_uri_component(id)));
         match address::of_exercise(&exercise) + &student.unwrap_or_default() {
-            long if long.contains('#') => long,
-            short => format!("{short}#{run}"),
+            url if url.contains('#') => url,
+            url => format!("{url}#{run}"),
         }
     }
 }
 
-/// What stands below a figure: back to the start, and out to the playground.
+/// Renders the footer of an embedded player, with a reset button and a link to the playground.
 pub fn footer(scene: &Scene) -> Html {
-    let follow = scene.emit.clone();
+    let emit = scene.emit.clone();
     let onclick = move |event: MouseEvent| {
         if let Some(link) = event.target_dyn_into::<Element>() {
-            follow.emit(Command::LinkToPlayground(link));
+            emit.emit(Command::LinkToPlayground(link));
         }
     };
     let lang: Lang = scene.ui.lang;
@@ -312,7 +313,7 @@ pub fn footer(scene: &Scene) -> Html {
     }
 }
 
-/// What the figure is called, for those who hear the page.
+/// Renders the embedded player's title as a hidden heading for screen readers.
 pub fn heading(scene: &Scene) -> Html {
     html! { <h1 class="unseen">{ title(scene) }</h1> }
 }

@@ -27,7 +27,7 @@ impl App {
         }
         if let Some(text) = str::from_utf8(&bytes).ok().filter(|text| Assignment::is_file(text)) {
             return match ActiveExercise::parse(text) {
-                Ok(task) => self.begin_exercise(task),
+                Ok(exercise) => self.begin_exercise(exercise),
                 Err(detail) => self.refuse_file(&name, &detail),
             };
         }
@@ -56,7 +56,7 @@ impl App {
         self.import(cx, name, bytes, None, mapping);
     }
 
-    /// Has a file read, and says so meanwhile: the worker may have to be fetched first.
+    /// Reads a file asynchronously. Shows a note in the meantime, because the web worker may have to be fetched first.
     pub(super) fn import(
         &mut self,
         cx: &Context<Self>,
@@ -74,14 +74,14 @@ impl App {
         });
     }
 
-    /// No file is waited for any more.
+    /// Stops waiting for the file that is being read, if any.
     pub(super) fn stop_reading(&mut self) {
         if self.loading_file.take().is_some() {
             self.ui_mut().note = None;
         }
     }
 
-    /// Begins the scenario of a file and tells what of the file is not used, or tells why it cannot begin.
+    /// Starts the scenario read from the file `name` and reports which parts of the file were ignored, or reports why the scenario cannot start.
     pub(super) fn begin_file(
         &mut self,
         cx: &Context<Self>,
@@ -95,7 +95,7 @@ impl App {
         self.stop_reading();
         let (opened, ignored) = match opened {
             Ok(contents) => (Ok(contents.config), self.sheet_note.iter().cloned().chain(contents.ignored).collect()),
-            Err(refusal) => (Err(refusal), Vec::new()),
+            Err(error) => (Err(error), Vec::new()),
         };
         if !self.begin_scenario(opened, name) {
             if let (Some(note), Some(banner)) = (self.sheet_note.clone(), &mut self.ui_mut().banner) {
@@ -117,15 +117,15 @@ impl App {
     }
 }
 
-/// The first few of some sentences.
-pub(super) fn summarise(lang: Lang, sentences: &[String]) -> String {
-    const SENTENCES_MAX: usize = 6;
-    let more = sentences.len().saturating_sub(SENTENCES_MAX);
-    let shown = sentences
+/// Translates and joins the first few `messages`, and appends the number of omitted ones.
+pub(super) fn summarise(lang: Lang, messages: &[String]) -> String {
+    /*>>MESSAGES_MAX*/ const SENTENCES_MAX: usize = 6;
+    let omitted_count = messages.len().saturating_sub(SENTENCES_MAX);
+    let shown = messages
         .iter()
         .take(SENTENCES_MAX)
-        .map(|sentence| lang.translate_error(sentence))
+        .map(|message| lang.translate_error(message))
         .collect::<Vec<_>>()
         .join("; ");
-    if more > 0 { format!("{shown}; … +{more}") } else { shown }
+    if omitted_count > 0 { format!("{shown}; … +{omitted_count}") } else { shown }
 }

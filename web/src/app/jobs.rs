@@ -13,8 +13,8 @@ impl App {
     pub(super) fn change_jobs(&mut self, request: JobsRequest) {
         match request {
             JobsRequest::Open => {
-                let own = JobTable::of_config(self.player.session().borrow().config(), "", None);
-                self.apply_jobs(own.unwrap_or_else(JobTable::example));
+                let current_jobs = JobTable::of_config(self.player.session().borrow().config(), "", None);
+                self.apply_jobs(current_jobs.unwrap_or_else(JobTable::example));
                 browser::focus_soon("stage".to_owned());
             }
             JobsRequest::Close => {
@@ -23,7 +23,7 @@ impl App {
             }
             JobsRequest::Copy => {
                 let text = self.ui.jobs.as_ref().and_then(|jobs| results_tsv(self.ui.lang, jobs));
-                let is_copied = text.map(|it| browser::copy(&it));
+                let is_copied = text.map(|text| browser::copy(&text));
                 let emit = self.emit.clone();
                 let lang = self.ui.lang;
                 spawn_local(async move {
@@ -42,7 +42,7 @@ impl App {
         if jobs.change(request) { self.apply_jobs(jobs) } else { self.ui_mut().jobs = Some(jobs) }
     }
 
-    /// Shows this table and lets its jobs be the run; a table without jobs leaves the run as it is.
+    /// Shows the table `jobs` and makes its jobs the current run. An empty table leaves the run unchanged.
     pub(super) fn apply_jobs(&mut self, jobs: JobTable) {
         let (set, _) = jobs.job_set();
         if !set.jobs.is_empty()

@@ -1,4 +1,4 @@
-//! Handling of requests about the presenting mode. It uses full screen where the browser allows it, and ends with it.
+//! Request handling for presentation mode. The mode uses fullscreen if the browser allows it, and ends when fullscreen does.
 
 use super::{App, Msg};
 use crate::browser;
@@ -10,13 +10,13 @@ use switchyard_picture::text::Text;
 use switchyard_picture::theme::Theme;
 use yew::Context;
 
-/// How long a cue may be looked for, in milliseconds.
+/// Time limit for finding the next cue (a point at which the presentation pauses), in milliseconds.
 const SEARCH_MS: f64 = 2_000.0;
 
 impl App {
     pub(super) fn change_present(&mut self, cx: &Context<Self>, request: PresentRequest) {
-        let shown = self.ui.presentation;
-        match (request, shown) {
+        let presentation = self.ui.presentation;
+        match (request, presentation) {
             (PresentRequest::Begin, _) => {
                 let dark = match self.ui.theme {
                     Theme::Auto => browser::is_dark(),
@@ -25,7 +25,7 @@ impl App {
                 self.open_race(false);
                 self.player.compare_branch(None);
                 if self.ui.jobs.is_some() {
-                    // The run of a table stands at its end.
+                    // The run of a job table is positioned at its end, so rewind it.
                     self.player.seek(Time::ZERO);
                 }
                 let ui = self.ui_mut();
@@ -40,33 +40,33 @@ impl App {
                 self.fullscreen_listener = None;
                 browser::set_fullscreen(false);
             }
-            (PresentRequest::ToggleDark, Some(shown)) => {
-                self.ui_mut().presentation = Some(Presentation { dark: !shown.dark, ..shown })
+            (PresentRequest::ToggleDark, Some(presentation)) => {
+                self.ui_mut().presentation = Some(Presentation { dark: !presentation.dark, ..presentation })
             }
-            (PresentRequest::Blank, Some(shown)) => {
-                self.ui_mut().presentation = Some(Presentation { blank: !shown.blank, ..shown })
+            (PresentRequest::Blank, Some(presentation)) => {
+                self.ui_mut().presentation = Some(Presentation { blank: !presentation.blank, ..presentation })
             }
-            (PresentRequest::Cue(way), Some(shown)) => {
-                self.ui_mut().presentation = Some(Presentation { blank: false, ..shown });
-                self.cue(cx, way);
+            (PresentRequest::Cue(direction), Some(presentation)) => {
+                self.ui_mut().presentation = Some(Presentation { blank: false, ..presentation });
+                self.cue(cx, direction);
             }
             (_, None) => {}
         }
         self.apply_theme();
         if self.ui.presentation.is_some() && self.fullscreen_listener.is_none() {
-            // A link opens without the whole screen: a browser gives it for a key or a click alone.
+            // A presentation opened from a link starts without fullscreen, which browsers only grant after a key press or a click.
             self.fullscreen_listener = fullscreen_listener(cx);
             browser::set_fullscreen(true);
         }
     }
 
-    fn cue(&mut self, cx: &Context<Self>, way: Direction) {
-        let began = browser::now_ms();
-        match way {
+    /*>>go_to_cue*/ fn cue(&mut self, cx: &Context<Self>, direction: Direction) {
+        let start_ms = browser::now_ms();
+        match direction {
             Direction::Back => self.player.back_to_cue(),
             Direction::Forward => {
-                let still = browser::prefers_reduced_motion();
-                if !self.player.play_to_cue(still, || browser::now_ms() - began > SEARCH_MS) {
+                let reduce_motion = browser::prefers_reduced_motion();
+                if !self.player.play_to_cue(reduce_motion, || browser::now_ms() - start_ms > SEARCH_MS) {
                     self.show_note(cx, self.ui.lang.translate(Text::NothingLeft).to_owned());
                 }
             }
@@ -74,7 +74,7 @@ impl App {
     }
 }
 
-/// Ends the mode when the browser takes the whole screen back, as it does with Escape.
+/// Returns a listener that ends the presentation when the browser leaves fullscreen, for example on Escape.
 fn fullscreen_listener(cx: &Context<App>) -> Option<EventListener> {
     let link = cx.link().clone();
     Some(EventListener::new(&browser::document()?.into(), "fullscreenchange", move |_| {

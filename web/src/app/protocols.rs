@@ -1,4 +1,4 @@
-//! The painters of protocols side by side.
+//! Painting of the side-by-side comparison of consensus protocols, with one lane for each protocol.
 
 use super::App;
 use crate::stage::paint::Painter;
@@ -6,8 +6,8 @@ use web_sys::Document;
 
 impl App {
     pub(super) fn collect_lanes(&mut self, document: &Document) {
-        let new = self.frame.protocol_frames.iter().skip(self.lane_painters.len());
-        self.lane_painters.extend(new.map(|lane| Painter::new(lane.side)));
+        let new_lanes = self.frame.protocol_frames.iter().skip(self.lane_painters.len());
+        self.lane_painters.extend(new_lanes.map(|lane| Painter::new(lane.side)));
         self.lane_painters.iter_mut().for_each(|painter| painter.collect_elements(document));
     }
 

@@ -1,4 +1,4 @@
-//! Handling of requests about the race: its lanes through the player, its sweep through the background worker.
+//! Request handling for a race, which runs one workload under several sets of policies (lanes). The player runs the lanes, and a background worker runs the load sweep.
 
 use super::{App, Msg};
 use crate::background::{BackgroundWorker, SweepStatus, WorkerMessage};
@@ -15,8 +15,8 @@ use switchyard_picture::script::{rivals, scripted_role};
 use switchyard_picture::text::{Text, TranslateError as _};
 use yew::Context;
 
-/// Lanes that say something about a built-in scenario: its key, and the policies that each lane sets.
-const WORTH_RACING: &[(&str, &[&str])] = &[
+/// Preset lanes for built-in scenarios: the scenario's key, and the policy overrides of each lane. An empty string is the unchanged scenario.
+/*>>PRESET_LANES*/ const WORTH_RACING: &[(&str, &[&str])] = &[
     ("playground", &["", "queue=fcfs", "queue=sjf", "balance=round_robin"]),
     ("three-nodes-fcfs", &["", "queue=round_robin"]),
     ("three-nodes-round-robin", &["queue=fcfs", ""]),
@@ -39,32 +39,32 @@ const WORTH_RACING: &[(&str, &[&str])] = &[
     ("slow-node", &["", "balance=least_connections", "balance=random"]),
 ];
 
-/// The lanes that a race of this scenario begins with: a script and its rivals, what the table says, or the scenario as it is and another discipline.
+/// Returns the initial lanes for a race of `scenario`: a script and its built-in rivals, or the lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue discipline.
 pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
-    let own = LaneChoice::of(scenario);
+    let current = LaneChoice::of(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
         let rivals =
             rivals::rival_keys(role).iter().filter_map(|key| rivals::with_builtin(&scenario.policies, role, key));
-        return [own].into_iter().chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new()))).collect();
+        return [current].into_iter().chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new()))).collect();
     }
-    let known = WORTH_RACING.iter().find(|(known, _)| Some(*known) == key).map_or(&[][..], |(_, lanes)| lanes);
+    let presets = WORTH_RACING.iter().find(|(candidate, _)| Some(*candidate) == key).map_or(&[][..], |(_, lanes)| lanes);
     let lane = |text: &&str| {
         let pairs = text.split(',').filter_map(|pair| pair.split_once('='));
-        let sets: Vec<_> = pairs.map(|(path, value)| (format!("policies.{path}"), value)).collect();
-        let sets: Vec<_> = sets.iter().map(|(path, value)| (path.as_str(), *value)).collect();
-        Some(LaneChoice::of(&scenario.with(&sets).ok()?))
+        let overrides: Vec<_> = pairs.map(|(path, value)| (format!("policies.{path}"), value)).collect();
+        let overrides: Vec<_> = overrides.iter().map(|(path, value)| (path.as_str(), *value)).collect();
+        Some(LaneChoice::of(&scenario.with(&overrides).ok()?))
     };
-    let choices: Vec<_> = known.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
-    if choices.len() >= LANES_MIN { choices } else { vec![own.clone(), next_choice(&[own])] }
+    let choices: Vec<_> = presets.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
+    if choices.len() >= LANES_MIN { choices } else { vec![current.clone(), next_choice(&[current])] }
 }
 
-/// A lane unlike these: the first one's policies with the first discipline of the table that none of them has.
+/// Returns a lane that differs from `choices`: the first lane's policies with the first discipline in `Queue::TABLE` that no lane uses.
 fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
-    let taken = |key: &str| choices.iter().any(|choice| choice.policies.queue.key() == key);
-    let free = Queue::TABLE.iter().find(|entry| !taken(entry.key)).and_then(|entry| Policy::new(entry.key));
+    let is_used = |key: &str| choices.iter().any(|choice| choice.policies.queue.key() == key);
+    let unused_queue = Queue::TABLE.iter().find(|entry| !is_used(entry.key)).and_then(|entry| Policy::new(entry.key));
     let first = choices[0].policies.clone();
     LaneChoice::new(
-        Policies { queue: free.unwrap_or_else(|| first.queue.clone()), ..first },
+        Policies { queue: unused_queue.unwrap_or_else(|| first.queue.clone()), ..first },
         choices[0].overrides.clone(),
     )
 }
@@ -79,16 +79,16 @@ impl App {
             return;
         }
         let scenario = self.player.session().borrow().scenario().clone();
-        let key = self.ui.builtin_index.and_then(|place| library::builtins().nth(place)).map(|(key, _)| key);
+        let key = self.ui.builtin_index.and_then(|index| library::builtins().nth(index)).map(|(key, _)| key);
         self.start_race(initial_choices(&scenario, key));
     }
 
-    /// Opens the race of the run as it is against one in which every length is known: what the prediction cost.
+    /// Races the current run against one with exact task lengths, to show the cost of prediction errors.
     pub(super) fn race_exact_predictor(&mut self) {
         self.open_race(false);
-        let own = LaneChoice::of(self.player.session().borrow().scenario());
+        let current = LaneChoice::of(self.player.session().borrow().scenario());
         let predict = Policies::default().predict;
-        self.start_race(vec![LaneChoice::new(Policies { predict, ..own.policies.clone() }, Vec::new()), own]);
+        self.start_race(vec![LaneChoice::new(Policies { predict, ..current.policies.clone() }, Vec::new()), current]);
     }
 
     fn start_race(&mut self, choices: Vec<LaneChoice>) {
@@ -100,7 +100,7 @@ impl App {
         }
     }
 
-    /// After another scenario began: the race goes on with it, where there is something to race with.
+    /// Restarts an open race with the newly loaded scenario, or closes it if the scenario has no workload or no workers.
     pub(super) fn carry_over_race(&mut self) {
         if self.ui.race.is_some() {
             let view = self.player.view();
@@ -108,17 +108,17 @@ impl App {
         }
     }
 
-    /// Lets the lanes begin anew, as they are chosen and with everything that was done by hand. False when they cannot.
+    /// Restarts the chosen lanes, including all manual inputs. Shows a banner and returns `false` if they cannot start.
     pub(super) fn restart_race(&mut self) -> bool {
         let Some(race) = &self.ui.race else { return true };
-        let Err(refused) = self.player.begin_race(&race.lane_choices) else { return true };
-        let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&refused.to_string())]);
+        let Err(error) = self.player.begin_race(&race.lane_choices) else { return true };
+        let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&error.to_string())]);
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         false
     }
 
     pub(super) fn change_lanes(&mut self, request: LaneRequest) {
-        let own = self.player.session().borrow().scenario().policies.clone();
+        let scenario_policies = self.player.session().borrow().scenario().policies.clone();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         let before = race.clone();
@@ -126,31 +126,31 @@ impl App {
             LaneRequest::Add if race.lane_choices.len() < LANES_MAX => {
                 race.lane_choices.push(next_choice(&race.lane_choices))
             }
-            LaneRequest::Remove(place) if race.lane_choices.len() > LANES_MIN && place < race.lane_choices.len() => {
-                race.lane_choices.remove(place);
+            LaneRequest::Remove(index) if race.lane_choices.len() > LANES_MIN && index < race.lane_choices.len() => {
+                race.lane_choices.remove(index);
             }
-            LaneRequest::Bind(place, binding) => {
-                if let Some(LaneChoice { policies, .. }) = race.lane_choices.get_mut(place) {
+            LaneRequest::Bind(index, binding) => {
+                if let Some(LaneChoice { policies, .. }) = race.lane_choices.get_mut(index) {
                     policies.binding = binding;
                     if binding == Binding::Early {
-                        // Placement rules choose among nodes with room, which only late binding looks for.
+                        // Placement policies choose among nodes with free capacity, which only late binding considers.
                         policies.place = Policies::default().place;
                     }
                 }
             }
-            LaneRequest::Set(place, input) => {
-                if let Some(choice) = race.lane_choices.get_mut(place) {
+            LaneRequest::Set(index, input) => {
+                if let Some(choice) = race.lane_choices.get_mut(index) {
                     choice.policies.set(&input);
                 }
             }
-            LaneRequest::Script(place) => {
-                if let Some(choice) = race.lane_choices.get_mut(place) {
-                    choice.policies = own;
+            LaneRequest::Script(index) => {
+                if let Some(choice) = race.lane_choices.get_mut(index) {
+                    choice.policies = scenario_policies;
                 }
             }
             LaneRequest::Add | LaneRequest::Remove(_) => return,
         }
-        // What was swept was another race.
+        // The sweep results belong to the previous lanes.
         race.sweep = SweepStatus::Idle;
         if self.restart_race() {
             self.sweep_worker = None;
@@ -166,36 +166,36 @@ impl App {
         match request {
             SweepRequest::Plan(plan) => race.sweep_plan = plan,
             SweepRequest::Cancel => {
-                let known = race.sweep.curves().filter(|curves| !curves.points.is_empty()).cloned();
-                race.sweep = known.map_or(SweepStatus::Idle, SweepStatus::Done);
+                let partial_curves = race.sweep.curves().filter(|curves| !curves.points.is_empty()).cloned();
+                race.sweep = partial_curves.map_or(SweepStatus::Idle, SweepStatus::Done);
                 self.sweep_worker = None;
             }
             SweepRequest::Start => {
-                let tell = cx.link().callback(Msg::FromWorker);
+                let on_message = cx.link().callback(Msg::FromWorker);
                 let job = race.sweep_plan.job(config, &race.lane_choices);
-                match job.and_then(|job| BackgroundWorker::start(&job, &tell)) {
+                match job.and_then(|job| BackgroundWorker::start(&job, &on_message)) {
                     Ok(background) => {
                         race.sweep = SweepStatus::Running(0.0, Rc::new(Curves::default()));
                         self.sweep_worker = Some(background);
                     }
-                    Err(why) => race.sweep = SweepStatus::Failed(why),
+                    Err(error) => race.sweep = SweepStatus::Failed(error),
                 }
             }
         }
     }
 
-    /// The background worker told something.
+    /// Handles a message from the sweep's background worker.
     pub(super) fn on_worker_message(&mut self, message: WorkerMessage) {
-        // What was told by a worker that has ended since is about nothing any more.
+        // Ignore late messages from a worker that has been terminated.
         if self.sweep_worker.is_none() {
             return;
         }
         let Some(race) = &mut self.ui_mut().race else { return };
         match message {
             WorkerMessage::Ready | WorkerMessage::Written(_) | WorkerMessage::Tried(..) => {}
-            WorkerMessage::Progress(share, curves) => race.sweep = SweepStatus::Running(share, Rc::new(curves)),
+            WorkerMessage::Progress(progress, curves) => race.sweep = SweepStatus::Running(progress, Rc::new(curves)),
             WorkerMessage::Done(curves) => race.sweep = SweepStatus::Done(Rc::new(curves)),
-            WorkerMessage::Failed(why) => race.sweep = SweepStatus::Failed(why),
+            WorkerMessage::Failed(error) => race.sweep = SweepStatus::Failed(error),
         }
         if !matches!(race.sweep, SweepStatus::Running(..)) {
             self.sweep_worker = None;
@@ -214,22 +214,22 @@ mod tests {
         for (key, _) in SCENARIOS {
             let scenario = builtin::scenario(key).unwrap();
             let choices = initial_choices(&scenario, Some(key));
-            let own = scenario.lanes.len().max(LANES_MIN);
-            let named = WORTH_RACING.iter().find(|(known, _)| known == key).map_or(own, |(_, lanes)| lanes.len());
-            assert_eq!(choices.len(), named, "{key}");
-            for (place, choice) in choices.iter().enumerate() {
-                assert!(!choices[..place].contains(choice), "{key}: lane {place}");
+            let default_count = scenario.lanes.len().max(LANES_MIN);
+            let expected_count = WORTH_RACING.iter().find(|(candidate, _)| candidate == key).map_or(default_count, |(_, lanes)| lanes.len());
+            assert_eq!(choices.len(), expected_count, "{key}");
+            for (index, choice) in choices.iter().enumerate() {
+                assert!(!choices[..index].contains(choice), "{key}: lane {index}");
             }
             if !scenario.classes().is_empty() {
                 assert!(Lanes::new(&scenario.into(), &choices).is_ok(), "{key}");
             }
         }
-        let known = |key: &str| SCENARIOS.iter().any(|(known, _)| *known == key);
-        assert!(WORTH_RACING.iter().all(|(key, _)| known(key)));
+        let is_builtin = |key: &str| SCENARIOS.iter().any(|(candidate, _)| *candidate == key);
+        assert!(WORTH_RACING.iter().all(|(key, _)| is_builtin(key)));
     }
 
     #[test]
-    fn a_script_races_its_rivals() {
+    fn initial_lanes_compare_a_script_with_builtin_policies() {
         switchyard_script::install();
         for role in switchyard::script::Role::ALL {
             let script = switchyard::script::Script::new(role.examples().next().unwrap().source);
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_lane_is_unlike_the_others() {
+    fn next_choice_differs_from_existing_lanes() {
         let scenario = builtin::scenario("single-queue").unwrap();
         let mut choices = initial_choices(&scenario, None);
         while choices.len() < LANES_MAX.min(Queue::TABLE.len()) {

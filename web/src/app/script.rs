@@ -1,4 +1,4 @@
-//! Handling of requests about the reader's script: each version that works runs the scenario again, up to the same moment.
+//! Request handling for the user's policy script. Each working version reruns the scenario up to the same simulated time.
 
 use super::App;
 use crate::shell::host_messages;
@@ -14,18 +14,18 @@ use switchyard_picture::player::Player;
 use switchyard_picture::script::{compile, role_in, sample_scenario, trial_fault};
 use switchyard_picture::text::Text;
 
-/// The run for `write` in the address: the scenario that it names, or the role's sample. `None` where the role decides nothing.
-pub fn initial_player(ui: &mut Ui, key: &str, named: Option<Scenario>) -> Option<Player> {
+/// Returns the player for a URL with a `write` parameter, running `requested` or else the role's sample scenario. Returns `None` if `key` is not a role or the role has no effect in the scenario.
+pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<Scenario>) -> Option<Player> {
     let role = parse_role(key)?;
-    let (scenario, at) = named.map_or_else(|| sample_scenario(role), |named| (named, Time::ZERO));
-    ui.editor = Some(EditorState::of_role(Some(&scenario).filter(|it| it.suits(role))?, role));
+    let (scenario, at) = requested.map_or_else(|| sample_scenario(role), |requested| (requested, Time::ZERO));
+    ui.editor = Some(EditorState::of_role(Some(&scenario).filter(|scenario| scenario.suits(role))?, role));
     let mut player = Player::new(scenario).ok()?;
     player.seek(at);
     player.set_playing(false);
     Some(player)
 }
 
-/// The role that the value of `write` names.
+/// Parses the value of the `write` parameter. An empty value means the queue role.
 fn parse_role(key: &str) -> Option<Role> {
     if key.is_empty() { Some(Role::Queue) } else { Role::of_key(key) }
 }
@@ -42,7 +42,7 @@ impl App {
             ScriptRequest::Try(source) => self.try_source(source),
             ScriptRequest::SetParam(name, value) => {
                 let Some((role, script)) = self.active_script() else { return };
-                // A value at which the script fails is shown as the run's halt.
+                // If the script fails with this value, the failure is shown as a halted run.
                 let outcome = self.run_again(self.with_script(role, script.with(&name, value)));
                 self.report_error(outcome);
             }
@@ -51,7 +51,7 @@ impl App {
         }
     }
 
-    /// Follows `#write` in the address; false when it names no role.
+    /// Opens the editor for the URL's `write` parameter. Returns `false` if the URL names no role.
     pub(super) fn open_editor_link(&mut self) -> bool {
         address::script_role().and_then(|key| parse_role(&key)).map(|role| self.open_sample(role)).is_some()
     }
@@ -60,12 +60,12 @@ impl App {
     pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
         let source = String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let lang = self.ui.lang;
-        let open = self.ui.editor.as_ref().map(|writing| writing.role);
-        let refusal = |why| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(why).to_owned()));
-        let Some(role) = role_in(&source).or(open) else { return self.ui_mut().banner = refusal(Text::ScriptNoRole) };
-        if open != Some(role) {
-            if open.is_some() && self.ui.exercise.is_some() {
-                return self.ui_mut().banner = refusal(Text::ScriptOtherRole);
+        let open_role = self.ui.editor.as_ref().map(|editor| editor.role);
+        let error_banner = |reason| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(reason).to_owned()));
+        let Some(role) = role_in(&source).or(open_role) else { return self.ui_mut().banner = error_banner(Text::ScriptNoRole) };
+        if open_role != Some(role) {
+            if open_role.is_some() && self.ui.exercise.is_some() {
+                return self.ui_mut().banner = error_banner(Text::ScriptOtherRole);
             }
             self.open_editor(role);
         }
@@ -76,12 +76,12 @@ impl App {
         self.open_race(false);
         self.player.compare_branch(None);
         let scenario = self.player.session().borrow().scenario().clone();
-        let is_asked =
-            self.ui.exercise.as_ref().map(|task| task.assignment.coding().is_some_and(|it| it.role() == role));
-        if is_asked == Some(true) {
+        let exercise_has_role =
+            self.ui.exercise.as_ref().map(|exercise| exercise.assignment.coding().is_some_and(|coding| coding.role() == role));
+        if exercise_has_role == Some(true) {
             return;
         }
-        if is_asked.is_some() || !scenario.suits(role) || !self.frame.protocol_frames.is_empty() {
+        if exercise_has_role.is_some() || !scenario.suits(role) || !self.frame.protocol_frames.is_empty() {
             return self.open_sample(role);
         }
         let ui = self.ui_mut();
@@ -95,24 +95,24 @@ impl App {
 
     fn open_sample(&mut self, role: Role) {
         let (scenario, at) = sample_scenario(role);
-        let writing = EditorState::of_role(&scenario, role);
+        let editor = EditorState::of_role(&scenario, role);
         self.open_race(false);
         if self.begin_scenario(Ok(scenario), "") {
             self.player.seek(at);
             self.player.set_playing(false);
-            self.ui_mut().editor = Some(writing);
+            self.ui_mut().editor = Some(editor);
             self.ui_mut().exercise = None;
         }
     }
 
-    /// The editor's role, and the script that the run has for it.
+    /// Returns the editor's role and the run's script for that role.
     fn active_script(&self) -> Option<(Role, Script)> {
         let role = self.ui.editor.as_ref()?.role;
         Some((role, self.player.session().borrow().scenario().policies.script(role)?.clone()))
     }
 
     fn try_source(&mut self, source: Rc<str>) {
-        let Some(role) = self.ui.editor.as_ref().map(|writing| writing.role) else { return };
+        let Some(role) = self.ui.editor.as_ref().map(|editor| editor.role) else { return };
         let old = self.active_script().map(|(_, script)| script);
         let outcome = compile(role, &source, old.as_ref()).and_then(|script| {
             if old.as_ref() == Some(&script) {
@@ -125,8 +125,8 @@ impl App {
             trial_fault(&scenario).map_or_else(|| self.run_again(scenario), Err)
         });
         if self.ui.exercise.is_some() || role.examples().all(|example| *example.source != *source) {
-            let key = self.ui.exercise.as_ref().map_or_else(|| role.key().to_owned(), |task| task.draft_key());
-            // The draft follows its script from one version to the next.
+            let key = self.ui.exercise.as_ref().map_or_else(|| role.key().to_owned(), |exercise| exercise.draft_key());
+            // The stored draft is tied to the running script, so move it to the new version.
             let scripts = [old, self.active_script().map(|(_, script)| script)];
             let [old_base, base] = scripts.each_ref().map(|script| script.as_ref().map_or("", Script::source));
             Draft::rebase(&key, old_base, base, &source);
@@ -135,21 +135,21 @@ impl App {
         self.ui_mut().editor = Some(EditorState { role, source, status });
     }
 
-    /// The run on the screen under a script, with what was done by hand.
+    /// Returns the current run's configuration, including manual inputs, with `script` as the policy for `role`. A code exercise uses its own configuration instead.
     fn with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
-        if let Some(coding) = self.ui.exercise.as_ref().and_then(|task| task.assignment.coding()) {
+        if let Some(coding) = self.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding()) {
             return coding.config(&script, session.scenario().seed);
         }
         let mut config = session.to_config();
         config.scenario = config.scenario.scripted(role, script);
-        // They were about another policy.
+        // The summary and the lanes describe the previous policy.
         config.scenario.summary.clear();
         config.scenario.lanes.clear();
         config
     }
 
-    /// Replaces the run and keeps its moment, so that 2 versions can be compared; a run that was over is shown at its end.
+    /// Replaces the run and seeks to the same simulated time, so that two versions can be compared. A finished run is shown at its end.
     fn run_again(&mut self, scenario: impl Into<RunConfig>) -> Result<(), Fault> {
         let was_playing = self.player.playing();
         let speed = self.player.speed_override();
@@ -165,15 +165,15 @@ impl App {
     }
 
     fn report_error(&mut self, outcome: Result<(), Fault>) {
-        if let (Err(fault), Some(writing)) = (outcome, &mut self.ui_mut().editor) {
-            writing.status = Status::Faulty(fault);
+        if let (Err(fault), Some(editor)) = (outcome, &mut self.ui_mut().editor) {
+            editor.status = Status::Faulty(fault);
         }
     }
 
-    /// The end of the run is what a test has measured.
+    /// Runs the exercise's script with `seed` and seeks to the end, which is the state that the exercise's tests measure.
     fn show_seed(&mut self, seed: u64) {
-        let (Some(task), Some((_, script))) = (self.ui.exercise.clone(), self.active_script()) else { return };
-        let Some(coding) = task.assignment.coding() else { return };
+        let (Some(exercise), Some((_, script))) = (self.ui.exercise.clone(), self.active_script()) else { return };
+        let Some(coding) = exercise.assignment.coding() else { return };
         let outcome = self.run_again(coding.config(&script, seed));
         self.report_error(outcome);
         self.player.seek(Time::NEVER);
@@ -181,14 +181,14 @@ impl App {
         browser::focus_soon("stage".to_owned());
     }
 
-    /// A code exercise has no completion code: the script is what is handed in.
+    /// Reports a code exercise as solved. There is no completion code, because the script itself is submitted.
     fn post_solved(&self) {
-        let (Some(task), Some((_, script))) = (&self.ui.exercise, self.active_script()) else { return };
+        let (Some(exercise), Some((_, script))) = (&self.ui.exercise, self.active_script()) else { return };
         if self.ui.embed.is_some() {
-            task.remember_solution(script.source());
+            exercise.remember_solution(script.source());
             host_messages::post(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
         } else {
-            task.store_for_lessons("");
+            exercise.store_for_lessons("");
         }
     }
 }

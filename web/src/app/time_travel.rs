@@ -13,7 +13,7 @@ use switchyard_picture::text::{Text, TranslateError as _};
 use switchyard_picture::{timeline, wording};
 use yew::Context;
 
-/// How long a jump may look for its event, in milliseconds.
+/// Time limit for finding the target event of a jump, in milliseconds.
 const SEARCH_MS: f64 = 2_500.0;
 
 impl App {
@@ -47,8 +47,8 @@ impl App {
     }
 
     pub(super) fn jump(&mut self, cx: &Context<Self>, kind: EventCategory, direction: Direction) {
-        let began = browser::now_ms();
-        match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - began > SEARCH_MS) {
+        let start_ms = browser::now_ms();
+        match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - start_ms > SEARCH_MS) {
             Some(seq) => self.select_event(seq),
             None => {
                 self.show_note(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.translate(category_text(kind))]))
@@ -57,35 +57,35 @@ impl App {
         self.ui_mut().jump_target = kind;
     }
 
-    pub(super) fn add_breakpoint(&mut self, sentence: String) {
-        let mistake = self.player.stop_when(&sentence).err();
-        self.ui_mut().parse_error = mistake.map(|mistake| (sentence, mistake));
+    pub(super) fn add_breakpoint(&mut self, condition: String) {
+        let error = self.player.stop_when(&condition).err();
+        self.ui_mut().parse_error = error.map(|error| (condition, error));
     }
 
-    /// Goes to an event, and shows its causes.
+    /// Seeks to the event `seq` and shows its causes.
     pub(super) fn explain_event(&mut self, seq: Seq) {
         self.visit_event(seq);
         self.ui_mut().explained_event = Some(seq);
-        // A drawer and a narrow page show one pane, and the causes are in the inspector.
+        // The drawer and narrow layouts show one pane at a time, so switch to the inspector, which lists the causes.
         if browser::has_drawer() || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
             self.ui_mut().pane = Pane::Details;
         }
     }
 
-    /// Undoes, or does again, and says what.
-    pub(super) fn undo_or_redo(&mut self, cx: &Context<Self>, again: bool) {
+    /// Undoes or redoes the last action, and names it in a note.
+    pub(super) fn undo_or_redo(&mut self, cx: &Context<Self>, is_redo: bool) {
         let run = self.frame.run_id;
-        let Some(deed) = self.player.undo(again) else { return };
+        let Some(action) = self.player.undo(is_redo) else { return };
         if self.player.run_id() != run {
             self.sweep_worker = None;
             self.on_scenario_loaded();
         }
         self.restart_race();
-        let words = action_label(self.ui.lang, &deed);
-        self.show_note(cx, self.ui.lang.fill(if again { Text::Redone } else { Text::Undone }, &[&words]));
+        let label = action_label(self.ui.lang, &action);
+        self.show_note(cx, self.ui.lang.fill(if is_redo { Text::Redone } else { Text::Undone }, &[&label]));
     }
 
-    /// Goes to an event, and looks at what it is about.
+    /// Pauses, seeks to the event `seq` and selects it.
     pub(super) fn visit_event(&mut self, seq: Seq) {
         self.player.set_playing(false);
         let at = self.player.session().borrow().trace().get(seq).map(|event| event.at);
@@ -95,7 +95,7 @@ impl App {
         }
     }
 
-    /// Picks an event and what it is about.
+    /// Selects the event `seq` and the task, container, service or node that it concerns.
     fn select_event(&mut self, seq: Seq) {
         let event = self.player.session().borrow().trace().get(seq).cloned();
         let Some(event) = event else { return };
@@ -116,31 +116,31 @@ impl App {
         ui.selected_event = Some(seq);
     }
 
-    /// Says why something was not done.
-    pub(super) fn report_rejection(&mut self, done: Result<(), Rejected>) {
-        if let Err(rejected) = done {
+    /// Shows an error banner if `result` is a rejection.
+    pub(super) fn report_rejection(&mut self, result: Result<(), Rejected>) {
+        if let Err(rejected) = result {
             let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
             self.ui_mut().banner = Some(Banner::error(title, String::new()));
         }
     }
 
-    /// Says what stopped the run, if something just did, and picks the event.
+    /// Reports the breakpoint that just paused the run, if any, and selects the event that triggered it.
     pub(super) fn show_breakpoint_hit(&mut self, cx: &Context<Self>) {
-        let Some((sentence, seq)) = self.player.take_stop_hit() else { return };
-        self.player.note_stop(&sentence, seq);
+        let Some((condition, seq)) = self.player.take_stop_hit() else { return };
+        self.player.note_stop(&condition, seq);
         self.refresh_frame();
         if self.ui.presentation.is_some() {
-            // The sentence above the stage tells it.
+            // The presentation's caption already reports the breakpoint.
             return;
         }
         let event = self.frame.session().trace().get(seq).cloned();
         let lang = self.ui.lang;
         let note = match event {
             Some(event) => {
-                let told = wording::sentence(&self.frame, lang, &event);
-                lang.fill(Text::StopHitAt, &[&sentence, &format!("{seq} {told}")])
+                let description = wording::sentence(&self.frame, lang, &event);
+                lang.fill(Text::StopHitAt, &[&condition, &format!("{seq} {description}")])
             }
-            None => lang.fill(Text::StopHit, &[&sentence]),
+            None => lang.fill(Text::StopHit, &[&condition]),
         };
         self.select_event(seq);
         self.show_note(cx, note);

@@ -1,20 +1,20 @@
-//! A search for the fewest, with its trials spread over several workers.
+//! A search for the smallest value of a parameter that meets a goal, with its trials spread over several web workers.
 
 use super::{BackgroundWorker, Job, WorkerMessage};
 use switchyard::race::{FewestOutcome, FewestPlan, FewestSearch, FewestTrial};
 use switchyard::scenario::RunConfig;
 use yew::Callback;
 
-/// Each worker holds a copy of the engine.
+/// Maximum number of web workers, which is limited because each holds a copy of the engine.
 const WORKERS_MAX: usize = 4;
 
-/// A search that runs. It ends when this is dropped.
+/// A running search and its workers. Dropping the pool cancels the search.
 pub struct SearchPool {
-    /// What is known, and what is due.
+    /// The search state: the results so far and the pending trials.
     pub search: FewestSearch,
     config: RunConfig,
     plan: FewestPlan,
-    /// Each with the trial that it runs.
+    /// The workers, each with the trial that it is running.
     workers: Vec<(BackgroundWorker, Option<FewestTrial>)>,
 }
 
@@ -22,34 +22,34 @@ impl SearchPool {
     /// Starts the workers on the first trials.
     ///
     /// # Errors
-    /// Why there is no worker, in the browser's words.
-    pub fn start(config: RunConfig, plan: FewestPlan, tell: &Callback<WorkerMessage>) -> Result<Self, String> {
+    /// Returns an error with the browser's message if a worker cannot be started.
+    pub fn start(config: RunConfig, plan: FewestPlan, callback: &Callback<WorkerMessage>) -> Result<Self, String> {
         let mut pool = Self { search: FewestSearch::new(&plan), config, plan, workers: Vec::new() };
         for _ in 0..switchyard_browser::cores().min(WORKERS_MAX) {
-            pool.workers.push((BackgroundWorker::new(tell)?, None));
+            pool.workers.push((BackgroundWorker::new(callback)?, None));
         }
         pool.hand_out().map(|_| pool)
     }
 
-    /// Takes what a worker has told, and gives it the next trial. Returns about how much is over, 0 to 1; `None` when all is.
+    /// Records the `outcome` of `trial` and dispatches further trials. Returns the estimated progress from 0 to 1, or `None` once the search is complete.
     ///
     /// # Errors
-    /// Why the search cannot go on.
+    /// Returns an error if the search rejects the outcome or a trial cannot be sent.
     pub fn on_tried(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<Option<f64>, String> {
-        if self.workers.iter_mut().any(|(_, running)| running.take_if(|it| *it == trial).is_some()) {
+        if self.workers.iter_mut().any(|(_, running)| running.take_if(|current| *current == trial).is_some()) {
             self.search.record(trial, outcome)?;
         }
         let done = f64::from(self.search.done());
-        let due = self.hand_out()?;
-        Ok((due > 0).then(|| done / (done + due as f64)))
+        let pending = self.hand_out()?;
+        Ok((pending > 0).then(|| done / (done + pending as f64)))
     }
 
-    /// Returns how many trials are due, with those that run.
-    fn hand_out(&mut self) -> Result<usize, String> {
-        let mut due = self.search.due();
-        let count = due.len();
-        due.retain(|trial| self.workers.iter().all(|(_, running)| *running != Some(*trial)));
-        for ((worker, running), trial) in self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(due) {
+    /// Sends pending trials to idle workers. Returns the number of pending trials, including the running ones.
+    /*>>dispatch_trials*/ fn hand_out(&mut self) -> Result<usize, String> {
+        let mut pending = self.search.due();
+        let count = pending.len();
+        pending.retain(|trial| self.workers.iter().all(|(_, running)| *running != Some(*trial)));
+        for ((worker, running), trial) in self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending) {
             let config = self.config.clone();
             worker.send_job(&Job::Trial(Box::new(config.scenario), config.additions, self.plan.clone(), trial))?;
             *running = Some(trial);

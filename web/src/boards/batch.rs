@@ -10,10 +10,10 @@ use yew::{Html, html};
 
 const STYLESHEET: &str = include_str!("batch/style.css");
 
-/// The most jobs that are listed. Where there are more, those that are under way.
+/// Maximum number of jobs listed. If there are more, only waiting and running jobs are listed.
 const JOBS_MAX: usize = 12;
 
-/// Under the stage while the panels are closed, unless another board stands there.
+/// Renders the dashboard below the stage while the panels are closed, unless another dashboard is shown there.
 pub(crate) fn board(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {
@@ -24,42 +24,42 @@ pub(crate) fn board(scene: &Scene) -> Html {
     }
 }
 
-/// The jobs, the queues and the figures; nothing in a run without jobs.
+/// Renders the jobs, the queues and the key metrics. Renders nothing for a run without batch jobs.
 pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.batch.as_deref() else { return html! {} };
     let is_listed = |job: &&BatchJobView| {
         view.jobs.len() <= JOBS_MAX || matches!(job.status, BatchStatus::Waiting | BatchStatus::Running)
     };
-    let big = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div> };
+    let metric_tile = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div> };
     html! {
         <div class="batch" data-testid="batch">
             <Stylesheet text={STYLESHEET} />
-            <ul class="batch-jobs">{ for view.jobs.iter().filter(is_listed).take(JOBS_MAX).map(|it| job(scene, it)) }</ul>
+            <ul class="batch-jobs">{ for view.jobs.iter().filter(is_listed).take(JOBS_MAX).map(|job_view| job(scene, job_view)) }</ul>
             if !view.queues.is_empty() {
-                <ul class="batch-queues">{ for view.queues.iter().map(|it| queue(scene, it)) }</ul>
+                <ul class="batch-queues">{ for view.queues.iter().map(|queue_view| queue(scene, queue_view)) }</ul>
             }
-            <dl class="bigs">{ for key_metrics(scene, view).into_iter().map(big) }</dl>
+            <dl class="bigs">{ for key_metrics(scene, view).into_iter().map(metric_tile) }</dl>
         </div>
     }
 }
 
 fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, String)> {
-    let of = |part: u32, whole: usize| format!("{part} / {whole}");
-    let mut figures = vec![("batch-done", Text::BatchDone, of(view.done, view.jobs.len()))];
+    let format_ratio = |part: u32, total: usize| format!("{part} / {total}");
+    let mut metrics = vec![("batch-done", Text::BatchDone, format_ratio(view.done, view.jobs.len()))];
     if !view.queues.is_empty() {
-        figures.push(("batch-preempted", Text::BatchPreempted, view.preempted.to_string()));
+        metrics.push(("batch-preempted", Text::BatchPreempted, view.preempted.to_string()));
     }
     let session = scene.frame.session();
-    let Some(spec) = &session.scenario().batch else { return figures };
+    let Some(spec) = &session.scenario().batch else { return metrics };
     if spec.speculate {
-        figures.push(("batch-copies", Text::BatchCopies, of(view.copies_won, view.copies as usize)));
+        metrics.push(("batch-copies", Text::BatchCopies, format_ratio(view.copies_won, view.copies as usize)));
     }
     if spec.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some()) {
         let local = view.locality.map_or("–".to_owned(), |share| format!("{} %", format_percent(share)));
-        figures.push(("batch-local", Text::BatchLocal, local));
+        metrics.push(("batch-local", Text::BatchLocal, local));
     }
-    figures.push(("batch-wasted", Text::BatchWasted, format_seconds(view.wasted)));
-    figures
+    metrics.push(("batch-wasted", Text::BatchWasted, format_seconds(view.wasted)));
+    metrics
 }
 
 fn job(scene: &Scene, job: &BatchJobView) -> Html {
@@ -71,55 +71,55 @@ fn job(scene: &Scene, job: &BatchJobView) -> Html {
         BatchStatus::Done => scene.fill(Text::JobDone, &[&format_seconds(job.turnaround.unwrap_or(0.0))]),
         BatchStatus::Failed => scene.translate(Text::JobFailed).to_owned(),
     };
-    let open = job.stages.iter().position(|stage| stage.done < stage.tasks);
+    let first_unfinished = job.stages.iter().position(|stage| stage.done < stage.tasks);
     let stages = job.stages.iter().enumerate();
     html! {
         <li data-testid="batch-job">
             <b>{ name(scene, &job.name) }</b>
             <div class="batch-stages">
-                { for stages.map(|(place, it)| stage(scene, it, job.stages.len() > 1, if Some(place) == open { job.held } else { 0 })) }
+                { for stages.map(|(index, stage_view)| stage(scene, stage_view, job.stages.len() > 1, if Some(index) == first_unfinished { job.held } else { 0 })) }
             </div>
             <span>{ status }</span>
         </li>
     }
 }
 
-/// Built-in scenarios have their names in both languages.
-fn name(scene: &Scene, name: &str) -> String {
+/// Returns `name` in the UI language. Only built-in scenarios have translated names.
+/*>>localised_name*/ fn name(scene: &Scene, name: &str) -> String {
     text::class_name(scene.ui.lang, &scene.frame.session().scenario().title, name).to_owned()
 }
 
 fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
     let BatchStageView { class, tasks, done, running, fetching, copies } = *stage;
-    let part = |kind: &'static str, count: u32| {
+    let segment = |kind: &'static str, count: u32| {
         html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", format_decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
     };
-    let mut told = vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
+    let mut status_parts = vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
     for (text, count) in [(Text::StageRunning, running), (Text::StageFetching, fetching), (Text::StageCopies, copies)] {
-        told.extend((count > 0).then(|| scene.fill(text, &[&count.to_string()])));
+        status_parts.extend((count > 0).then(|| scene.fill(text, &[&count.to_string()])));
     }
     html! {
         <div class={format!("c-{}", class.0 % 8)} data-testid="batch-stage">
             <div class="batch-bar" aria-hidden="true">
-                { part("done", done) }{ part("running", running) }{ part("fetching", fetching) }{ part("held", held) }
+                { segment("done", done) }{ segment("running", running) }{ segment("fetching", fetching) }{ segment("held", held) }
             </div>
             <small>
                 if is_named { <b>{ name(scene, &scene.frame.view.classes[class.index()].name) }</b>{ " " } }
-                { told.join(" · ") }
+                { status_parts.join(" · ") }
             </small>
         </div>
     }
 }
 
 fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
-    let at = |share: f64| format_decimal(share * 100.0, 2);
+    let percent = |share: f64| format_decimal(share * 100.0, 2);
     html! {
         <li data-testid="batch-queue">
             <b ~style={format!("padding-left:{}px", queue.depth.min(4) * 12)}>{ name(scene, &queue.name) }</b>
             <div class="batch-bar" aria-hidden="true">
-                <i class="done" ~style={format!("width:{}%", at(queue.share.min(queue.guaranteed)))}></i>
-                <i class="fetching" ~style={format!("width:{}%", at((queue.share - queue.guaranteed).max(0.0)))}></i>
-                <u ~style={format!("left:{}%", at(queue.guaranteed))}></u>
+                <i class="done" ~style={format!("width:{}%", percent(queue.share.min(queue.guaranteed)))}></i>
+                <i class="fetching" ~style={format!("width:{}%", percent((queue.share - queue.guaranteed).max(0.0)))}></i>
+                <u ~style={format!("left:{}%", percent(queue.guaranteed))}></u>
             </div>
             <span>{ scene.fill(Text::QueueShare, &[&format_percent(queue.share), &format_percent(queue.guaranteed)]) }</span>
         </li>

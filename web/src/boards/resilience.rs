@@ -1,10 +1,10 @@
-//! Resilience on the page: the board under the stage, the parts of its panel, and the marks of clients on the stage.
+//! Views of resilience: the dashboard below the stage, the sections of its panel, and the client indicators on the stage.
 //!
 //! | module | shows |
 //! | --- | --- |
-//! | `clients` | what the clients saw: figures, the chart of requests and attempts, failures by reason |
+//! | `clients` | the clients' metrics, the chart of requests and attempts, failures by reason |
 //! | `supervision` | detection, healing, alarms, availability |
-//! | `remedy` | the sentence above the stage, the slider that stalls a worker, and the cures |
+//! | `remedy` | the headline above the stage, the slider that stalls a worker, and the remedies for an outage |
 
 pub mod clients;
 mod supervision;
@@ -25,13 +25,15 @@ use switchyard_picture::ticks;
 use yew::{Html, html};
 
 const STYLESHEET: &str = include_str!("resilience/style.css");
+/// Minimum span of a chart's time axis, unless the run itself is shorter.
+const AXIS_END_MIN: Time = Time(15_000_000);
 
-/// Puts its styles in force while it is on the page.
+/// Renders the style sheet, which applies for as long as it is mounted.
 pub fn styles() -> Html {
     html! { <Stylesheet text={STYLESHEET} /> }
 }
 
-/// The heart of the panel, under the stage while the panels are closed.
+/// Renders the main sections of the resilience panel below the stage while the panels are closed.
 pub fn board(scene: &Scene, view: &ResilienceView) -> Html {
     html! {
         <>
@@ -47,46 +49,46 @@ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
     html! {
         <>
             { supervision::alarms(scene, &view.alarms) }
-            { view.healing.map(|figures| supervision::healing(scene, &figures)) }
-            if let Some(figures) = &view.clients {
-                { clients::overview(scene, figures) }
-                { clients::layers(scene, figures) }
+            { view.healing.map(|metrics| supervision::healing(scene, &metrics)) }
+            if let Some(metrics) = &view.clients {
+                { clients::overview(scene, metrics) }
+                { clients::layers(scene, metrics) }
                 if scene.ui.exercise.is_none() { <remedy::Controls ..scene.clone() /> }
-                { clients::failures(scene, figures) }
+                { clients::failures(scene, metrics) }
             }
-            { view.detector.as_ref().map(|figures| supervision::detection(scene, figures)) }
-            { view.availability.as_ref().map(|figures| supervision::availability(scene, figures)) }
+            { view.detector.as_ref().map(|metrics| supervision::detection(scene, metrics)) }
+            { view.availability.as_ref().map(|metrics| supervision::availability(scene, metrics)) }
         </>
     }
 }
 
-/// What a lane of a race shows in the place of its tasks; all lanes have one scale.
-pub fn lane_chart<'a>(scene: &Scene, own: &Metrics, all: impl Iterator<Item = &'a Metrics>) -> Option<Html> {
-    let of = |metrics: &Metrics| metrics.clients().map(|figures| requests_chart(&figures.trend, axis_end(scene)));
-    let most = all.filter_map(of).flat_map(|chart| chart.lines).flat_map(|line| line.values).fold(0.0, f64::max);
-    let chart = of(own).map(|chart| plot(scene, Chart { y_max: Some(ticks::axis_max(most)), ..chart }, None));
-    let chart = chart.or_else(|| own.detector().map(|figures| supervision::suspicion(scene, &figures.trend)));
-    let chart = chart.or_else(|| own.availability().map(|figures| supervision::options(scene, figures)))?;
+/// Renders the chart that a race lane shows instead of its tasks. The request charts of `all_lanes` share one scale.
+pub fn lane_chart<'a>(scene: &Scene, lane: &Metrics, all_lanes: impl Iterator<Item = &'a Metrics>) -> Option<Html> {
+    let chart_for = |metrics: &Metrics| metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end(scene)));
+    let max_value = all_lanes.filter_map(chart_for).flat_map(|chart| chart.lines).flat_map(|line| line.values).fold(0.0, f64::max);
+    let chart = chart_for(lane).map(|chart| plot(scene, Chart { y_max: Some(ticks::axis_max(max_value)), ..chart }, None));
+    let chart = chart.or_else(|| lane.detector().map(|metrics| supervision::suspicion(scene, &metrics.trend)));
+    let chart = chart.or_else(|| lane.availability().map(|metrics| supervision::options(scene, metrics)))?;
     Some(html! { <div class="racer-chart resilience">{ chart }</div> })
 }
 
-/// Charts grow in rare steps.
+/// Returns the end of the charts' time axis, which grows in occasional large steps.
 fn axis_end(scene: &Scene) -> Time {
-    ticks::timeline_end(scene.frame.view.now.max(Time(15_000_000))).min(scene.frame.view.until)
+    ticks::timeline_end(scene.frame.view.now.max(AXIS_END_MIN)).min(scene.frame.view.until)
 }
 
-/// Large figures, each with its id for tests.
-fn large_metrics<const N: usize>(scene: &Scene, figures: [(&'static str, Text, String); N]) -> Html {
-    let one = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ term(scene, label) }</dt><dd data-testid={id}>{ value }</dd></div> };
-    html! { <dl class="bigs">{ for figures.map(one) }</dl> }
+/// Renders metrics in large type. Each entry holds a test ID, a label and a value.
+fn large_metrics<const N: usize>(scene: &Scene, metrics: [(&'static str, Text, String); N]) -> Html {
+    let metric_tile = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ term(scene, label) }</dt><dd data-testid={id}>{ value }</dd></div> };
+    html! { <dl class="bigs">{ for metrics.map(metric_tile) }</dl> }
 }
 
-/// A table whose first column names the rows.
-fn table(scene: &Scene, heads: &[Text], rows: Vec<Vec<String>>) -> Html {
+/// Renders a table whose first column holds the row headings.
+fn table(scene: &Scene, headings: &[Text], rows: Vec<Vec<String>>) -> Html {
     let row = |cells: Vec<String>| html! { <tr><th scope="row">{ &cells[0] }</th>{ for cells[1..].iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> };
     html! {
         <table>
-            <thead><tr>{ for heads.iter().map(|head| html! { <th scope="col">{ scene.translate(*head) }</th> }) }</tr></thead>
+            <thead><tr>{ for headings.iter().map(|heading| html! { <th scope="col">{ scene.translate(*heading) }</th> }) }</tr></thead>
             <tbody>{ for rows.into_iter().map(row) }</tbody>
         </table>
     }

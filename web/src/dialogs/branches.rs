@@ -1,4 +1,4 @@
-//! Branches: what they are called, how they leave one another under the timeline, and the sheet that lists them.
+//! Branches (alternative histories of a run): their names, the tree below the timeline, and the dialog that lists them.
 
 use crate::browser;
 use crate::state::action::ActionContext;
@@ -16,12 +16,14 @@ use switchyard_picture::text::{Lang, Text};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, PointerEvent, TargetCast, classes, component, html};
 
-/// Rows of other futures under the timeline; what does not fit is in the sheet.
-const ROWS: usize = 3;
+/// Maximum number of other branches drawn below the timeline. The dialog lists all branches.
+/*>>ROWS_MAX*/ const ROWS: usize = 3;
 /// The height of a row in the drawing, and of the space above the first.
-const ROW: usize = 10;
+/*>>ROW_HEIGHT*/ const ROW: usize = 10;
+/// Maximum number of inputs listed for a branch in the dialog.
+const INPUTS_MAX: usize = 6;
 
-/// What a branch is called.
+/// Returns the display name of `branch`.
 pub fn name(lang: Lang, branch: &BranchView) -> String {
     match (&branch.name, branch.parent) {
         (Some(name), _) => name.to_string(),
@@ -30,32 +32,32 @@ pub fn name(lang: Lang, branch: &BranchView) -> String {
     }
 }
 
-/// What a branch of this number is called; nothing when it is not there.
+/// Returns the display name of the branch `id`, or an empty string if there is no such branch.
 pub fn name_of(frame: &Frame, lang: Lang, id: BranchId) -> String {
     frame.branches.iter().find(|branch| branch.id == id).map_or_else(String::new, |branch| name(lang, branch))
 }
 
-/// An input as scenarios spell it, in a few words: `crash w1`.
+/// Returns a short label for `input` in the terms of scenario files, such as `crash w1`.
 pub fn input_label(input: &Input) -> String {
     let step = Step { at: Time::ZERO, input: input.clone() };
     let Ok(serde_json::Value::Object(fields)) = serde_json::to_value(&step) else { return String::new() };
     let Some((key, value)) = fields.into_iter().find(|(key, _)| key != "at") else { return String::new() };
     let verb = key.replace('_', " ");
     match short_value(&value) {
-        Some(what) => format!("{verb} {what}"),
+        Some(target) => format!("{verb} {target}"),
         None => verb,
     }
 }
 
-/// The one word of a value that says most.
+/// Returns the most informative part of `value` as short text.
 fn short_value(value: &serde_json::Value) -> Option<String> {
     match value {
         serde_json::Value::String(text) => Some(text.clone()),
         serde_json::Value::Number(number) => Some(number.to_string()),
         serde_json::Value::Object(fields) => {
-            let telling = ["node", "service", "class", "name", "from"].iter().find_map(|key| fields.get(*key));
-            // A policy with parameters is a map with its key.
-            telling.and_then(short_value).or_else(|| fields.keys().next().cloned())
+            let identifying_field = ["node", "service", "class", "name", "from"].iter().find_map(|key| fields.get(*key));
+            // A policy with parameters is serialised as a map whose key is the policy's name.
+            identifying_field.and_then(short_value).or_else(|| fields.keys().next().cloned())
         }
         serde_json::Value::Array(items) => {
             Some(items.iter().filter_map(short_value).collect::<Vec<_>>().join(" | ")).filter(|text| !text.is_empty())
@@ -64,9 +66,9 @@ fn short_value(value: &serde_json::Value) -> Option<String> {
     }
 }
 
-/// What a person did, in a few words.
-pub fn action_label(lang: Lang, deed: &Deed) -> String {
-    let text = match deed {
+/// Returns a short label for a user action.
+pub fn action_label(lang: Lang, action: &Deed) -> String {
+    let text = match action {
         Deed::Acted(input) => return input_label(input),
         Deed::Opened => Text::DeedOpened,
         Deed::Switched => Text::DeedSwitched,
@@ -77,45 +79,44 @@ pub fn action_label(lang: Lang, deed: &Deed) -> String {
     lang.translate(text).to_owned()
 }
 
-/// When `other` leaves the present branch: the first thing that was done in one and not in the other, or where one was
-/// opened out of the other.
-pub fn fork_time(own: &BranchView, other: &BranchView) -> Time {
-    let shared = own.inputs.iter().zip(&other.inputs).take_while(|(own, other)| own == other).count();
-    let done = own.inputs.get(shared).into_iter().chain(other.inputs.get(shared)).map(|step| step.at).min();
-    let opened = [(own, other), (other, own)]
+/// Returns the time at which `other` diverges from `current`: the first input that only one of them has, or the point at which one was forked from the other.
+pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
+    let shared = current.inputs.iter().zip(&other.inputs).take_while(|(current, other)| current == other).count();
+    let first_difference = current.inputs.get(shared).into_iter().chain(other.inputs.get(shared)).map(|step| step.at).min();
+    let fork_points = [(current, other), (other, current)]
         .into_iter()
         .filter_map(|(child, parent)| child.parent.filter(|(id, _)| *id == parent.id).map(|(_, at)| at));
-    done.into_iter().chain(opened).min().unwrap_or(own.known_until.min(other.known_until))
+    first_difference.into_iter().chain(fork_points).min().unwrap_or(current.known_until.min(other.known_until))
 }
 
-/// The other futures under the timeline: each leaves the present one where it is another, and a click goes there.
+/// Renders the other branches below the timeline, each starting where it diverges from the current one. Clicking a branch switches to it.
 pub fn tree(scene: &Scene) -> Html {
     let frame = &scene.frame;
-    let Some(own) = frame.branches.iter().find(|branch| branch.id == frame.branch) else { return html! {} };
+    let Some(current) = frame.branches.iter().find(|branch| branch.id == frame.branch) else { return html! {} };
     let others: Vec<_> = frame.branches.iter().filter(|branch| branch.id != frame.branch).collect();
     let shown = &others[others.len().saturating_sub(ROWS)..];
-    let share = |at: Time| (at.0 as f64 / frame.timeline_end.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
+    let x_at = |at: Time| (at.0 as f64 / frame.timeline_end.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
     let height = ROW * shown.len();
     html! {
         <div class="tree" ~style={format!("--rows:{}", shown.len())}>
             <svg viewBox={format!("0 0 1000 {height}")} preserveAspectRatio="none" aria-hidden="true">
                 { for shown.iter().enumerate().map(|(row, branch)| {
-                    let (from, to) = (share(fork_time(own, branch)), share(branch.known_until));
+                    let from = x_at(fork_time(current, branch));
+                   let to = x_at(branch.known_until);
                     let y = row * ROW + ROW / 2;
                     let bend = (from + 8.0).min(1_000.0);
-                    let class = (frame.compared.as_ref().is_some_and(|beside| beside.frame.branch == branch.id)).then_some("beside");
+                    let class = (frame.compared.as_ref().is_some_and(|compared| compared.frame.branch == branch.id)).then_some("beside");
                     html! { <path key={branch.id.0} {class} d={format!("M{from:.1} 0Q{from:.1} {y} {bend:.1} {y}L{:.1} {y}", to.max(bend + 4.0))} /> }
                 }) }
             </svg>
             { for shown.iter().enumerate().map(|(row, branch)| {
-                let from = fork_time(own, branch);
+                let from = fork_time(current, branch);
                 let name = name(scene.ui.lang, branch);
                 let title = scene.fill(Text::BranchTwig, &[&name, &format_time(from)]);
-                // The name stands after the line, and before it where there is no room.
-                let [start, end] = [from, branch.known_until].map(|at| share(at) / 10.0);
-                let style = match end < 76.0 {
-                    true => format!("left:calc({:.2}% + 6px);top:calc({row} * var(--row))", end.max(start + 1.2)),
-                    false => format!("right:calc({:.2}% + 4px);top:calc({row} * var(--row))", 100.0 - start),
+                // Put the name after the line, or before it if there is no space.
+                let [start, end] = [from, branch.known_until].map(|at| x_at(at) / 10.0);
+                let style = if end < 76.0 { format!("left:calc({:.2}% + 6px);top:calc({row} * var(--row))", end.max(start + 1.2))
+               } else { format!("right:calc({:.2}% + 4px);top:calc({row} * var(--row))", 100.0 - start)
                 };
                 html! {
                     <button key={branch.id.0} class="twig" ~style={style} title={title.clone()} aria-label={title} data-testid={format!("twig-{}", branch.id.0)}
@@ -126,7 +127,7 @@ pub fn tree(scene: &Scene) -> Html {
     }
 }
 
-/// The sheet: every branch with its name, what was done in it, and what can be done with it.
+/// Renders the dialog that lists each branch with its name, its inputs and its actions.
 #[component]
 pub fn Branches(scene: &Scene) -> Html {
     let frame = &scene.frame;
@@ -146,9 +147,9 @@ pub fn Branches(scene: &Scene) -> Html {
 fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     let id = branch.id;
     let name = name(scene.ui.lang, branch);
-    let shown = id == scene.frame.branch;
+    let is_current = id == scene.frame.branch;
     let parent = branch.parent;
-    let own: Vec<_> = branch.inputs.iter().filter(|step| parent.is_none_or(|(_, at)| step.at > at)).collect();
+    let inputs_since_fork: Vec<_> = branch.inputs.iter().filter(|step| parent.is_none_or(|(_, at)| step.at > at)).collect();
     let onchange = {
         let emit = scene.emit.clone();
         Callback::from(move |event: Event| {
@@ -157,65 +158,65 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
             }
         })
     };
-    let button = |key: &str, text: Text, command: Command, off: bool| {
+    let button = |key: &str, text: Text, command: Command, is_disabled: bool| {
         let label = scene.fill(Text::BranchTells, &[&name, scene.translate(text)]);
-        let onclick = if off { Callback::noop() } else { scene.on(command) };
+        let onclick = if is_disabled { Callback::noop() } else { scene.on(command) };
         html! {
-            <button class="plain boxed" data-testid={format!("{key}-{}", id.0)} aria-label={label} aria-disabled={off.to_string()} {onclick}>
+            <button class="plain boxed" data-testid={format!("{key}-{}", id.0)} aria-label={label} aria-disabled={is_disabled.to_string()} {onclick}>
                 { scene.translate(text) }</button>
         }
     };
     html! {
-        <li key={id.0} class={classes!("branch", shown.then_some("shown"))} data-testid={format!("branch-{}", id.0)}>
+        <li key={id.0} class={classes!("branch", is_current.then_some("shown"))} data-testid={format!("branch-{}", id.0)}>
             <DraftInput value={branch.name.as_deref().unwrap_or_default().to_owned()}>
                 <input type="text" maxlength={NAME_MAX.to_string()} placeholder={name.clone()}
                     aria-label={scene.fill(Text::BranchRename, &[&name])} data-testid={format!("name-{}", id.0)} {onchange} />
             </DraftInput>
             <p class="soft">
-                if own.is_empty() { <span>{ scene.translate(Text::BranchNothing) }</span> }
-                { for own.iter().take(6).map(|step| html! {
-                    <button class="link" onclick={(shown).then(|| scene.on::<yew::MouseEvent>(Command::Seek(step.at)))}><code>{ input_label(&step.input) }</code>{ " " }{ format_time(step.at) }</button>
+                if inputs_since_fork.is_empty() { <span>{ scene.translate(Text::BranchNothing) }</span> }
+                { for inputs_since_fork.iter().take(INPUTS_MAX).map(|step| html! {
+                    <button class="link" onclick={(is_current).then(|| scene.on::<yew::MouseEvent>(Command::Seek(step.at)))}><code>{ input_label(&step.input) }</code>{ " " }{ format_time(step.at) }</button>
                 }) }
-                if own.len() > 6 { <span>{ scene.fill(Text::AndMore, &[&(own.len() - 6).to_string()]) }</span> }
+                if inputs_since_fork.len() > INPUTS_MAX { <span>{ scene.fill(Text::AndMore, &[&(inputs_since_fork.len() - INPUTS_MAX).to_string()]) }</span> }
                 <span>{ scene.fill(Text::BranchKnown, &[&format_time(branch.known_until)]) }</span>
             </p>
             <span class="branch-verbs">
-                { button("show", if shown { Text::BranchShown } else { Text::BranchGo }, Command::SwitchBranch(id), shown) }
-                { button("compare", Text::BranchCompare, Command::Compare(Some(id)), shown) }
+                { button("show", if is_current { Text::BranchShown } else { Text::BranchGo }, Command::SwitchBranch(id), is_current) }
+                { button("compare", Text::BranchCompare, Command::Compare(Some(id)), is_current) }
                 { button("delete", Text::BranchDelete, Command::DeleteBranch(id), parent.is_none()) }
             </span>
         </li>
     }
 }
 
-/// Goes to the moment under the pointer on a strip that stands for the time until `reach`.
-pub fn seek_on(scene: &Scene, selector: &'static str, reach: Time) -> Callback<PointerEvent> {
+/// Returns a callback that seeks to the time under the pointer. The element that matches `selector` (the rail) spans the time from zero to `end_time`.
+pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callback<PointerEvent> {
     let emit = scene.emit.clone();
     Callback::from(move |event: PointerEvent| {
-        // The listener sits on the page's root, so the event's own current target is not the rail.
-        let within = event.target_dyn_into::<web_sys::Element>().and_then(|target| target.closest(selector).ok());
-        let Some(rail) = within.flatten() else { return };
-        let moved = event.type_() == "pointermove";
-        if (moved && event.buttons() & 1 == 0) || event.button() > 0 {
+        // Yew attaches the listener to the page's root, so the event's `currentTarget` is not the rail.
+        let ancestor = event.target_dyn_into::<web_sys::Element>().and_then(|target| target.closest(selector).ok());
+        let Some(rail) = ancestor.flatten() else { return };
+        let is_move = event.type_() == "pointermove";
+        if (is_move && event.buttons() & 1 == 0) || event.button() > 0 {
             return;
         }
         let mark = event.target_dyn_into::<web_sys::Element>().and_then(|target| target.closest("[data-seek]").ok()?);
-        // A browser lends a finger on the rail to the nearest mark.
+        // Browsers redirect a touch on the rail to the nearest marker, so ignore a marker that ends above the pointer.
         let mark = mark.filter(|mark| f64::from(event.client_y()) <= mark.get_bounding_client_rect().bottom());
         if let Some(at) = mark.and_then(|mark| mark.get_attribute("data-seek")?.parse().ok()) {
             return emit.emit(Command::Seek(Time(at)));
         }
-        if !moved {
+        if !is_move {
             // Keeps the drag when the pointer leaves the rail; without it dragging still works above the rail.
             let _ = rail.set_pointer_capture(event.pointer_id());
         }
         let rect = rail.get_bounding_client_rect();
         let share = ((f64::from(event.client_x()) - rect.x()) / rect.width().max(1.0)).clamp(0.0, 1.0);
-        emit.emit(Command::Seek(Time((share * reach.0 as f64) as u64)));
+        emit.emit(Command::Seek(Time((share * end_time.0 as f64) as u64)));
     })
 }
 
-/// The chooser of branches, the door to their sheet, and what sets two side by side; nothing while there is one.
+/// Renders the branch selector, the button for the branches dialog and the compare button. Renders nothing if there is only one branch.
 pub fn chooser(scene: &Scene) -> Html {
     let frame = &scene.frame;
     if frame.branches.len() < 2 {
@@ -238,7 +239,7 @@ pub fn chooser(scene: &Scene) -> Html {
     }
 }
 
-/// What sets two branches side by side, or no longer.
+/// Renders the button that toggles the side-by-side comparison of two branches.
 fn compare_controls(scene: &Scene) -> Html {
     let Some(compare) = actions::action("compare") else { return html! {} };
     let Ok(command) = ActionContext::of(&scene.frame, &scene.ui).command(compare) else { return html! {} };
@@ -255,7 +256,7 @@ mod tests {
     use switchyard_picture::library;
 
     #[test]
-    fn inputs_are_spelled_as_scenarios_spell_them() {
+    fn input_labels_use_scenario_keys() {
         assert_eq!(input_label(&Input::Crash("w1".to_owned())), "crash w1");
         assert_eq!(input_label(&Input::SplitVote(switchyard::scenario::All::All)), "split vote all");
         assert_eq!(input_label(&Input::Drift { node: "n2".to_owned(), rate: 1.5 }), "drift n2");
@@ -264,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn a_branch_leaves_where_something_else_was_done() {
+    fn fork_time_is_the_first_differing_input_or_the_fork() {
         let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
@@ -272,8 +273,8 @@ mod tests {
         session.seek(Time(5_000_000));
         session.fork();
         let branches = session.branches();
-        let leave = |own: usize, other: usize| fork_time(&branches[own], &branches[other]).0;
-        assert_eq!([leave(0, 1), leave(1, 0), leave(0, 2), leave(1, 2)], [3_000_000, 3_000_000, 3_000_001, 5_000_000]);
+        let fork_micros = |current: usize, other: usize| fork_time(&branches[current], &branches[other]).0;
+        assert_eq!([fork_micros(0, 1), fork_micros(1, 0), fork_micros(0, 2), fork_micros(1, 2)], [3_000_000, 3_000_000, 3_000_001, 5_000_000]);
         assert_eq!(name(Lang::En, &branches[0]), "First run");
         assert_eq!(name(Lang::En, &branches[1]), "Branch 2, from 0:03.000");
     }

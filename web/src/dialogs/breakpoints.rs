@@ -1,4 +1,4 @@
-//! The sheet of breakpoints and jumps: conditions that pause the run, and the previous and next event of a kind.
+//! The breakpoints dialog: conditions that pause the run, and jumps to the previous or next event of a category.
 
 use crate::state::{Command, Direction, Scene};
 use crate::widgets::dialog::Modal;
@@ -8,11 +8,11 @@ use switchyard_picture::text::{Text, TranslateError as _};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, SubmitEvent, component, html, use_node_ref};
 
-/// Sentences to begin with.
+/// Example breakpoint conditions.
 const EXAMPLES: [&str; 6] =
     ["two leaders", "no leader", "queue of w3 > 2", "task T7 finished", "on deadline miss", "workers down >= 2"];
 
-/// What an event of this kind is called.
+/// Returns the label of an event category.
 pub fn category_text(kind: EventCategory) -> Text {
     match kind {
         EventCategory::Election => Text::HappenElection,
@@ -26,7 +26,7 @@ pub fn category_text(kind: EventCategory) -> Text {
     }
 }
 
-/// The sheet.
+/// Renders the breakpoints dialog.
 #[component]
 pub fn BreakpointsDialog(scene: &Scene) -> Html {
     let field = use_node_ref();
@@ -51,31 +51,31 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
         });
         html! { <button class="plain boxed" type="button" {onclick}><code>{ text }</code></button> }
     };
-    let mistake = scene.ui.parse_error.as_ref();
+    let error = scene.ui.parse_error.as_ref();
     html! {
         <Modal scene={scene.clone()} title={Text::Stops} name="stops-sheet">
             <p>{ scene.translate(Text::StopsIntro) }</p>
             <form class="stop-form" {onsubmit}>
                 <label class="field"><span>{ scene.translate(Text::StopSentence) }</span>
                     <input ref={field.clone()} type="text" autofocus=true spellcheck="false" autocomplete="off" placeholder="queue of w3 > 10" data-testid="stop-sentence"
-                        aria-invalid={mistake.is_some().to_string()} aria-describedby="stop-mistake" />
+                        aria-invalid={error.is_some().to_string()} aria-describedby="stop-mistake" />
                 </label>
                 <button class="plain main" type="submit" data-testid="stop-add">{ scene.translate(Text::StopAdd) }</button>
             </form>
             <div id="stop-mistake" role="status">
-                if let Some((text, mistake)) = mistake {
-                    <p class="bad" data-testid="stop-mistake">{ scene.fill(Text::StopPlace, &[&mistake.at.to_string(), &scene.ui.lang.translate_error(&mistake.message)]) }</p>
-                    <pre class="stop-text" aria-hidden="true">{ highlight_error(text, mistake.at, mistake.length) }</pre>
+                if let Some((text, error)) = error {
+                    <p class="bad" data-testid="stop-mistake">{ scene.fill(Text::StopPlace, &[&error.at.to_string(), &scene.ui.lang.translate_error(&error.message)]) }</p>
+                    <pre class="stop-text" aria-hidden="true">{ highlight_error(text, error.at, error.length) }</pre>
                 }
             </div>
             <p class="stop-examples"><span class="soft">{ scene.translate(Text::StopExamples) }</span>{ for EXAMPLES.map(example) }</p>
             if !scene.frame.stop_conditions.is_empty() {
                 <ul class="stop-list">
-                    { for scene.frame.stop_conditions.iter().enumerate().map(|(place, text)| {
+                    { for scene.frame.stop_conditions.iter().enumerate().map(|(index, text)| {
                         let label = scene.fill(Text::StopRemove, &[text]);
                         html! {
-                            <li key={text.clone()} data-testid={format!("stop-{place}")}><code>{ text }</code>
-                                <button class="plain square" title={label.clone()} aria-label={label} onclick={scene.on(Command::RemoveBreakpoint(place))}>{ icon("close") }</button></li>
+                            <li key={text.clone()} data-testid={format!("stop-{index}")}><code>{ text }</code>
+                                <button class="plain square" title={label.clone()} aria-label={label} onclick={scene.on(Command::RemoveBreakpoint(index))}>{ icon("close") }</button></li>
                         }
                     }) }
                 </ul>
@@ -88,30 +88,30 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
 
 fn jumps(scene: &Scene, kind: EventCategory) -> Html {
     let name = scene.translate(category_text(kind));
-    let button = |way: Direction, text: Text, sign: &'static str, key: &str| {
+    let button = |direction: Direction, text: Text, icon_name: &'static str, key: &str| {
         let label = scene.fill(text, &[name]);
         html! {
             <button class="plain square" data-testid={format!("jump-{key}-{}", kind.name().replace(' ', "-"))} title={label.clone()} aria-label={label}
-                onclick={scene.on(Command::Jump(kind, way))}>{ icon(sign) }</button>
+                onclick={scene.on(Command::Jump(kind, direction))}>{ icon(icon_name) }</button>
         }
     };
-    let aimed = scene.ui.jump_target == kind;
+    let is_jump_target = scene.ui.jump_target == kind;
     html! {
         <li key={kind.name()}>
             { button(Direction::Back, Text::JumpPrevious, "step-back", "back") }
-            <button class={if aimed { "plain current" } else { "plain" }} aria-pressed={aimed.to_string()} title={scene.translate(Text::JumpAim)}
+            <button class={if is_jump_target { "plain current" } else { "plain" }} aria-pressed={is_jump_target.to_string()} title={scene.translate(Text::JumpAim)}
                 onclick={scene.on(Command::SetJumpTarget(kind))}>{ name }</button>
             { button(Direction::Forward, Text::JumpNext, "step", "forward") }
         </li>
     }
 }
 
-/// The text with the part that a mistake is about marked.
+/// Renders `text` with `length` characters highlighted, starting at the 1-based position `at`.
 fn highlight_error(text: &str, at: usize, length: usize) -> Html {
     let part = |from: usize, to: usize| text.chars().skip(from).take(to - from).collect::<String>();
     let from = at.saturating_sub(1);
     let to = from + length.max(1);
-    let inside = part(from, to);
-    let inside = if inside.is_empty() { "\u{2423}".to_owned() } else { inside };
-    html! { <>{ part(0, from) }<mark>{ inside }</mark>{ part(to, to.max(text.chars().count())) }</> }
+    let highlighted = part(from, to);
+    let highlighted = if highlighted.is_empty() { "\u{2423}".to_owned() } else { highlighted };
+    html! { <>{ part(0, from) }<mark>{ highlighted }</mark>{ part(to, to.max(text.chars().count())) }</> }
 }

@@ -1,4 +1,4 @@
-//! The sheet on which the reader says which heading of a table is which column.
+//! The dialog in which the user maps the headings of an imported table to columns.
 
 use crate::state::columns::{Origin, Request};
 use crate::state::{Command, Scene};
@@ -7,7 +7,7 @@ use crate::widgets::form::chooser;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The columns that are offered, each with its label and its name for tests. The table of jobs has only the first [`JOB_COLUMN_COUNT`].
+/// The selectable columns, each with its key, label and test ID. The job table has only the first [`JOB_COLUMN_COUNT`].
 const COLUMNS: [(&str, Text, &str); 11] = [
     ("length", Text::ColumnsLength, "column-length"),
     ("arrival", Text::JobsArrival, "column-arrival"),
@@ -23,7 +23,7 @@ const COLUMNS: [(&str, Text, &str); 11] = [
 ];
 const JOB_COLUMN_COUNT: usize = 5;
 
-/// The sheet.
+/// Renders the column mapping dialog.
 pub fn columns(scene: &Scene) -> Html {
     let Some(mapping) = &scene.ui.column_mapping else { return Html::default() };
     // An option's value is the number of its heading, counted from 1; 0 is none.

@@ -1,6 +1,6 @@
-//! A database of `switchyard run --store` or `switchyard sweep`, opened as a sheet: its runs, and its sweeps with their charts.
+//! The dialog for a database written by `switchyard run --store` or `switchyard sweep`. It lists the runs, and the sweeps with their charts.
 //!
-//! [`switchyard_database`] reads the file. Nothing of it is sent or stored.
+//! [`switchyard_database`] reads the file. Its contents are neither uploaded nor stored.
 
 mod chart;
 mod runs;
@@ -10,15 +10,15 @@ use crate::state::{Command, Dialog, Scene};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The most letters of a title, a name or a value that are shown.
-const LETTERS_MAX: usize = 160;
+/// Maximum number of characters shown of a title, a name or a value.
+/*>>CHARS_MAX*/ const LETTERS_MAX: usize = 160;
 
-/// The sheet.
+/// Renders the database dialog.
 pub fn database(scene: &Scene) -> Html {
     html! { <dialog::Listing ..scene.clone() /> }
 }
 
-/// A button that leads back to the database that was opened last.
+/// Renders a button that reopens the most recently opened database.
 pub fn reopen_button(scene: &Scene) -> Html {
     let Some(opened) = &scene.ui.database else { return html! {} };
     html! {
@@ -27,7 +27,7 @@ pub fn reopen_button(scene: &Scene) -> Html {
     }
 }
 
-/// The start of a text from the file.
+/// Truncates `text` to `CHARS_MAX` characters, adding an ellipsis if it was longer.
 pub(crate) fn truncate(text: &str) -> String {
     text.char_indices().nth(LETTERS_MAX).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

@@ -1,5 +1,4 @@
-//! The scenario editor: numbered lines, the first error at its line, and links to the manual. The run goes on until the text is
-//! applied, and until then the text is kept as a draft.
+//! The scenario editor, with line numbers, the first error marked at its line, and links to the manual. Until the text is applied, the run continues and the text is saved as a draft.
 
 use crate::state::draft::Draft;
 use crate::state::{Command, Scene};
@@ -12,29 +11,29 @@ use switchyard_picture::text::Text;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
 
-/// The editor.
+/// The scenario editor component.
 pub struct Editor {
     text: String,
-    /// The text of the run.
+    /// The YAML of the current run, including manual inputs.
     original: String,
-    /// The scenario without inputs by hand, which a draft belongs to.
+    /// The YAML of the scenario without manual inputs, which identifies the scenario that a draft belongs to.
     base: String,
     draft_key: String,
-    /// False when the browser has not kept the last edit.
+    /// Whether the browser stored the last edit.
     is_draft_saved: bool,
-    /// The path of the field in which the caret is.
+    /// The path of the scenario field at the caret.
     field: String,
-    numbers: NodeRef,
-    area: NodeRef,
+    /*>>line_numbers*/ numbers: NodeRef,
+    /*>>textarea*/ area: NodeRef,
 }
 
-/// What the editor is told.
+/// A message to the editor.
 pub enum Msg {
     /// The text was edited, or the caret may have moved.
     Edited,
-    /// The draft is dropped for the text of the run.
+    /// Discards the draft and restores the text of the current run.
     Discard,
-    /// The text becomes the run.
+    /// Starts a run from the edited text.
     Apply,
 }
 
@@ -43,7 +42,7 @@ impl Component for Editor {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        // A script may be typed here, and each key has the text read at once.
+        // Preload the interpreter: the text may come to contain a script, and is parsed on every keystroke.
         wasm_bindgen_futures::spawn_local(switchyard_interpreter::preload());
         let session = cx.props().frame.session();
         let base = session.config().to_yaml();
@@ -64,9 +63,9 @@ impl Component for Editor {
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        let Some(area) = self.area.cast::<HtmlTextAreaElement>() else { return false };
+        let Some(textarea) = self.area.cast::<HtmlTextAreaElement>() else { return false };
         let text = match msg {
-            Msg::Edited => area.value(),
+            Msg::Edited => textarea.value(),
             Msg::Discard => self.original.clone(),
             Msg::Apply => {
                 Draft::forget(&self.draft_key, &self.base);
@@ -80,7 +79,7 @@ impl Component for Editor {
         } else if text != self.text {
             self.is_draft_saved = Draft::save(&self.draft_key, &self.base, &text);
         }
-        let field = field_at(&text, area.selection_start().ok().flatten().unwrap_or_default() as usize);
+        let field = field_at(&text, textarea.selection_start().ok().flatten().unwrap_or_default() as usize);
         let changed = text != self.text || field != self.field;
         self.text = text;
         self.field = field;
@@ -97,12 +96,12 @@ impl Component for Editor {
         let parsed = library::parse(&self.text);
         let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
         let error = parsed.err();
-        let bad_line = error.as_ref().and_then(|error| error.place).map(|place| place.0 as usize);
+        let bad_line = error.as_ref().and_then(|error| error.place).map(|position| position.0 as usize);
         let lines = self.text.split('\n').count();
         let update = cx.link().callback(|()| Msg::Edited);
-        let wrong_field = error.as_ref().filter(|error| !error.path.is_empty());
-        let wrong_field = wrong_field.map(|error| field_link(scene, &error.path, "error-field"));
-        let said = error
+        let error_field = error.as_ref().filter(|error| !error.path.is_empty());
+        let error_field = error_field.map(|error| field_link(scene, &error.path, "error-field"));
+        let status = error
             .as_ref()
             .map_or_else(|| scene.translate(Text::Valid).to_owned(), |error| describe_error(scene.ui.lang, error));
         let apply = match error {
@@ -124,13 +123,13 @@ impl Component for Editor {
                 </div>
                 { notes::list(scene.ui.lang, &notes, "editor-notes") }
                 <footer>
-                    <p class={if bad_line.is_some() || said != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
-                        data-testid="editor-error">{ &said }</p>
-                    <p>{ for wrong_field }{ field_link(scene, &self.field, "caret-field") }</p>
+                    <p class={if bad_line.is_some() || status != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
+                        data-testid="editor-error">{ &status }</p>
+                    <p>{ for error_field }{ field_link(scene, &self.field, "caret-field") }</p>
                     <span class="soft">{ scene.translate(if self.is_draft_saved { Text::EditorHint } else { Text::EditorNotKept }) }</span>
                     <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
                         onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
-                    <button class="plain main" data-testid="apply" disabled={said != scene.translate(Text::Valid)} onclick={apply}>
+                    <button class="plain main" data-testid="apply" disabled={status != scene.translate(Text::Valid)} onclick={apply}>
                         { scene.translate(Text::Apply) }
                     </button>
                 </footer>
@@ -138,21 +137,21 @@ impl Component for Editor {
         }
     }
 
-    fn rendered(&mut self, _cx: &Context<Self>, first: bool) {
-        if let Some(area) = self.area.cast::<HtmlTextAreaElement>().filter(|_| first) {
-            // A text starts with its caret at the end; the reader starts at the top.
-            let _ = area.set_selection_range(0, 0);
-            area.set_scroll_top(0);
+    fn rendered(&mut self, _cx: &Context<Self>, is_first_render: bool) {
+        if let Some(textarea) = self.area.cast::<HtmlTextAreaElement>().filter(|_| is_first_render) {
+            // The caret starts at the end of the text, so move it to the top.
+            let _ = textarea.set_selection_range(0, 0);
+            textarea.set_scroll_top(0);
         }
     }
 }
 
-/// Keeps the numbers beside their lines.
-fn sync_scroll(numbers: &NodeRef) -> Callback<Event> {
-    let numbers = numbers.clone();
+/// Returns a callback that scrolls the line numbers together with the text.
+fn sync_scroll(line_numbers: &NodeRef) -> Callback<Event> {
+    let line_numbers = line_numbers.clone();
     Callback::from(move |event: Event| {
-        if let Some((numbers, area)) = numbers.cast::<Element>().zip(event.target_dyn_into::<HtmlTextAreaElement>()) {
-            numbers.set_scroll_top(area.scroll_top());
+        if let Some((line_numbers, textarea)) = line_numbers.cast::<Element>().zip(event.target_dyn_into::<HtmlTextAreaElement>()) {
+            line_numbers.set_scroll_top(textarea.scroll_top());
         }
     })
 }

@@ -30,22 +30,23 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
 use yew::{Component, Context, Html, html};
 
-/// The widths of the preview, in CSS pixels; the last is all there is.
+/// The selectable widths of the preview, in CSS pixels. `None` is the full available width.
 const WIDTHS: [Option<u32>; 3] = [Some(360), Some(720), None];
-/// The heights that the user may choose, in CSS pixels: what the element takes.
+/// The heights that the user may choose, in CSS pixels. The custom element accepts the same range.
 const HEIGHTS: std::ops::RangeInclusive<u32> = 120..=4_000;
-/// What the files are called that lie beside a page.
+/// File name of the still picture when it is stored next to the host page.
 const PICTURE_FILE: &str = "switchyard-figure.svg";
+/// File name of the run when it is stored next to the host page.
 const RUN_FILE: &str = "switchyard-figure.txt";
 
-/// Where the still picture is.
+/// The location of the still picture that is shown before the embedded player starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PictureLocation {
-    /// On our site, which has one of each built-in scenario. Many course systems take no other.
+    /// The Switchyard site, which hosts a picture of each built-in scenario. Many learning management systems accept no other location.
     Site,
-    /// In the snippet.
+    /// A `data:` URL in the snippet.
     Inline,
-    /// In a file beside the page.
+    /// A file next to the host page.
     File,
 }
 
@@ -59,68 +60,70 @@ impl PictureLocation {
     }
 }
 
-/// What a visitor of the page fetches, in bytes as a static host sends them. The build knows.
+/// Download sizes for a visitor of the host page, in bytes as a static host sends them. The build writes them to `embed/sizes.json`.
 #[derive(Clone, Copy, Debug, PartialEq, serde::Deserialize)]
 pub struct Sizes {
-    /// Before the figure is started: the element's script.
+    /// Size of the custom element's script, which is fetched before the player is started.
     element: u32,
-    /// When it is started.
+    /// Size of the files fetched when the player is started.
     figure: u32,
-    /// The page of a figure with everything in it, as a file.
+    /// Size of the self-contained offline HTML file.
     offline: u32,
 }
 
-/// What the dialog is told.
+/// A message to the embed dialog.
 pub enum Msg {
-    /// Another way to put it in.
+    /// Selects the kind of snippet.
     Form(SnippetForm),
-    /// With the stage, or without.
+    /// Sets whether the stage is shown.
     Stage(bool),
-    /// Another panel below it.
+    /// Selects the panel below the stage, if any.
     Panel(Option<Tab>),
-    /// From this moment, or from the start.
+    /// Sets whether the player opens at the current simulated time instead of the start.
     Now(bool),
-    /// Plays at once, or not.
+    /// Sets whether playback starts automatically.
     Autoplay(bool),
-    /// With the transport, or without.
+    /// Sets whether the playback controls are shown.
     Controls(bool),
-    /// Another theme, or the reader's own.
+    /// Selects a theme. `None` uses the visitor's preference.
     Theme(Option<Theme>),
-    /// Another language, or the reader's own.
+    /// Selects a language. `None` uses the visitor's preference.
     Lang(Option<Lang>),
-    /// Another height, or as high as it needs to be.
+    /// Sets a fixed height. `None` fits the content.
     Height(Option<u32>),
-    /// The picture is there.
+    /// Selects the location of the still picture.
     Location(PictureLocation),
-    /// The preview is so wide.
+    /// Sets the width of the preview.
     Width(Option<u32>),
-    /// The preview runs, or shows the still picture.
+    /// Sets whether the preview runs the player instead of showing the still picture.
     Run(bool),
-    /// The previewed figure says how high it wants to be.
+    /// The previewed player reported its preferred height.
     PreviewHeight(u32),
-    /// The worker says something.
+    /// A message from the background worker.
     FromWorker(WorkerMessage),
-    /// The build's sizes are here.
+    /// The download sizes were fetched.
     Sizes(Sizes),
-    /// The snippet is to be copied.
+    /// Copies the snippet to the clipboard.
     Copy,
-    /// The clipboard took it, or did not.
+    /// Whether copying to the clipboard succeeded.
     Copied(bool),
-    /// The picture is to be saved.
+    /// Downloads the still picture.
     SavePicture,
-    /// The run is to be saved.
+    /// Downloads the run.
     SaveRun,
-    /// All of it is to be saved as one file.
+    /// Downloads everything as one offline HTML file.
     SaveAll,
-    /// The file came, or why not.
+    /// The result of fetching the template of the offline HTML file.
     Loaded(Result<Rc<str>, String>),
 }
 
-/// The dialog.
+/// The dialog that generates a snippet for embedding the run in another page.
 pub struct EmbedDialog {
-    /// The run at this moment as a link's text, and from the start on.
-    run_links: [String; 2],
-    /// The key of the scenario, when it is a built-in one with which nothing was done.
+    /// The run as an encoded link that opens at the time `at`.
+    link_at_now: String,
+/// The run as an encoded link that opens at time zero.
+link_at_start: String,
+    /// The scenario's key, if it is a built-in scenario without manual inputs.
     key: Option<&'static str>,
     at: Time,
     title: String,
@@ -131,19 +134,19 @@ pub struct EmbedDialog {
     theme: Option<Theme>,
     lang: Option<Lang>,
     height: Option<u32>,
-    /// Where the picture is, when that was chosen.
+    /// The location of the still picture, if the user has chosen one.
     location: Option<PictureLocation>,
     width: Option<u32>,
     is_preview_running: bool,
     preview_height: u32,
     svg: Option<Rc<str>>,
-    /// How many pictures were ordered that have not come.
+    /// Number of pictures requested from the worker and not yet received.
     pending_count: usize,
     background: Option<BackgroundWorker>,
     sizes: Option<Sizes>,
     copied: Option<bool>,
-    /// A file is on its way.
-    packing: bool,
+    /// Whether the template of the offline file is being fetched.
+    /*>>is_fetching_template*/ packing: bool,
     problem: Option<String>,
     _listener: Option<EventListener>,
 }
@@ -157,10 +160,9 @@ impl Component for EmbedDialog {
         let session = scene.frame.session();
         let now = session.now();
         let hash = session.fingerprint().value();
-        let run_links =
-            [(now, Some(hash)), (Time::ZERO, None)].map(|(at, hash)| RunLink::of_branch(&session, at, hash).encode());
-        let mut dialog = Self {
-            run_links,
+        let link_at_now = RunLink::of_branch(&session, now, Some(hash)).encode();
+let link_at_start = RunLink::of_branch(&session, Time::ZERO, None).encode();
+let mut dialog = Self { link_at_now, link_at_start,
             key: session.config().as_scenario().and_then(builtin::key_of).filter(|_| session.inputs().is_empty()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
@@ -187,7 +189,7 @@ impl Component for EmbedDialog {
         dialog.draw(cx);
         let link = cx.link().clone();
         spawn_local(async move {
-            // Without them the dialog tells no sizes.
+            // If the fetch fails, the dialog just omits the sizes.
             let text = browser::fetch_text(&format!("{}embed/sizes.json", address::site())).await;
             if let Ok(sizes) = text.and_then(|text| from_text(&text).map_err(|error| error.to_string())) {
                 link.send_message(Msg::Sizes(sizes));
@@ -205,7 +207,7 @@ impl Component for EmbedDialog {
             Msg::Form(form) => self.form = form,
             Msg::Stage(stage) => {
                 self.embed.stage = stage;
-                // Something has to be there.
+                // At least one of the stage and a panel must be shown.
                 if !stage && self.embed.panel.is_none() {
                     self.embed.panel = panels::available_tabs(cx.props()).first().copied();
                 }
@@ -231,7 +233,7 @@ impl Component for EmbedDialog {
                 self.draw(cx);
             }
             Msg::Height(height) => self.height = height,
-            Msg::Location(place) => self.location = Some(place),
+            Msg::Location(location) => self.location = Some(location),
             Msg::Width(width) => self.width = width,
             Msg::Run(running) => self.is_preview_running = running,
             Msg::PreviewHeight(height) => self.preview_height = height,
@@ -240,7 +242,7 @@ impl Component for EmbedDialog {
             Msg::Copy => self.copy(cx),
             Msg::Copied(copied) => self.copied = Some(copied),
             Msg::SavePicture => {
-                self.problem = self.svg.as_ref().and_then(|drawn| save::text(drawn, PICTURE_FILE).err());
+                self.problem = self.svg.as_ref().and_then(|svg| save::text(svg, PICTURE_FILE).err());
             }
             Msg::SaveRun => self.problem = save::text(self.run(), RUN_FILE).err(),
             Msg::SaveAll => self.fetch(cx),
@@ -254,7 +256,7 @@ impl Component for EmbedDialog {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
-        // It is about the moment when it was opened: passing time changes nothing.
+        // The dialog uses the simulated time at which it was opened, so new frames do not affect it.
         cx.props().ui != old.ui
     }
 
@@ -274,13 +276,13 @@ impl Component for EmbedDialog {
     }
 }
 
-/// Hears the previewed figure say how high it wants to be.
+/// Returns a listener for the previewed player's messages about its preferred height.
 fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
     let link = cx.link().clone();
     let window = browser::window()?;
-    let own = window.location().origin().ok()?;
+    let origin = window.location().origin().ok()?;
     Some(EventListener::new(&window, "message", move |event| {
-        let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| event.origin() == own) else { return };
+        let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| event.origin() == origin) else { return };
         let field = |name: &str| Reflect::get(&event.data(), &name.into()).ok();
         let height = field("height").and_then(|height| height.as_f64());
         if let Some(height) = height.filter(|_| field("switchyard").is_some_and(|version| version == 1.0)) {
@@ -290,7 +292,7 @@ fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
 }
 
 impl EmbedDialog {
-    /// What is asked for. Where no text is short enough to stand in a page, the name of a file beside it.
+    /// Returns the chosen options. If the run is too long to appear in the host page, they refer to a file next to that page.
     fn options(&self) -> EmbedOptions {
         let (scenario, at) = match self.key {
             Some(key) => (key.to_owned(), (self.starts_now && self.at > Time::ZERO).then_some(self.at)),
@@ -301,51 +303,51 @@ impl EmbedDialog {
         EmbedOptions { embed, scenario, exercise: None, student: None, at, autoplay, theme, lang }
     }
 
-    /// The same where everything has to be inside.
+    /// Returns the chosen options without any reference to a separate run file.
     fn inline_options(&self) -> EmbedOptions {
-        let wanted = self.options();
-        if self.key.is_some() { wanted } else { EmbedOptions { scenario: self.run().to_owned(), ..wanted } }
+        let options = self.options();
+        if self.key.is_some() { options } else { EmbedOptions { scenario: self.run().to_owned(), ..options } }
     }
 
-    /// The run as a link's text.
-    fn run(&self) -> &str {
-        &self.run_links[usize::from(!self.starts_now)]
+    /// Returns the run as an encoded link that opens at the chosen time.
+    /*>>run_link*/ fn run(&self) -> &str {
+        if self.starts_now { &self.link_at_now } else { &self.link_at_start }
     }
 
-    /// Whether the run is a file beside the page, which the element fetches; a frame cannot.
+    /// Returns whether the run must be a file next to the host page. Only the custom element can fetch such a file; an iframe cannot.
     fn is_sibling_file(&self) -> bool {
         self.form == SnippetForm::Element && self.key.is_none() && self.run().len() > share::FRAGMENT_MAX
     }
 
-    /// The run in the playground.
+    /// Returns the run's URL in the playground, or an empty string if the run is too long for a link.
     fn playground_url(&self) -> String {
         if self.run().len() > share::FRAGMENT_MAX { String::new() } else { address::playground(self.run()) }
     }
 
-    /// Where the picture may be.
+    /// Returns the available locations for the still picture.
     fn locations(&self) -> Vec<PictureLocation> {
-        let known = self.key.is_some().then_some(PictureLocation::Site);
-        known.into_iter().chain([PictureLocation::Inline, PictureLocation::File]).collect()
+        let site = self.key.is_some().then_some(PictureLocation::Site);
+        site.into_iter().chain([PictureLocation::Inline, PictureLocation::File]).collect()
     }
 
     fn location(&self) -> PictureLocation {
-        let short = || self.svg.as_ref().is_some_and(|drawn| drawn.len() < PICTURE_LIMIT * 3 / 4);
-        let usual = || match self.key {
+        let fits_inline = || self.svg.as_ref().is_some_and(|svg| svg.len() < PICTURE_LIMIT * 3 / 4);
+        let default_location = || match self.key {
             Some(_) => PictureLocation::Site,
-            None if short() => PictureLocation::Inline,
+            None if fits_inline() => PictureLocation::Inline,
             None => PictureLocation::File,
         };
-        self.location.unwrap_or_else(usual)
+        self.location.unwrap_or_else(default_location)
     }
 
-    /// The address of the picture, as the snippet has it.
+    /// Returns the URL of the still picture for use in the snippet.
     fn picture_url(&self) -> String {
         match (self.location(), self.key, &self.svg) {
             (PictureLocation::Site, Some(key), _) if self.embed.starts_with_picture => {
                 format!("{}embed/stills/{key}.subject.svg", address::site())
             }
             (PictureLocation::Site, Some(key), _) => format!("{}embed/stills/{key}.svg", address::site()),
-            (PictureLocation::Inline, _, Some(drawn)) => data_url(drawn),
+            (PictureLocation::Inline, _, Some(svg)) => data_url(svg),
             _ => PICTURE_FILE.to_owned(),
         }
     }
@@ -364,7 +366,7 @@ impl EmbedDialog {
         snippet.markup()
     }
 
-    /// Orders the still picture of what is chosen; the worker is fetched when it is first asked.
+    /// Requests a still picture with the chosen options from the worker, which is fetched on first use.
     fn draw(&mut self, cx: &Context<Self>) {
         let colour_scheme = if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
         let job = Job::Write(ExportRequest {
@@ -378,7 +380,7 @@ impl EmbedDialog {
         });
         match BackgroundWorker::start_or_send(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => self.pending_count += 1,
-            Err(why) => self.problem = Some(why),
+            Err(error) => self.problem = Some(error),
         }
     }
 
@@ -386,16 +388,16 @@ impl EmbedDialog {
         match message {
             WorkerMessage::Written(svg) => {
                 self.pending_count = self.pending_count.saturating_sub(1);
-                // Of several that were ordered, the last is the one that is meant.
+                // Only the most recently requested picture is up to date.
                 if self.pending_count == 0 {
                     self.svg = Some(svg.into());
                 }
             }
-            WorkerMessage::Failed(why) => {
-                // A worker that failed may be gone: the next order has a new one.
+            WorkerMessage::Failed(error) => {
+                // A failed worker may have terminated, so let the next request start a new one.
                 self.pending_count = 0;
                 self.background = None;
-                self.problem = Some(why);
+                self.problem = Some(error);
             }
             WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
         }
@@ -415,17 +417,17 @@ impl EmbedDialog {
         });
     }
 
-    /// Saves the figure as one file.
-    fn pack(&self, scene: &Scene, template: &str) -> Result<(), String> {
+    /// Fills `template` and downloads it as a self-contained HTML file.
+    /*>>save_offline_page*/ fn pack(&self, scene: &Scene, template: &str) -> Result<(), String> {
         let svg = self.svg.as_deref().ok_or_else(|| scene.translate(Text::ExportDrawing).to_owned())?;
         let lang = self.lang.unwrap_or(scene.ui.lang);
-        let wanted = self.inline_options();
+        let options = self.inline_options();
         let site = address::site();
-        if wanted.scenario.len() > VALUE_BYTES_MAX {
+        if options.scenario.len() > VALUE_BYTES_MAX {
             return Err(format!("scenario has more than {VALUE_BYTES_MAX} bytes"));
         }
-        let offline = OfflinePage { options: &wanted, lang, title: &self.title, svg, site: &site };
-        let moment = format_time(if self.starts_now { self.at } else { Time::ZERO }).replace(':', "-");
-        save::text(&offline.fill(template)?, &format!("switchyard-figure-{moment}.html"))
+        let offline = OfflinePage { options: &options, lang, title: &self.title, svg, site: &site };
+        let timestamp = format_time(if self.starts_now { self.at } else { Time::ZERO }).replace(':', "-");
+        save::text(&offline.fill(template)?, &format!("switchyard-figure-{timestamp}.html"))
     }
 }

@@ -1,7 +1,6 @@
-//! The export sheet: saves figures and data of the moment at which it was opened, and a stretch of the run as a [`clip`].
+//! The export dialog. It saves figures and data for the simulated time at which it was opened, and an interval of the run as a [`clip`].
 //!
-//! The background worker draws and writes; what it draws is shown before it is saved. The same run gives the same file as
-//! `switchyard-site figure`, byte for byte.
+//! The background worker generates the files, and a figure is previewed before it is saved. A run yields the same file as with `switchyard-site figure`, byte for byte.
 
 mod clip;
 
@@ -20,49 +19,50 @@ use switchyard_picture::still::{ColourScheme, DataExport, ExportRequest, Kind, R
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, html};
 
-/// How many times as large as its SVG a PNG can be.
+/// The selectable scale factors of a PNG relative to its SVG.
 const SCALES: [u32; 4] = [1, 2, 3, 4];
 
-/// What the sheet is told.
+/// A message to the export dialog.
 pub enum Msg {
-    /// Another kind of figure.
+    /// Selects the kind of figure.
     Kind(Kind),
-    /// Another ground.
+    /// Selects the colour scheme.
     SetBackground(ColourScheme),
-    /// Another size of the PNG.
+    /// Selects the scale factor of the PNG.
     Scale(u32),
-    /// With a caption, or without.
+    /// Sets whether the figure has a caption.
     Caption(bool),
-    /// With a link, or without.
+    /// Sets whether the figure links to the run.
     Link(bool),
-    /// The worker says something.
+    /// A message from the background worker.
     FromWorker(WorkerMessage),
-    /// The figure is to be saved, as it is or as dots.
+    /// Downloads the figure, as a PNG if `true` and as an SVG otherwise.
     Save(bool),
-    /// Data is to be saved.
+    /// Downloads the run's data in this format.
     Write(DataExport),
-    /// The dots came to nothing.
+    /// Conversion to PNG failed with this message.
     Failed(String),
 }
 
-/// What an answer of the worker is for.
+/// The purpose of a pending request to the worker.
 enum ExportPurpose {
     Preview,
     File(DataExport, String),
 }
 
-/// The sheet.
+/// The export dialog component.
 pub struct Export {
-    /// The run, its moment as a link and as people read it.
+    /// The run as an encoded link, at the time when the dialog was opened.
     run: String,
-    moment: String,
+    /// The simulated time of the export, formatted for file names.
+    /*>>timestamp*/ moment: String,
     kind: Kind,
     colour_scheme: ColourScheme,
     scale: u32,
     caption: bool,
     link: bool,
     svg: Option<Rc<str>>,
-    /// What comes back, in order.
+    /// The purposes of the pending requests, in the order in which the worker answers them.
     pending: VecDeque<ExportPurpose>,
     background: Option<BackgroundWorker>,
     problem: Option<String>,
@@ -107,8 +107,8 @@ impl Component for Export {
                 self.on_worker_message(message);
                 return true;
             }
-            Msg::Save(as_dots) => {
-                self.save(cx, as_dots);
+            Msg::Save(as_png) => {
+                self.save(cx, as_png);
                 return true;
             }
             Msg::Write(data) => {
@@ -116,8 +116,8 @@ impl Component for Export {
                 self.send_order(cx, data.extension(), ExportPurpose::File(data, name));
                 return true;
             }
-            Msg::Failed(why) => {
-                self.problem = Some(why);
+            Msg::Failed(error) => {
+                self.problem = Some(error);
                 return true;
             }
         }
@@ -127,7 +127,7 @@ impl Component for Export {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
-        // The figure is of the moment when the sheet was opened: passing time does not draw it anew.
+        // The figure shows the time at which the dialog was opened, so new frames do not affect it.
         cx.props().ui != old.ui
     }
 
@@ -135,32 +135,32 @@ impl Component for Export {
         let scene = cx.props();
         let link = cx.link();
         let kinds = Kind::ALL.map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()));
-        let dresses = [Text::DressLight, Text::DressDark, Text::DressPrint];
-        let dresses: Vec<_> = ColourScheme::ALL
+        let scheme_labels = [Text::DressLight, Text::DressDark, Text::DressPrint];
+        let scheme_options: Vec<_> = ColourScheme::ALL
             .iter()
-            .zip(dresses)
+            .zip(scheme_labels)
             .map(|(colour_scheme, text)| (colour_scheme.class_name().to_owned(), scene.translate(text).to_owned()))
             .collect();
         let scales = SCALES.map(|scale| (scale.to_string(), format!("{scale}×")));
-        let of_kind = link.callback(|place: usize| Msg::Kind(Kind::ALL[place.min(Kind::ALL.len() - 1)]));
-        let of_dress = link.callback(|place: usize| Msg::SetBackground(ColourScheme::ALL[place.min(2)]));
-        let of_scale = link.callback(|place: usize| Msg::Scale(SCALES[place.min(3)]));
-        let none = self.svg.is_none();
+        let on_kind = link.callback(|index: usize| Msg::Kind(Kind::ALL[index.min(Kind::ALL.len() - 1)]));
+        let on_scheme = link.callback(|index: usize| Msg::SetBackground(ColourScheme::ALL[index.min(2)]));
+        let on_scale = link.callback(|index: usize| Msg::Scale(SCALES[index.min(3)]));
+        let lacks_preview = self.svg.is_none();
         html! {
             <Modal scene={scene.clone()} title={Text::ExportTitle} name="export-sheet">
                 <div class="export">
                     <div class="export-choices">
-                        { chooser(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), of_kind) }
-                        { chooser(scene, Text::ExportDress, "export-dress", &dresses, self.colour_scheme.class_name(), of_dress) }
-                        { chooser(scene, Text::ExportScale, "export-scale", &scales, &self.scale.to_string(), of_scale) }
+                        { chooser(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), on_kind) }
+                        { chooser(scene, Text::ExportDress, "export-dress", &scheme_options, self.colour_scheme.class_name(), on_scheme) }
+                        { chooser(scene, Text::ExportScale, "export-scale", &scales, &self.scale.to_string(), on_scale) }
                         { checkbox(scene, Text::ExportCaption, "export-caption", self.caption, link.callback(Msg::Caption)) }
                         { checkbox(scene, Text::ExportLink, "export-link", self.link, link.callback(Msg::Link)) }
                         <div class="export-files">
-                            <button class="plain main" data-testid="save-svg" disabled={none} onclick={link.callback(|_| Msg::Save(false))}>{ scene.translate(Text::SaveSvg) }</button>
-                            <button class="plain boxed" data-testid="save-png" disabled={none} onclick={link.callback(|_| Msg::Save(true))}>{ scene.translate(Text::SavePng) }</button>
+                            <button class="plain main" data-testid="save-svg" disabled={lacks_preview} onclick={link.callback(|_| Msg::Save(false))}>{ scene.translate(Text::SaveSvg) }</button>
+                            <button class="plain boxed" data-testid="save-png" disabled={lacks_preview} onclick={link.callback(|_| Msg::Save(true))}>{ scene.translate(Text::SavePng) }</button>
                         </div>
                         if self.kind != Kind::Storyboard {
-                            <Clip scene={scene.clone()} order={self.build_order(cx, self.kind.key())} />
+                            <Clip scene={scene.clone()} request={self.build_order(cx, self.kind.key())} />
                         }
                         <h3>{ scene.translate(Text::ExportData) }</h3>
                         <div class="export-files">
@@ -170,7 +170,7 @@ impl Component for Export {
                             }) }
                         </div>
                     </div>
-                    <div class="export-preview" data-dress={self.colour_scheme.class_name()} data-testid="export-preview" aria-busy={none.to_string()}>{ self.preview(scene) }</div>
+                    <div class="export-preview" data-dress={self.colour_scheme.class_name()} data-testid="export-preview" aria-busy={lacks_preview.to_string()}>{ self.preview(scene) }</div>
                 </div>
             </Modal>
         }
@@ -178,11 +178,11 @@ impl Component for Export {
 }
 
 impl Export {
-    /// The order for `what`, with the choices as they are.
-    fn build_order(&self, cx: &Context<Self>, what: &str) -> ExportRequest {
+    /// Returns a request with the current options. `output_key` is the key of a figure kind or the extension of a data format.
+    /*>>build_request*/ fn build_order(&self, cx: &Context<Self>, output_key: &str) -> ExportRequest {
         ExportRequest {
             run: self.run.clone(),
-            what: what.to_owned(),
+            what: output_key.to_owned(),
             lang: cx.props().ui.lang.tag().to_owned(),
             colour_scheme: self.colour_scheme.class_name().to_owned(),
             width: Request::default().width,
@@ -191,15 +191,15 @@ impl Export {
         }
     }
 
-    /// Asks the worker for something; it is fetched when it is first asked.
-    fn send_order(&mut self, cx: &Context<Self>, what: &str, wanted: ExportPurpose) {
-        let job = Job::Write(self.build_order(cx, what));
+    /// Sends an export request to the worker, which is fetched on first use.
+    /*>>send_request*/ fn send_order(&mut self, cx: &Context<Self>, output_key: &str, purpose: ExportPurpose) {
+        let job = Job::Write(self.build_order(cx, output_key));
         match BackgroundWorker::start_or_send(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => {
-                self.pending.push_back(wanted);
+                self.pending.push_back(purpose);
                 self.problem = None;
             }
-            Err(why) => self.problem = Some(why),
+            Err(error) => self.problem = Some(error),
         }
     }
 
@@ -210,7 +210,7 @@ impl Export {
                     self.problem = save::database(&text, &name).err()
                 }
                 Some(ExportPurpose::File(_, name)) => self.problem = save::text(&text, &name).err(),
-                // Of several that were asked for, the last is the one that is meant.
+                // Only the most recently requested preview is up to date.
                 Some(ExportPurpose::Preview)
                     if !self.pending.iter().any(|next| matches!(next, ExportPurpose::Preview)) =>
                 {
@@ -218,32 +218,32 @@ impl Export {
                 }
                 _ => {}
             },
-            WorkerMessage::Failed(why) => {
-                // A worker that failed may be gone: the next request has a new one.
+            WorkerMessage::Failed(error) => {
+                // A failed worker may have terminated, so let the next request start a new one.
                 self.pending.clear();
                 self.background = None;
-                self.problem = Some(why);
+                self.problem = Some(error);
             }
             WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
         }
     }
 
-    fn save(&mut self, cx: &Context<Self>, as_dots: bool) {
-        let Some(drawn) = &self.svg else { return };
+    fn save(&mut self, cx: &Context<Self>, as_png: bool) {
+        let Some(svg) = &self.svg else { return };
         let name = format!("switchyard-{}-{}", self.kind.key(), self.moment);
-        if as_dots {
-            save::png(drawn, self.scale, format!("{name}.png"), cx.link().callback(Msg::Failed));
+        if as_png {
+            save::png(svg, self.scale, format!("{name}.png"), cx.link().callback(Msg::Failed));
         } else {
-            self.problem = save::text(drawn, &format!("{name}.svg")).err();
+            self.problem = save::text(svg, &format!("{name}.svg")).err();
         }
     }
 
     fn preview(&self, scene: &Scene) -> Html {
-        if let Some(why) = &self.problem {
-            return html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[why]) }</p> };
+        if let Some(error) = &self.problem {
+            return html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> };
         }
         match &self.svg {
-            Some(drawn) => html! { <img src={save::data_url(drawn)} alt={scene.translate(self.kind.label())} /> },
+            Some(svg) => html! { <img src={save::data_url(svg)} alt={scene.translate(self.kind.label())} /> },
             None => html! { <p class="soft" role="status">{ scene.translate(Text::ExportDrawing) }</p> },
         }
     }

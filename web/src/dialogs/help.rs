@@ -1,4 +1,4 @@
-//! The help sheet: what the page is for, and every verb with its keys.
+//! The help dialog: an introduction to the page, and every action with its keyboard shortcuts.
 
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
@@ -6,7 +6,7 @@ use switchyard_picture::actions::{ACTIONS, Group, key_label};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The sheet.
+/// Renders the help dialog.
 pub fn help(scene: &Scene) -> Html {
     let group = |group: Group, title: Text| {
         let listed = ACTIONS.iter().filter(|action| action.group == group);

@@ -1,7 +1,6 @@
-//! The maker: a form that turns the run on the screen into an exercise, a prediction or a code exercise, as a link, an embed and a file.
+//! The exercise maker: a form that turns the current run into an exercise, a prediction question or a code exercise. The result is offered as a link, an embed snippet and a file.
 //!
-//! The browser keeps the form, so it outlasts trying the exercise and a reload. Fields report when an edit ends, not at every
-//! key, because each change runs the whole scenario.
+//! The form is saved in browser storage, so it survives trying the exercise and reloading. Fields report a change when editing ends, not on every keystroke, because each change runs the whole scenario.
 
 mod words;
 mod code;
@@ -32,43 +31,43 @@ use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
 use yew::{Component, Context, Html, classes, html};
 
-/// Where the browser keeps the form.
+/// Browser storage key of the form.
 const STORAGE_KEY: &str = "maker";
-/// What the saved file is called.
+/// Name of the downloaded file.
 const FILE: &str = "exercise.yaml";
 
-/// What the maker is told.
+/// A message to the exercise maker.
 pub enum Msg {
     /// The form was changed.
     Edit(Edit),
-    /// The run on the screen takes the place of the form's.
+    /// Replaces the form's run with the current run.
     CaptureRun,
-    /// The form begins anew.
+    /// Resets the form.
     Clear,
-    /// The exercise is opened as a student would see it.
+    /// Opens the exercise as a student would see it.
     Try,
-    /// The file is to be saved.
+    /// Downloads the exercise file.
     Save,
-    /// This text is to be copied.
+    /// Copies the text to the clipboard.
     Copy(String),
-    /// What came of copying or saving.
+    /// The status message of a finished operation, such as copying.
     Finished(String),
 }
 
 /// A change of the form.
 pub struct Edit(Box<dyn FnOnce(&mut Draft)>);
 
-/// The sheet.
+/// The exercise maker dialog.
 pub struct ExerciseMaker {
     draft: Draft,
-    /// What is offered for the draft's scenario.
+    /// The input kinds that the form offers for the draft's scenario.
     actions: Vec<&'static str>,
     conditions: Rc<[GoalRow]>,
-    /// The roles that decide something in it, that of its script first.
+    /// The policy roles that have an effect in the draft's scenario. A scripted role comes first.
     roles: Vec<Role>,
     built: Result<(Assignment, Solvability), String>,
     status: String,
-    /// Ends the edit of a field before a reload, so that it is kept too.
+    /// Listener that blurs the focused field before a reload, so that its edit is saved too.
     _unload_listener: Option<EventListener>,
 }
 
@@ -77,9 +76,9 @@ impl Component for ExerciseMaker {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let kept = browser::load(STORAGE_KEY).and_then(|text| from_text::<Draft>(&text).ok());
+        let stored = browser::load(STORAGE_KEY).and_then(|text| from_text::<Draft>(&text).ok());
         Self::of(
-            kept.filter(|draft| !draft.is_blank()).unwrap_or_else(|| Draft::new(capture_run(cx.props()))),
+            stored.filter(|draft| !draft.is_blank()).unwrap_or_else(|| Draft::new(capture_run(cx.props()))),
             cx.props(),
         )
     }
@@ -111,7 +110,7 @@ impl Component for ExerciseMaker {
     }
 
     fn changed(&mut self, _: &Context<Self>, _: &Scene) -> bool {
-        // Drawing it anew while time passes would overwrite what is being typed.
+        // Rendering again for each new frame would overwrite what is being typed.
         false
     }
 
@@ -134,12 +133,12 @@ fn capture_run(scene: &Scene) -> CapturedRun {
 }
 
 impl ExerciseMaker {
-    fn of(draft: Draft, scene: &Scene) -> Self {
+    /*>>new*/ fn of(draft: Draft, scene: &Scene) -> Self {
         let scenario = draft.run.parsed();
         let mut roles: Vec<_> =
-            Role::ALL.into_iter().filter(|role| scenario.as_ref().is_some_and(|it| it.suits(*role))).collect();
-        if let Some(place) = roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role)) {
-            roles[..=place].rotate_right(1);
+            Role::ALL.into_iter().filter(|role| scenario.as_ref().is_some_and(|scenario| scenario.suits(*role))).collect();
+        if let Some(index) = roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role)) {
+            roles[..=index].rotate_right(1);
         }
         let names = scenario.as_ref().map(Scenario::names);
         let actions = names.as_ref().map(offers::actions).unwrap_or_default();
@@ -168,19 +167,19 @@ impl ExerciseMaker {
         self.built.as_ref().map(|(assignment, _)| to_yaml(assignment.file())).unwrap_or_default()
     }
 
-    /// What the run says of the exercise, and the ways to hand it out.
+    /// Renders whether the exercise is solvable, and the ways to distribute it.
     fn result(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let status =
-            |usual, of_code| scene.translate(if self.draft.code.is_some() { of_code } else { usual }).to_owned();
+            |default_text, code_text| scene.translate(if self.draft.code.is_some() { code_text } else { default_text }).to_owned();
         let (key, finding) = match &self.built {
-            Err(lack) => ("lacking", lack.clone()),
+            Err(error) => ("lacking", error.clone()),
             Ok((_, Solvability::SolvedWithoutInput)) => ("idle", status(Text::MakeIdle, Text::MakeCodeIdle)),
             Ok((_, Solvability::Trivial(source))) => ("idle", scene.fill(Text::MakeCodeTrivial, &[source])),
             Ok((_, Solvability::Solved)) => ("solved", status(Text::MakeSolved, Text::MakeCodeSolved)),
             Ok((_, Solvability::Untried)) => ("untried", status(Text::MakeUntried, Text::MakeCodeUntried)),
-            Ok((assignment, Solvability::Answer(place, at))) => {
-                let choice = assignment.file().choices[*place].said(scene.ui.lang.tag());
+            Ok((assignment, Solvability::Answer(index, at))) => {
+                let choice = assignment.file().choices[*index].said(scene.ui.lang.tag());
                 ("answer", scene.fill(Text::MakeAnswer, &[choice, &format_time(*at)]))
             }
         };
@@ -219,9 +218,9 @@ impl ExerciseMaker {
         }
     }
 
-    /// A frame: course systems take no scripts, and it needs no still picture beside it.
+    /// Returns an iframe snippet for `assignment`. An iframe is used because learning management systems reject scripts, and because it needs no separate still picture.
     fn iframe_snippet(&self, assignment: &Assignment) -> String {
-        let wanted = EmbedOptions {
+        let options = EmbedOptions {
             embed: EmbedLayout::STAGE,
             scenario: String::new(),
             exercise: Some(assignment.link()),
@@ -235,7 +234,7 @@ impl ExerciseMaker {
         let site = &address::site();
         Snippet {
             form: SnippetForm::Frame,
-            options: &wanted,
+            options: &options,
             height: None,
             site,
             title,

@@ -1,7 +1,6 @@
-//! The command palette: every verb of the one table, and every place to go to, found by a few letters.
+//! The command palette: a fuzzy search over all `ACTIONS` and all navigation targets.
 //!
-//! A combobox over a list box: the cursor stays in the field, arrows move the mark, Enter does what is marked, Escape closes.
-//! It keeps no list of its own: what the site's search finds follows the nearest entries. What cannot be done now stands last, with the reason.
+//! The palette is a combobox with a list box. The cursor stays in the field, the arrow keys move the highlight, Enter runs the highlighted entry and Escape closes it. The palette has no page index of its own: the results of the site search follow the best matches. Unavailable actions come last, with the reason.
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene, Selected};
@@ -18,48 +17,48 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Component, Context, Html, InputEvent, KeyboardEvent, TargetCast, html};
 
-/// Entries that are further off than this from what was typed are not listed.
+/// Number of match ranks (see `rank`). Entries that match less well are not listed.
 const RANK_MAX: u8 = 3;
-/// The most tasks that are listed.
+/// Maximum number of tasks listed.
 const TASKS_MAX: usize = 30;
-/// How far a page key goes.
+/// Number of entries that Page Up and Page Down move by.
 const PAGE_STEP: usize = 10;
 
-/// What an entry does.
+/// The effect of choosing an entry.
 #[derive(Clone)]
 enum Pick {
-    /// A verb, by its rule at the moment when it is picked.
-    Verb(&'static Action),
-    /// A command, and the element on which the keys go on.
-    Go(Box<Command>, String),
+    /// An action, whose command is determined when the entry is chosen.
+    /*>>Action*/ Verb(&'static Action),
+    /// A command, and the ID of the element to focus afterwards.
+    /*>>Navigate*/ Go(Box<Command>, String),
     /// The address of a page of the site.
     Page(String),
 }
 
-/// An entry.
+/// A row in the palette's list.
 struct Entry {
     kind: String,
     label: String,
-    /// What else it is found by.
+    /// An alternative name that the query can match.
     alias: &'static str,
     pick: Pick,
-    /// Why it cannot be done now.
+    /// The reason why the entry is currently unavailable, if it is.
     reason: Option<String>,
 }
 
-/// What the palette is told.
+/// A message to the palette.
 pub enum Msg {
-    /// Other words stand in the field.
+    /// The query text changed.
     Query(String),
-    /// The site's search has found these pages for these words.
+    /// A query, and the pages that the site search found for it.
     Found(String, Array),
-    /// The mark moves so far.
+    /// Moves the highlight by this many entries.
     Move(isize),
-    /// The entry at this place is picked, or the marked one.
+    /// Runs the entry at this index, or the highlighted entry for `None`.
     Pick(Option<usize>),
 }
 
-/// The sheet.
+/// The command palette component.
 pub struct Palette {
     query: String,
     entries: Vec<Entry>,
@@ -77,29 +76,29 @@ impl Component for Palette {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let scene = cx.props();
         match msg {
-            Msg::Query(words) => {
-                let words = words.trim().to_ascii_lowercase();
-                *self = Self { entries: entries(scene, &words, &Array::new()), query: words.clone(), highlighted: 0 };
-                if let Some(found) = switchyard_browser::search(&words) {
+            Msg::Query(query) => {
+                let query = query.trim().to_ascii_lowercase();
+                *self = Self { entries: entries(scene, &query, &Array::new()), query: query.clone(), highlighted: 0 };
+                if let Some(found) = switchyard_browser::search(&query) {
                     let found =
                         async { JsFuture::from(found).await.map_or_else(|_| Array::new(), JsCast::unchecked_into) };
-                    cx.link().send_future(async { Msg::Found(words, found.await) });
+                    cx.link().send_future(async { Msg::Found(query, found.await) });
                 }
             }
-            // Entries do not move under a mark that the reader has moved.
-            Msg::Found(words, _) if words != self.query || self.highlighted > 0 => return false,
-            Msg::Found(words, pages) => self.entries = entries(scene, &words, &pages),
-            Msg::Move(by) => {
+            // Ignore stale results, and do not reorder the entries once the user has moved the highlight.
+            Msg::Found(query, _) if query != self.query || self.highlighted > 0 => return false,
+            Msg::Found(query, pages) => self.entries = entries(scene, &query, &pages),
+            Msg::Move(offset) => {
                 let last = self.entries.len().saturating_sub(1);
-                self.highlighted = match (by, self.highlighted) {
-                    // A single step goes round.
-                    (1, mark) if mark == last => 0,
+                self.highlighted = match (offset, self.highlighted) {
+                    // A single step wraps around.
+                    (1, current) if current == last => 0,
                     (-1, 0) => last,
-                    (by, mark) => mark.saturating_add_signed(by).min(last),
+                    (offset, current) => current.saturating_add_signed(offset).min(last),
                 };
             }
-            Msg::Pick(place) => {
-                let Some(entry) = self.entries.get(place.unwrap_or(self.highlighted)) else { return false };
+            Msg::Pick(index) => {
+                let Some(entry) = self.entries.get(index.unwrap_or(self.highlighted)) else { return false };
                 match &entry.pick {
                     Pick::Verb(action) => {
                         let Ok(command) = ActionContext::of(&scene.frame, &scene.ui).command(action) else {
@@ -108,10 +107,10 @@ impl Component for Palette {
                         scene.send(Command::CloseDialog);
                         scene.send(command);
                     }
-                    Pick::Go(command, place) => {
+                    Pick::Go(command, focus_id) => {
                         scene.send(Command::CloseDialog);
                         scene.send((**command).clone());
-                        browser::focus_soon(place.clone());
+                        browser::focus_soon(focus_id.clone());
                     }
                     Pick::Page(page) => {
                         scene.send(Command::CloseDialog);
@@ -125,7 +124,7 @@ impl Component for Palette {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
-        // Passing time does not draw it anew: what can be done is looked at again when it is picked.
+        // New frames need no rendering, because an action's availability is checked again when it is chosen.
         cx.props().ui != old.ui
     }
 
@@ -135,7 +134,7 @@ impl Component for Palette {
         let oninput = link.callback(|event: InputEvent| {
             Msg::Query(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
         });
-        let keys = link.clone();
+        let key_link = link.clone();
         let onkeydown = move |event: KeyboardEvent| {
             let msg = match event.key().as_str() {
                 // Enter that ends a composition belongs to the input method.
@@ -147,16 +146,16 @@ impl Component for Palette {
                 _ => return,
             };
             event.prevent_default();
-            keys.send_message(msg);
+            key_link.send_message(msg);
         };
-        let marked = (!self.entries.is_empty()).then(|| format!("entry-{}", self.highlighted));
+        let highlighted = (!self.entries.is_empty()).then(|| format!("entry-{}", self.highlighted));
         html! {
             <Modal scene={scene.clone()} title={Text::Palette} name="palette">
                 <input type="text" role="combobox" aria-expanded="true" aria-autocomplete="list" aria-controls="entries" autocomplete="off"
-                    aria-activedescendant={marked} aria-label={scene.translate(Text::PaletteHint)} placeholder={scene.translate(Text::PaletteHint)}
+                    aria-activedescendant={highlighted} aria-label={scene.translate(Text::PaletteHint)} placeholder={scene.translate(Text::PaletteHint)}
                     spellcheck="false" autofocus=true data-testid="palette-words" {oninput} {onkeydown} />
                 <ul class="entries" id="entries" role="listbox" aria-label={scene.translate(Text::Palette)}>
-                    { for self.entries.iter().enumerate().map(|(place, entry)| self.entry(cx, place, entry)) }
+                    { for self.entries.iter().enumerate().map(|(index, entry)| self.entry(cx, index, entry)) }
                 </ul>
                 <p class="soft" role="status">{ scene.ui.lang.count(self.entries.len() as u64, Text::PaletteOne, Text::PaletteCount) }</p>
             </Modal>
@@ -164,25 +163,25 @@ impl Component for Palette {
     }
 
     fn rendered(&mut self, _cx: &Context<Self>, _first: bool) {
-        let marked =
+        let highlighted =
             browser::document().and_then(|document| document.get_element_by_id(&format!("entry-{}", self.highlighted)));
-        if let Some(marked) = marked {
-            let near = ScrollIntoViewOptions::new();
-            near.set_block(ScrollLogicalPosition::Nearest);
-            marked.scroll_into_view_with_scroll_into_view_options(&near);
+        if let Some(highlighted) = highlighted {
+            let options = ScrollIntoViewOptions::new();
+            options.set_block(ScrollLogicalPosition::Nearest);
+            highlighted.scroll_into_view_with_scroll_into_view_options(&options);
         }
     }
 }
 
 impl Palette {
-    fn entry(&self, cx: &Context<Self>, place: usize, entry: &Entry) -> Html {
+    fn entry(&self, cx: &Context<Self>, index: usize, entry: &Entry) -> Html {
         let key = match entry.pick {
             Pick::Verb(action) => action.keys.first().map(|key| html! { <kbd>{ key_label(key) }</kbd> }),
             Pick::Go(..) | Pick::Page(_) => None,
         };
         html! {
-            <li key={place} id={format!("entry-{place}")} role="option" aria-selected={(place == self.highlighted).to_string()}
-                aria-disabled={entry.reason.is_some().then_some("true")} data-testid="entry" onclick={cx.link().callback(move |_| Msg::Pick(Some(place)))}>
+            <li key={index} id={format!("entry-{index}")} role="option" aria-selected={(index == self.highlighted).to_string()}
+                aria-disabled={entry.reason.is_some().then_some("true")} data-testid="entry" onclick={cx.link().callback(move |_| Msg::Pick(Some(index)))}>
                 <span class="entry-kind">{ &entry.kind }</span>
                 <span class="entry-label">{ &entry.label }if let Some(reason) = &entry.reason { <small>{ reason }</small> }</span>
                 { key }
@@ -191,27 +190,27 @@ impl Palette {
     }
 }
 
-/// Everything that these words stand for: what is nearest first, and last what cannot be done now.
-fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
+/// Returns the entries that match `query`, with the best matches first and unavailable actions last.
+fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
     let mut ranks: [Vec<Entry>; 2 * RANK_MAX as usize] = Default::default();
-    let mut take = |entry: Entry| {
-        if let Some(rank) = rank(words, &entry.label, entry.alias) {
+    let mut add_entry = |entry: Entry| {
+        if let Some(rank) = rank(query, &entry.label, entry.alias) {
             ranks[usize::from(rank + if entry.reason.is_some() { RANK_MAX } else { 0 })].push(entry);
         }
     };
-    let situation = ActionContext::of(&scene.frame, &scene.ui);
+    let action_context = ActionContext::of(&scene.frame, &scene.ui);
     for action in ACTIONS.iter().filter(|action| action.key != "palette") {
         let label = scene.translate(action.label).to_owned();
-        let reason = situation.command(action).err();
+        let reason = action_context.command(action).err();
         let kind = scene.translate(Text::EntryVerb).to_owned();
-        take(Entry { kind, label, alias: action.key, pick: Pick::Verb(action), reason });
+        add_entry(Entry { kind, label, alias: action.key, pick: Pick::Verb(action), reason });
     }
-    let mut go = |kind: Text, label: String, alias: &'static str, command: Command, place: &str| {
+    let mut add_target = |kind: Text, label: String, alias: &'static str, command: Command, focus_id: &str| {
         let kind = scene.translate(kind).to_owned();
-        take(Entry { kind, label, alias, pick: Pick::Go(Box::new(command), place.to_owned()), reason: None });
+        add_entry(Entry { kind, label, alias, pick: Pick::Go(Box::new(command), focus_id.to_owned()), reason: None });
     };
     for tab in panels::available_tabs(scene) {
-        go(
+        add_target(
             Text::EntryPanel,
             scene.vocabulary().translate(tab.label()),
             tab.key(),
@@ -220,35 +219,35 @@ fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
         );
     }
     let view = &scene.frame.view;
-    let look = Command::Select;
+    let select = Command::Select;
     for node in &view.control {
-        go(Text::EntryNode, node.name.clone(), "", look(Selected::Replica(node.id)), "subject");
+        add_target(Text::EntryNode, node.name.clone(), "", select(Selected::Replica(node.id)), "subject");
     }
     for worker in view.workers.iter().filter(|worker| worker.health != Health::Removed) {
-        go(Text::EntryNode, worker.name.clone(), "", look(Selected::Worker(worker.id)), "subject");
+        add_target(Text::EntryNode, worker.name.clone(), "", select(Selected::Worker(worker.id)), "subject");
     }
     if !view.classes.is_empty() {
-        go(Text::EntryNode, scene.translate(Text::Gateway).to_owned(), "gateway", look(Selected::Gateway), "subject");
+        add_target(Text::EntryNode, scene.translate(Text::Gateway).to_owned(), "gateway", select(Selected::Gateway), "subject");
     }
-    go(Text::EntryNode, scene.translate(Text::System).to_owned(), "system", look(Selected::System), "subject");
+    add_target(Text::EntryNode, scene.translate(Text::System).to_owned(), "system", select(Selected::System), "subject");
     for theme in Theme::ALL {
         let label = scene.fill(Text::Theme, &[scene.translate(theme.label())]);
-        go(Text::EntryPage, label, theme.key(), Command::SetTheme(theme), "");
+        add_target(Text::EntryPage, label, theme.key(), Command::SetTheme(theme), "");
     }
-    for (place, (key, title)) in library::builtins().enumerate() {
+    for (index, (key, title)) in library::builtins().enumerate() {
         let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
-        // Some title has the letters of any short word in their order.
-        if rank(words, title, key) == Some(0) {
-            go(Text::Scenario, title.to_owned(), key, Command::OpenBuiltin(place), "");
+        // Require a prefix match, because almost any short query is a subsequence of some title.
+        if rank(query, title, key) == Some(0) {
+            add_target(Text::Scenario, title.to_owned(), key, Command::OpenBuiltin(index), "");
         }
     }
-    if !words.is_empty() {
+    if !query.is_empty() {
         let on_nodes = view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
-        let named = on_nodes
+        let matching = on_nodes
             .chain(&view.central.tasks)
-            .filter(|task| rank(words, &task.name, "").is_some_and(|rank| rank + 1 < RANK_MAX));
-        for task in named.take(TASKS_MAX) {
-            go(Text::EntryTask, task.name.clone(), "", look(Selected::Task(task.id)), "subject");
+            .filter(|task| rank(query, &task.name, "").is_some_and(|rank| rank + 1 < RANK_MAX));
+        for task in matching.take(TASKS_MAX) {
+            add_target(Text::EntryTask, task.name.clone(), "", select(Selected::Task(task.id)), "subject");
         }
     }
     for page in pages.iter().filter_map(|page| search_entry(&page)) {
@@ -259,28 +258,27 @@ fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
     ranks.into_iter().flatten().collect()
 }
 
-/// A result of the site's search as an entry.
+/// Converts a result of the site search to an entry.
 fn search_entry(page: &JsValue) -> Option<Entry> {
     let text = |name: &str| Reflect::get(page, &name.into()).ok()?.as_string();
     Some(Entry { kind: text("kind")?, label: text("title")?, alias: "", pick: Pick::Page(text("href")?), reason: None })
 }
 
-/// How far an entry is from these lower-case words: 0 where each begins a word of it, 1 where each is in it, 2 where the
-/// letters of each come in their order; `None` where they do not.
-fn rank(words: &str, label: &str, alias: &str) -> Option<u8> {
+/// Returns how well the lower-case `query` matches `label` or `alias`: 0 if each query word starts a word, 1 if each is a substring, 2 if each is a subsequence, and `None` otherwise.
+fn rank(query: &str, label: &str, alias: &str) -> Option<u8> {
     let label = label.to_ascii_lowercase();
-    let of =
-        |text: &str| words.split_whitespace().try_fold(0, |worst: u8, word| Some(worst.max(distance(word, text)?)));
-    [of(&label), of(alias)].into_iter().flatten().min()
+    let rank_against =
+        |text: &str| query.split_whitespace().try_fold(0, |worst: u8, word| Some(worst.max(distance(word, text)?)));
+    [rank_against(&label), rank_against(alias)].into_iter().flatten().min()
 }
 
 fn distance(word: &str, text: &str) -> Option<u8> {
     if let Some(at) = text.find(word) {
-        let begins = text[..at].chars().next_back().is_none_or(|before| !before.is_alphanumeric());
-        return Some(u8::from(!begins && word.is_ascii()));
+        let starts_word = text[..at].chars().next_back().is_none_or(|before| !before.is_alphanumeric());
+        return Some(u8::from(!starts_word && word.is_ascii()));
     }
     let mut rest = text.chars();
-    word.chars().all(|letter| rest.any(|other| other == letter)).then_some(2)
+    word.chars().all(|ch| rest.any(|other| other == ch)).then_some(2)
 }
 
 #[cfg(test)]
@@ -288,7 +286,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_beginnings_of_words_are_nearest_then_parts_then_letters_in_order() {
+    fn rank_prefers_prefixes_then_substrings_then_subsequences() {
         assert_eq!(rank("cra lea", "Crash the leader", ""), Some(0));
         assert_eq!(rank("ash", "Crash the leader", ""), Some(1));
         assert_eq!(rank("crld", "Crash the leader", ""), Some(2));
@@ -297,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn a_verb_is_found_by_its_chinese_name_and_by_its_key_in_the_table() {
+    fn rank_matches_a_chinese_label_and_an_alias() {
         assert_eq!(rank("领导", "使领导者宕机", "crash-leader"), Some(0));
         assert_eq!(rank("leader", "使领导者宕机", "crash-leader"), Some(0));
     }

@@ -1,5 +1,4 @@
-//! The dialog of saved runs: each with its name, what it is, and what can be done with it. What is deleted can be put back
-//! as long as the dialog lies there.
+//! The dialog that lists saved runs, each with its name, description and actions. A deleted run can be restored for as long as the dialog stays open.
 
 mod pictures;
 
@@ -20,37 +19,37 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{Component, Context, Event, Html, NodeRef, SubmitEvent, TargetCast, html};
 
-/// What the dialog is told.
+/// A message to the saved-runs dialog.
 pub enum Msg {
-    /// This is kept.
+    /// The result of listing the stored runs.
     Listed(Result<Listing, StorageError>),
-    /// Saves the run as it is now.
+    /// Saves the current run.
     Save,
-    /// Calls a run something.
+    /// Renames a run. Holds the run's ID and the new name.
     Rename(String, String),
-    /// Saves what a tab left.
+    /// Converts the closed tab's autosave with this ID to a saved run.
     Keep(String),
     /// Deletes a run.
     Delete(String),
-    /// It is deleted, and was this.
+    /// A run was deleted. Holds its entry and its encoded link, so that it can be restored.
     Deleted(Box<(SavedRun, String)>),
-    /// Puts back what was deleted last.
+    /// Restores the most recently deleted run.
     Restore,
-    /// Hands out a run as a file, or all of them.
+    /// Downloads the run with this ID as a file, or all runs for `None`.
     Export(Option<String>),
-    /// Takes the runs of files.
+    /// Imports the runs in these files.
     Import(Vec<web_sys::File>),
-    /// A picture comes nearer.
+    /// Progress in drawing a thumbnail.
     Drawn(PictureMsg),
-    /// Something was done: what there is to say of it.
+    /// A storage operation finished, with a status message or an error.
     Done(Result<String, StorageError>),
 }
 
-/// The dialog.
+/// The saved-runs dialog component.
 pub struct SavedRunsDialog {
     listing: Option<Listing>,
     error: Option<StorageError>,
-    /// What was done last, in words.
+    /// The status message of the last operation.
     status: String,
     deleted: Vec<(SavedRun, String)>,
     pictures: Pictures,
@@ -80,12 +79,12 @@ impl Component for SavedRunsDialog {
                 self.pictures.enqueue(&listing.entries, &cx.link().callback(Msg::Drawn));
                 self.listing = Some(listing);
             }
-            Msg::Drawn(drawn) => {
-                return self.pictures.on_drawn(drawn, cx.props(), &cx.link().callback(Msg::Drawn));
+            Msg::Drawn(message) => {
+                return self.pictures.on_drawn(message, cx.props(), &cx.link().callback(Msg::Drawn));
             }
             Msg::Listed(Err(error)) => self.error = Some(error),
-            Msg::Done(done) => {
-                match done {
+            Msg::Done(result) => {
+                match result {
                     Ok(status) => {
                         self.status = status;
                         self.error = None;
@@ -102,10 +101,10 @@ impl Component for SavedRunsDialog {
                 let link = cx.link().clone();
                 spawn_local(async move {
                     let text = store::link(&id).await;
-                    let gone = store::delete(&[id]).await;
-                    link.send_message(match (text, gone) {
+                    let deletion = store::delete(&[id]).await;
+                    link.send_message(match (text, deletion) {
                         (Ok(text), Ok(())) => Msg::Deleted(Box::new((entry, text))),
-                        // What has no link any more cannot be put back, and is no loss.
+                        // A run whose link is missing cannot be restored, and could not have been opened either.
                         (Err(error), _) | (_, Err(error)) => Msg::Done(Err(error)),
                     });
                 });
@@ -121,13 +120,13 @@ impl Component for SavedRunsDialog {
                 self.run_then_reload(cx, async move { store::put(&[(entry, Some(&text))]).await.map(|()| status) });
             }
             Msg::Export(id) => self.export(cx, id),
-            Msg::Import(chosen) => self.run_then_reload(cx, import::read(lang, chosen)),
+            Msg::Import(files) => self.run_then_reload(cx, import::read(lang, files)),
         }
         true
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
-        // Passing time does not draw it anew.
+        // New frames of the run do not affect the dialog.
         cx.props().ui != old.ui
     }
 
@@ -184,7 +183,7 @@ impl SavedRunsDialog {
         self.listing.iter().flat_map(|listing| &listing.entries).filter(|entry| entry.left.is_none())
     }
 
-    /// Does something with the store, and then says so and reads it anew.
+    /// Runs the storage operation `work`, then shows its result and reloads the list.
     fn run_then_reload(&self, cx: &Context<Self>, work: impl Future<Output = Result<String, StorageError>> + 'static) {
         let link = cx.link().clone();
         spawn_local(async move { link.send_message(Msg::Done(work.await)) });
@@ -221,12 +220,12 @@ impl SavedRunsDialog {
         );
     }
 
-    /// What a tab left becomes a saved run.
+    /// Converts the closed tab's autosave `id` to a saved run.
     fn keep(&self, cx: &Context<Self>, id: &str) {
         let Some(entry) = self.entry(id).cloned() else { return };
         let lang = cx.props().ui.lang;
-        let known: Vec<_> = self.saved().cloned().collect();
-        let name = saved::free_name(&entry.localised_title(lang), &known);
+        let existing: Vec<_> = self.saved().cloned().collect();
+        let name = saved::free_name(&entry.localised_title(lang), &existing);
         let status = lang.fill(Text::SavedAs, &[&name]);
         self.run_then_reload(cx, async move {
             store::put(&[(SavedRun { name, left: None, ..entry }, None)]).await.map(|()| status)
@@ -237,15 +236,15 @@ impl SavedRunsDialog {
         let lang = cx.props().ui.lang;
         let runs: Vec<SavedRun> =
             self.saved().filter(|entry| id.as_ref().is_none_or(|id| entry.id == *id)).cloned().collect();
-        let alone = id.is_some();
+        let is_single = id.is_some();
         self.run_then_reload(cx, async move {
-            let mut whole = Vec::new();
+            let mut runs_with_links = Vec::new();
             for entry in runs {
                 let text = store::link(&entry.id).await?;
-                whole.push((entry, text));
+                runs_with_links.push((entry, text));
             }
-            let (text, name) = match &whole[..] {
-                [(entry, text)] if alone => (text.clone(), file::name_of(&entry.name)),
+            let (text, name) = match &runs_with_links[..] {
+                [(entry, text)] if is_single => (text.clone(), file::name_of(&entry.name)),
                 all => (file::list(all), file::name_of(&format!("switchyard-{}", browser::today()))),
             };
             save::text(&text, &name).map_err(StorageError::Failed)?;
@@ -256,7 +255,7 @@ impl SavedRunsDialog {
     fn lists(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let Some(listing) = &self.listing else { return html! {} };
-        let (left, saved): (Vec<_>, Vec<_>) = listing.entries.iter().partition(|entry| entry.left.is_some());
+        let (autosaves, saved): (Vec<_>, Vec<_>) = listing.entries.iter().partition(|entry| entry.left.is_some());
         html! {
             <>
                 if saved.is_empty() {
@@ -267,22 +266,22 @@ impl SavedRunsDialog {
                 if listing.unreadable_count > 0 {
                     <p class="bad">{ scene.ui.lang.count(listing.unreadable_count as u64, Text::SavedUnreadOne, Text::SavedUnread) }</p>
                 }
-                if !left.is_empty() {
+                if !autosaves.is_empty() {
                     <h3>{ scene.translate(Text::LeftTitle) }</h3>
-                    <ul class="branch-list" data-testid="left-list" aria-label={scene.translate(Text::LeftTitle)}>{ for left.into_iter().map(|entry| self.line(cx, entry)) }</ul>
+                    <ul class="branch-list" data-testid="left-list" aria-label={scene.translate(Text::LeftTitle)}>{ for autosaves.into_iter().map(|entry| self.line(cx, entry)) }</ul>
                 }
             </>
         }
     }
 
-    /// A kept run.
-    fn line(&self, cx: &Context<Self>, entry: &SavedRun) -> Html {
+    /// Renders the row for one stored run.
+    /*>>row*/ fn line(&self, cx: &Context<Self>, entry: &SavedRun) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let lang = scene.ui.lang;
         let id = &entry.id;
         let name = display_name(entry, lang);
-        let verb = |key: &str, text: Text, msg: fn(String) -> Msg| {
+        let action_button = |key: &str, text: Text, msg: fn(String) -> Msg| {
             let id = id.clone();
             let label = scene.fill(Text::BranchTells, &[&name, scene.translate(text)]);
             html! {
@@ -299,7 +298,7 @@ impl SavedRunsDialog {
                 Some(Msg::Rename(id.clone(), event.target_dyn_into::<HtmlInputElement>()?.value()))
             })
         };
-        let (when, iso) = browser::date_and_time(entry.kept_ms, lang.tag());
+        let (local_time, iso) = browser::date_and_time(entry.kept_ms, lang.tag());
         html! {
             <li key={id.clone()} class="branch saved-run" data-testid="saved-run">
                 { self.pictures.show(id) }
@@ -313,33 +312,33 @@ impl SavedRunsDialog {
                 <p class="soft">
                     if saved && entry.name != entry.localised_title(lang) { <span>{ entry.localised_title(lang) }</span> }
                     { for entry.describe(lang).into_iter().map(|part| html! { <span>{ part }</span> }) }
-                    <time datetime={iso}>{ scene.fill(if saved { Text::SavedWhen } else { Text::LeftWhen }, &[&when]) }</time>
+                    <time datetime={iso}>{ scene.fill(if saved { Text::SavedWhen } else { Text::LeftWhen }, &[&local_time]) }</time>
                 </p>
                 <span class="branch-verbs">
                     <button class="plain boxed" data-testid="open-run" aria-label={scene.fill(Text::BranchTells, &[&name, scene.translate(open)])}
                         onclick={scene.on(fetch)}>{ scene.translate(open) }</button>
                     if saved {
-                        { verb("export", Text::SaveFileShort, |id| Msg::Export(Some(id))) }
+                        { action_button("export", Text::SaveFileShort, |id| Msg::Export(Some(id))) }
                     } else {
-                        { verb("take", Text::SaveShort, Msg::Keep) }
+                        { action_button("take", Text::SaveShort, Msg::Keep) }
                     }
-                    { verb("delete", Text::BranchDelete, Msg::Delete) }
+                    { action_button("delete", Text::BranchDelete, Msg::Delete) }
                 </span>
             </li>
         }
     }
 }
 
-/// Reads what is kept, without what tabs that are still there, this one included, keep for themselves.
-fn read(cx: &Context<SavedRunsDialog>) {
+/// Loads the list of stored runs, excluding the autosaves of open tabs, this one included.
+/*>>load_listing*/ fn read(cx: &Context<SavedRunsDialog>) {
     let link = cx.link().clone();
     spawn_local(async move {
         let listed = store::entries().await;
-        let alive = alive::ids().await;
+        let open_tab_ids = alive::ids().await;
         let listed = listed.map(|mut listing| {
-            let here = address::fragment();
+            let fragment = address::fragment();
             listing.entries.retain(|entry| {
-                entry.left.as_ref().is_none_or(|left| !alive.contains(&entry.id) && !left.is_restored_by(&here))
+                entry.left.as_ref().is_none_or(|closed_tab| !open_tab_ids.contains(&entry.id) && !closed_tab.is_restored_by(&fragment))
             });
             listing
         });
@@ -347,23 +346,23 @@ fn read(cx: &Context<SavedRunsDialog>) {
     });
 }
 
-/// What a kept run is called: the state of a tab has no name of its own.
+/// Returns the name to show for `entry`. Autosaves and unnamed runs use their scenario's title.
 fn display_name(entry: &SavedRun, lang: Lang) -> String {
     if entry.left.is_some() || entry.name.is_empty() { entry.localised_title(lang) } else { entry.name.clone() }
 }
 
-/// The title of the present scenario: the name of a run that gets none.
+/// Returns the current scenario's title, which is the default name of a saved run.
 fn title(scene: &Scene) -> String {
     let run = share::link_of(&scene.frame.session(), &scene.ui);
     SavedRun::of(&run, String::new(), "", 0).localised_title(scene.ui.lang)
 }
 
-/// The files that were chosen.
+/// Returns the message that imports the files chosen in a file input.
 fn import_message(event: Event) -> Option<Msg> {
     let input = event.target_dyn_into::<HtmlInputElement>()?;
     let files = input.files()?;
-    let files = (0..files.length()).filter_map(|place| files.get(place)).collect();
-    // The same file may be chosen again.
+    let files = (0..files.length()).filter_map(|index| files.get(index)).collect();
+    // Clear the input so that choosing the same file again fires another event.
     input.set_value("");
     Some(Msg::Import(files))
 }

@@ -1,4 +1,4 @@
-//! The choice of what a new system starts from.
+//! The dialog for choosing the template of a new system in the builder.
 
 use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene};
@@ -7,7 +7,7 @@ use switchyard_picture::builder::TEMPLATES;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The dialog.
+/// Renders the template dialog.
 pub fn templates(scene: &Scene) -> Html {
     let choice = |index: Option<usize>, key: &str, title: Text, hint: Text| {
         html! {
@@ -19,7 +19,7 @@ pub fn templates(scene: &Scene) -> Html {
     html! {
         <Modal scene={scene.clone()} title={Text::BuildTitle} name="templates">
             <ul class="templates">
-                { for TEMPLATES.iter().enumerate().map(|(index, it)| choice(Some(index), it.key, it.title, it.hint)) }
+                { for TEMPLATES.iter().enumerate().map(|(index, template)| choice(Some(index), template.key, template.title, template.hint)) }
                 if scene.ui.exercise.is_none() { { choice(None, "this", Text::BuildThis, Text::BuildThisHint) } }
             </ul>
         </Modal>

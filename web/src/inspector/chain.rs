@@ -1,6 +1,6 @@
 //! The causal chain of an event: its decision, and links to its causes back to an input.
 //!
-//! The thread stays while a reader walks along it: a step moves the moment and the selection, not the question.
+//! The chain stays unchanged while the user follows it. Clicking a step changes the time and the selection, but not the event being explained.
 
 use super::why;
 use crate::state::{Command, Scene};
@@ -12,113 +12,113 @@ use switchyard_picture::wording::vocabulary::mistake_question;
 use switchyard_picture::{causes, wording};
 use yew::{Html, Properties, classes, component, html, use_memo};
 
-/// So many steps are shown at the beginning and at the end of a long thread; the others unfold.
+/// Number of steps shown at the start of a long chain, whose middle is collapsed.
 const HEAD_STEPS: usize = 8;
+/// Number of steps shown at the end of a long chain.
 const TAIL_STEPS: usize = 3;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub scene: Scene,
-    /// The event that is asked about.
-    pub asked: Seq,
+    /// The event being explained.
+    pub explained: Seq,
 }
 
-/// The question that was asked last: why the picked event happened. What led to an event never changes, so it is looked up
-/// once.
+/// Renders the causes of the event being explained. The causes of an event never change, so they are memoised.
 #[component]
 pub(super) fn CauseChain(props: &Props) -> Html {
-    let Props { scene, asked } = props;
-    let asked = *asked;
+    let Props { scene, explained } = props;
+    let explained = *explained;
     let frame = &scene.frame;
-    let found = use_memo((frame.run_id, frame.branch, asked), |_| chain(&frame.session(), asked));
-    let story = use_memo((frame.run_id, frame.branch, asked), |_| causes::of_violation(&frame.trace(), asked));
-    let Some(found) = found.as_ref() else { return html! {} };
+    let causal_chain = use_memo((frame.run_id, frame.branch, explained), |_| chain(&frame.session(), explained));
+    let violation_steps = use_memo((frame.run_id, frame.branch, explained), |_| causes::of_violation(&frame.trace(), explained));
+    let Some(causal_chain) = causal_chain.as_ref() else { return html! {} };
     html! {
         <section class="question" data-testid="why-chain" aria-label={scene.translate(Text::WhyChain)}>
             <h3 aria-level="2">{ scene.translate(Text::WhyChain) }</h3>
-            if let Some(steps) = &*story {
+            if let Some(steps) = &*violation_steps {
                 if let Some(rule) = mistake_question(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.fill(Text::ChainMistake, &[rule]) }</p> }
                 <ol class="thread" data-testid="why-story">{ for steps.iter().map(|seq| line(scene, EdgeKind::Cause, *seq, false)) }</ol>
-                <details><summary>{ scene.translate(Text::ChainWhole) }</summary>{ cause_chain(scene, found) }</details>
+                <details><summary>{ scene.translate(Text::ChainWhole) }</summary>{ cause_chain(scene, causal_chain) }</details>
             } else {
-                { event(scene, asked) }
-                { cause_chain(scene, found) }
+                { event(scene, explained) }
+                { cause_chain(scene, causal_chain) }
             }
         </section>
     }
 }
 
-/// The event that is asked about: its card when it is a decision, else its sentence.
-fn event(scene: &Scene, asked: Seq) -> Html {
-    let card = why::card(scene, asked);
+/// Renders the event being explained: its card if it is a decision, and otherwise its description.
+fn event(scene: &Scene, explained: Seq) -> Html {
+    let card = why::card(scene, explained);
     if card != html! {} {
         return card;
     }
     let session = scene.frame.session();
-    let Some(event) = session.trace().get(asked) else { return html! {} };
+    let Some(event) = session.trace().get(explained) else { return html! {} };
     html! {
-        <article class={classes!("why", (scene.ui.selected_event == Some(asked)).then_some("picked"))}>
+        <article class={classes!("why", (scene.ui.selected_event == Some(explained)).then_some("picked"))}>
             <h4 aria-level="3">{ wording::sentence(&scene.frame, scene.ui.lang, event) }</h4>
             <p class="source">
-                <button class="link" onclick={scene.on(Command::VisitCause(asked))}>{ format!("{} · {asked}", format_time(event.at)) }</button>
+                <button class="link" onclick={scene.on(Command::VisitCause(explained))}>{ format!("{} · {explained}", format_time(event.at)) }</button>
             </p>
         </article>
     }
 }
 
 fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
-    // How a link follows stands before the one it follows from.
+    // Each link stores its relation to the next (earlier) link, and that relation labels the earlier one.
     let steps: Vec<(EdgeKind, &Link)> =
         chain.links.iter().zip(chain.links.iter().skip(1)).map(|(later, link)| (later.how, link)).collect();
-    let beside = chain.links.first().and_then(|link| link.beside);
+    let side_cause = chain.links.first().and_then(|link| link.beside);
     let hidden = steps.len().saturating_sub(HEAD_STEPS + TAIL_STEPS);
     let (head, rest) = if hidden > 1 { steps.split_at(HEAD_STEPS) } else { steps.split_at(steps.len()) };
     let (middle, tail) = rest.split_at(rest.len().saturating_sub(TAIL_STEPS));
     html! {
         <ol class="thread">
-            { for beside.map(|beside| aside(scene, beside)) }
-            { for head.iter().map(|(how, link)| step(scene, *how, link)) }
+            { for side_cause.map(|side_cause| aside(scene, side_cause)) }
+            { for head.iter().map(|(edge_kind, link)| step(scene, *edge_kind, link)) }
             if !middle.is_empty() {
                 <li class="more">
                     <details>
                         <summary>{ scene.fill(Text::ChainMore, &[&middle.len().to_string()]) }</summary>
-                        <ol class="thread">{ for middle.iter().map(|(how, link)| step(scene, *how, link)) }</ol>
+                        <ol class="thread">{ for middle.iter().map(|(edge_kind, link)| step(scene, *edge_kind, link)) }</ol>
                     </details>
                 </li>
             }
-            { for tail.iter().map(|(how, link)| step(scene, *how, link)) }
+            { for tail.iter().map(|(edge_kind, link)| step(scene, *edge_kind, link)) }
             <li class="origin" data-testid="origin" data-origin={format!("{:?}", chain.origin).to_lowercase()}>{ scene.translate(origin_text(chain.origin)) }</li>
         </ol>
     }
 }
 
-fn step(scene: &Scene, how: EdgeKind, link: &Link) -> Html {
-    html! { <>{ line(scene, how, link.seq, false) }{ for link.beside.map(|beside| aside(scene, beside)) }</> }
+fn step(scene: &Scene, edge_kind: EdgeKind, link: &Link) -> Html {
+    html! { <>{ line(scene, edge_kind, link.seq, false) }{ for link.beside.map(|side_cause| aside(scene, side_cause)) }</> }
 }
 
-/// What belongs to a reason, and is not followed.
-fn aside(scene: &Scene, (how, seq): (EdgeKind, Seq)) -> Html {
-    line(scene, how, seq, true)
+/// Renders a contributing event that the chain does not follow further.
+/*>>side_cause_row*/ fn aside(scene: &Scene, (edge_kind, seq): (EdgeKind, Seq)) -> Html {
+    line(scene, edge_kind, seq, true)
 }
 
-fn line(scene: &Scene, how: EdgeKind, seq: Seq, beside: bool) -> Html {
+/*>>cause_row*/ fn line(scene: &Scene, edge_kind: EdgeKind, seq: Seq, is_side_cause: bool) -> Html {
     let session = scene.frame.session();
     let Some(event) = session.trace().get(seq) else { return html! {} };
-    let here = scene.ui.selected_event == Some(seq);
-    let request = if beside { Command::ExplainEvent(seq) } else { Command::VisitCause(seq) };
+    let is_selected = scene.ui.selected_event == Some(seq);
+    let request = if is_side_cause { Command::ExplainEvent(seq) } else { Command::VisitCause(seq) };
     html! {
-        <li key={format!("{}{beside}", seq.0)} class={classes!(beside.then_some("beside"), here.then_some("picked"))} data-testid={if beside { "cause-beside" } else { "cause" }}>
-            <button onclick={scene.on(request)} aria-current={here.then_some("step")}>
-                if how != EdgeKind::Cause { <small>{ edge_label(scene.ui.lang, how) }</small> }
+        <li key={format!("{}{is_side_cause}", seq.0)} class={classes!(is_side_cause.then_some("beside"), is_selected.then_some("picked"))} data-testid={if is_side_cause { "cause-beside" } else { "cause" }}>
+            <button onclick={scene.on(request)} aria-current={is_selected.then_some("step")}>
+                if edge_kind != EdgeKind::Cause { <small>{ edge_label(scene.ui.lang, edge_kind) }</small> }
                 <span><time>{ format_time(event.at) }</time>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
             </button>
         </li>
     }
 }
 
-/// How a thing follows from another, in a word or two.
-pub fn edge_label(lang: Lang, how: EdgeKind) -> &'static str {
-    lang.translate(match how {
+/// Returns a short label for the kind of causal relation between two events.
+pub fn edge_label(lang: Lang, edge_kind: EdgeKind) -> &'static str {
+    lang.translate(match edge_kind {
         EdgeKind::Cause => Text::HowCause,
         EdgeKind::Before => Text::HowBefore,
         EdgeKind::Room => Text::HowRoom,

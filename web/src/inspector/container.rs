@@ -12,7 +12,7 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::container::{status_text, stop_text};
 use yew::{Html, Properties, component, html, use_mut_ref};
 
-/// Containers listed at once.
+/// Maximum number of containers in a list.
 const CONTAINERS_MAX: usize = 40;
 
 #[derive(PartialEq, Properties)]
@@ -21,7 +21,7 @@ pub(super) struct Props {
     pub id: ContainerId,
 }
 
-/// The container's whole story.
+/// Renders the container's state, the decisions about it and its event history.
 #[component]
 pub(super) fn ContainerTimeline(props: &Props) -> Html {
     let Props { scene, id } = props;
@@ -31,18 +31,18 @@ pub(super) fn ContainerTimeline(props: &Props) -> Html {
         *scan = (*id, EventScan::default());
     }
     scan.1.update(&scene.frame, |event| event.kind.container() == Some(*id));
-    let seen: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
+    let events: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
     let name = scene.frame.container_name(*id);
     html! {
         <>
-            { scene.frame.container(*id).map_or_else(|| heading(&name, scene.translate(Text::ContainerGone)), |it| summary(scene, it)) }
+            { scene.frame.container(*id).map_or_else(|| heading(&name, scene.translate(Text::ContainerGone)), |container| summary(scene, container)) }
             <section>
                 <h3>{ scene.translate(Text::Why) }</h3>
-                { reasons(scene, &seen) }
+                { reasons(scene, &events) }
             </section>
             <section>
                 <h3>{ scene.translate(Text::History) }</h3>
-                { history(scene, &seen) }
+                { history(scene, &events) }
             </section>
         </>
     }
@@ -51,10 +51,10 @@ pub(super) fn ContainerTimeline(props: &Props) -> Html {
 fn summary(scene: &Scene, container: &ContainerView) -> Html {
     let now = scene.frame.view.now;
     let service = container.service;
-    let needs = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)];
-    let needs = needs.into_iter().filter(|(_, n)| container.demand[*n] > 0.0);
-    let needs: Vec<_> = needs
-        .map(|(name, n)| format!("{} {}", format_trimmed(container.demand[n], 2), scene.translate(name)))
+    let demands = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)];
+    let demands = demands.into_iter().filter(|(_, resource)| container.demand[*resource] > 0.0);
+    let demands: Vec<_> = demands
+        .map(|(name, resource)| format!("{} {}", format_trimmed(container.demand[resource], 2), scene.translate(name)))
         .collect();
     html! {
         <>
@@ -86,19 +86,19 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
                     { fact(scene.translate(Text::RestartsRow), container.restarts.to_string()) }
                     if container.failed_checks > 0 { { fact(scene.translate(Text::FailedChecksRow), container.failed_checks.to_string()) } }
                     { fact(scene.translate(Text::AttemptRow), container.attempt.to_string()) }
-                    if !needs.is_empty() { { fact(scene.translate(Text::NeedsRow), needs.join(", ")) } }
+                    if !demands.is_empty() { { fact(scene.translate(Text::NeedsRow), demands.join(", ")) } }
                 </dl>
             </section>
         </>
     }
 }
 
-/// How a container is drawn: its class in style sheets.
+/// Returns the CSS class for the status of `container`.
 pub fn state_class(container: &ContainerView) -> &'static str {
     card::container_class(container.status)
 }
 
-/// Containers in rows, each of which can be looked at.
+/// Renders a list of `containers`. Clicking a row selects that container.
 pub(super) fn container_rows(scene: &Scene, containers: &[&ContainerView], with_service: bool) -> Html {
     if containers.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };

@@ -1,4 +1,4 @@
-//! Shared components of the inspector: headings, facts, verbs and lists.
+//! Shared components of the inspector: headings, property rows, action buttons and lists.
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene, Selected};
@@ -11,7 +11,10 @@ use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::verdict_text;
 use yew::{Callback, Html, html};
 
-/// Why nodes were ruled out: a line for each reason, with how many nodes it was.
+/// Maximum number of tasks in a list.
+const TASKS_MAX: usize = 12;
+
+/// Renders each reason for which nodes were ruled out, with the number of nodes.
 pub fn verdict_list(lang: Lang, ruled_out: &[(Verdict, u32)]) -> Html {
     html! {
         <ul class="reasons">
@@ -22,27 +25,27 @@ pub fn verdict_list(lang: Lang, ruled_out: &[(Verdict, u32)]) -> Html {
     }
 }
 
-/// The heading of a subject: its name, and what there is to say about it at once.
-pub(super) fn heading(name: &str, about: &str) -> Html {
+/// Renders the heading of the selected object: its `name` and a short `summary`.
+pub(super) fn heading(name: &str, summary: &str) -> Html {
     html! {
-        <header class="subject"><h2 id="subject" tabindex="-1">{ name }</h2><p>{ about }</p></header>
+        <header class="subject"><h2 id="subject" tabindex="-1">{ name }</h2><p>{ summary }</p></header>
     }
 }
 
-/// A line of a table of facts.
+/// Renders one name and value of a definition list.
 pub(super) fn fact(name: &'static str, value: impl Into<String>) -> Html {
     html! { <div><dt>{ name }</dt><dd>{ value.into() }</dd></div> }
 }
 
-/// The verbs with these keys as buttons; those that are not allowed say why.
+/// Renders a button for each action in `keys`. An unavailable action shows the reason in its tooltip.
 pub(super) fn action_buttons(scene: &Scene, keys: &[&'static str]) -> Html {
-    let situation = ActionContext::of(&scene.frame, &scene.ui);
+    let action_context = ActionContext::of(&scene.frame, &scene.ui);
     let buttons = keys.iter().filter_map(|key| actions::action(key)).map(|action| {
-        let rule = situation.command(action);
+        let availability = action_context.command(action);
         let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", key_label(key)));
-        let title = rule.as_ref().err().cloned().unwrap_or_else(|| format!("{}{keys}", scene.translate(action.label)));
-        let disabled = rule.is_err();
-        let onclick = rule.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+        let title = availability.as_ref().err().cloned().unwrap_or_else(|| format!("{}{keys}", scene.translate(action.label)));
+        let disabled = availability.is_err();
+        let onclick = availability.map_or_else(|_| Callback::noop(), |command| scene.on(command));
         html! {
             <button key={action.key} class="plain boxed" {title} data-testid={action.key} aria-disabled={disabled.to_string()} {onclick}>
                 { scene.translate(action.label) }
@@ -52,22 +55,21 @@ pub(super) fn action_buttons(scene: &Scene, keys: &[&'static str]) -> Html {
     html! { <div class="verbs">{ for buttons }</div> }
 }
 
-/// A node's verbs: those that suit its state, and `more` behind a disclosure. They are shown below its state, where they stay in
-/// place while that changes; the tab key reaches them first.
-pub(super) fn node_actions(scene: &Scene, main: &[&'static str], more: Option<Html>) -> Html {
+/// Renders a node's `main` actions, with `secondary` in a collapsed section. The actions appear below the node's state and do not move when it changes, but come first in tab order.
+pub(super) fn node_actions(scene: &Scene, main: &[&'static str], secondary: Option<Html>) -> Html {
     html! {
         if !main.is_empty() {
             <div class="node-verbs">
                 { action_buttons(scene, main) }
-                if let Some(more) = more {
-                    <details><summary data-testid="more-verbs">{ scene.translate(Text::More) }</summary><div>{ more }</div></details>
+                if let Some(secondary) = secondary {
+                    <details><summary data-testid="more-verbs">{ scene.translate(Text::More) }</summary><div>{ secondary }</div></details>
                 }
             </div>
         }
     }
 }
 
-/// A list of tasks, each of which can be looked at.
+/// Renders the first few `tasks` of a total of `count`. Clicking a row selects that task.
 pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
     if tasks.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };
@@ -75,7 +77,7 @@ pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
     let now = scene.frame.view.now;
     html! {
         <ol class="tasks">
-            { for tasks.iter().take(12).map(|task| html! {
+            { for tasks.iter().take(TASKS_MAX).map(|task| html! {
                 <li key={task.id.0}>
                     <button onclick={scene.on(Command::Select(Selected::Task(task.id)))}>
                         <span class={format!("chip c-{}", Chip::of(task, now).class)}></span>
@@ -84,8 +86,8 @@ pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
                     </button>
                 </li>
             }) }
-            if count > tasks.len().min(12) {
-                <li class="soft">{ scene.fill(Text::AndMore, &[&(count - tasks.len().min(12)).to_string()]) }</li>
+            if count > tasks.len().min(TASKS_MAX) {
+                <li class="soft">{ scene.fill(Text::AndMore, &[&(count - tasks.len().min(TASKS_MAX)).to_string()]) }</li>
             }
         </ol>
     }

@@ -1,5 +1,4 @@
-//! The policies in force, to be changed while the run goes on: a chooser for each family and a control for each
-//! parameter, made from the core's tables. A new policy is here without a line of this file.
+//! Controls for changing the active policies during a run: a selector for each policy family and a control for each parameter. They are generated from the core's policy tables, so a new policy needs no change to this file.
 
 use super::parts::action_buttons;
 use crate::browser;
@@ -23,7 +22,7 @@ use switchyard_picture::text::{Lang, Text, param_help, param_name, policy_name, 
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
-/// The families; placement only where tasks wait for a node with room.
+/// Renders a selector for each policy family. Placement is only shown under late binding, where tasks wait for a node with free capacity.
 pub fn policies(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let lang = scene.ui.lang;
@@ -57,22 +56,22 @@ pub fn policies(scene: &Scene) -> Html {
     }
 }
 
-/// The way to the editor, below the chooser of a role that decides something in this run.
+/// Renders the button that opens the script editor for `role`, if the role has an effect in this run.
 pub(super) fn editor_link(scene: &Scene, role: Role) -> Html {
     html! { if scene.frame.session().scenario().suits(role) { { editor_button(scene, role, "write") } } }
 }
 
-/// A family's table without its type, so that one chooser serves every family.
+/// A type-erased table of a policy family, so that one selector serves every family.
 pub(crate) struct PolicyTable {
-    /// Keys and names.
+    /// The key and display name of each policy.
     pub(crate) choices: Vec<(&'static str, &'static str)>,
-    /// Of the policy in force.
+    /// Summary of the active policy.
     pub(crate) summary: &'static str,
     pub(crate) params: &'static [Param],
 }
 
 impl PolicyTable {
-    pub(crate) fn of<F: Family>(lang: Lang, key: &str) -> Option<Self> {
+    /*>>for_family*/ pub(crate) fn of<F: Family>(lang: Lang, key: &str) -> Option<Self> {
         let entry = F::entry_of(key)?;
         let script = (key == script::KEY).then_some(entry);
         Some(Self {
@@ -87,19 +86,19 @@ impl PolicyTable {
     }
 }
 
-/// What there is to choose from, and what a choice does.
+/// The selectable policies of a family, and the functions that turn a choice into an `Input`.
 struct FamilyOptions {
     label: Text,
     id: &'static str,
     table: PolicyTable,
-    /// The input that puts the policy with this key in force.
+    /// Returns the input that activates the policy with the given key.
     choose: fn(&str) -> Option<Input>,
-    /// The input that changes one parameter of the policy in force.
+    /// Returns the input that changes one parameter of the active policy.
     adjust: fn(&PolicyView, &str, Value) -> Option<Input>,
 }
 
 impl FamilyOptions {
-    fn of(family: PolicyFamily, lang: Lang, key: &str) -> Option<Self> {
+    /*>>new*/ fn of(family: PolicyFamily, lang: Lang, key: &str) -> Option<Self> {
         Some(match family {
             PolicyFamily::Queue => Self {
                 label: Text::QueueDiscipline,
@@ -133,46 +132,45 @@ impl FamilyOptions {
     }
 }
 
-/// What is chosen from.
+/// Properties of [`Chooser`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The family.
+    /// The policy family to choose from.
     pub family: PolicyFamily,
-    /// What is chosen now.
+    /// The currently chosen policy.
     pub policy: PolicyView,
     /// The page's language.
     pub lang: Lang,
-    /// What comes before the names for tests, where a page has several choosers of a family. There the parameters are
-    /// folded away.
+    /// Prefix of the test IDs, for a page with several choosers of one family. Setting it also collapses the parameters.
     #[prop_or_default]
     pub prefix: Option<String>,
-    /// The first parameters are in sight all the same, and lengths of time are picked from a list: no key is needed.
+    /// Whether the first parameters stay visible despite `prefix`, and durations are picked from a list so that no typing is needed.
     #[prop_or_default]
     pub uses_pickers: bool,
-    /// Further parameters that are in sight then.
+    /// Keys of further parameters that stay visible when `uses_pickers` is set.
     #[prop_or_default]
     pub pinned: Vec<&'static str>,
-    /// Is told a choice as the input that makes it.
+    /// Callback that receives the input for each choice.
     pub emit: Callback<Input>,
 }
 
-/// How many parameters a chooser with `picked` shows unasked.
-const PICKED_PARAMS: usize = 2;
+/// Number of leading parameters that stay visible when `uses_pickers` is set.
+/*>>VISIBLE_PARAMS*/ const PICKED_PARAMS: usize = 2;
 
-/// A chooser for a family, and controls for the parameters of what is chosen.
+/// Renders a selector for a policy family, and controls for the chosen policy's parameters.
 #[component]
 pub fn Chooser(props: &Props) -> Html {
     let Props { family, policy, lang, prefix, uses_pickers, pinned, emit } = props;
-    let Some(offer) = FamilyOptions::of(*family, *lang, policy.key) else { return html! {} };
-    let FamilyOptions { label, id, table, choose, adjust } = offer;
+    let Some(options) = FamilyOptions::of(*family, *lang, policy.key) else { return html! {} };
+    let FamilyOptions { label, id, table, choose, adjust } = options;
     let id = format!("{}{id}", prefix.as_deref().unwrap_or_default());
     let onchange = filter_callback(emit, move |event: Event| choose(&browser::selected_value(&event)?));
     let field = |param: &'static Param| {
         let value = policy.params.iter().find(|(key, _)| *key == param.key)?.1.clone();
-        let changed = policy.clone();
+        let current = policy.clone();
         let emit = emit.clone();
         let set = Callback::from(move |value: Value| {
-            if let Some(input) = adjust(&changed, param.key, value) {
+            if let Some(input) = adjust(&current, param.key, value) {
                 emit.emit(input);
             }
         });
@@ -184,12 +182,12 @@ pub fn Chooser(props: &Props) -> Html {
             </label>
         })
     };
-    let is_in_sight = |param: &&Param| {
+    let is_visible = |param: &&Param| {
         let is_first = table.params.iter().take(PICKED_PARAMS).any(|first| first.key == param.key);
         prefix.is_none() || *uses_pickers && (is_first || pinned.contains(&param.key))
     };
-    let (shown, folded): (Vec<_>, Vec<_>) = table.params.iter().partition(is_in_sight);
-    let more = lang.translate(if shown.is_empty() { Text::Parameters } else { Text::MoreSettings });
+    let (shown, folded): (Vec<_>, Vec<_>) = table.params.iter().partition(is_visible);
+    let details_label = lang.translate(if shown.is_empty() { Text::Parameters } else { Text::MoreSettings });
     html! {
         <div class="policy">
             <label class="field">
@@ -203,13 +201,13 @@ pub fn Chooser(props: &Props) -> Html {
             </label>
             <>{ for shown.into_iter().filter_map(field) }</>
             if !folded.is_empty() {
-                <details class="params"><summary>{ more }</summary><div>{ for folded.into_iter().filter_map(field) }</div></details>
+                <details class="params"><summary>{ details_label }</summary><div>{ for folded.into_iter().filter_map(field) }</div></details>
             }
         </div>
     }
 }
 
-/// The policy that an input puts in force, as choosers take it.
+/// Returns a view of the policy that `input` activates, if it sets a queue, balance, placement or prediction policy.
 pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
     match input {
         Input::SetQueue(policy) => Some(PolicyView::of(policy)),
@@ -220,7 +218,7 @@ pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
     }
 }
 
-/// The policy as it is, with one parameter changed; nothing for a value that it does not take.
+/// Returns the policy in `view` with the parameter `key` set to `value`, or `None` if the value is invalid.
 pub(crate) fn with_param<F: Family>(view: &PolicyView, key: &str, value: Value) -> Option<Policy<F>> {
     let mut policy = Policy::new(view.key)?;
     for (key, value) in &view.params {
@@ -230,31 +228,31 @@ pub(crate) fn with_param<F: Family>(view: &PolicyView, key: &str, value: Value) 
     Some(policy)
 }
 
-/// What lengths of time are picked from, in milliseconds.
+/// The durations that a picker offers, in milliseconds.
 const DURATIONS_MS: [u64; 12] = [0, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000, 60_000];
 
-/// The control for one parameter where nothing is to be typed if that can be helped.
+/// Renders a list of preset values for a duration parameter, and the normal control for any other parameter.
 fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
-    let Value::Duration(now) = value else { return control(id, param, value, set) };
-    let lengths = DURATIONS_MS
+    let Value::Duration(current) = value else { return control(id, param, value, set) };
+    let durations = DURATIONS_MS
         .map(Duration::from_millis)
         .into_iter()
-        .filter(|length| param.kind.allows(&Value::Duration(*length)));
-    let mut lengths: Vec<_> = lengths.chain([now]).collect();
-    lengths.order_by(Ord::cmp);
-    lengths.dedup();
+        .filter(|duration| param.kind.allows(&Value::Duration(*duration)));
+    let mut durations: Vec<_> = durations.chain([current]).collect();
+    durations.order_by(Ord::cmp);
+    durations.dedup();
     let onchange =
         filter_callback(set, |event: Event| browser::selected_value(&event)?.parse().ok().map(Value::Duration));
     html! {
         <select data-testid={format!("{id}-{}", param.key)} {onchange}>
-            { for lengths.into_iter().map(|length| html! {
-                <option value={length.to_string()} selected={length == now}>{ length.to_string() }</option>
+            { for durations.into_iter().map(|duration| html! {
+                <option value={duration.to_string()} selected={duration == current}>{ duration.to_string() }</option>
             }) }
         </select>
     }
 }
 
-/// The control for one parameter. What it does not take is put back as it was.
+/// Renders the control for one parameter. Invalid text is reverted to the previous value.
 pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
     let testid = format!("{id}-{}", param.key);
     let kind = param.kind;
@@ -263,17 +261,17 @@ pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callb
             filter_callback(set, |event: Event| Some(Value::Choice(browser::selected_value(&event)?.parse().ok()?)));
         return html! {
             <select data-testid={testid} {onchange}>
-                { for options.iter().enumerate().map(|(place, option)| html! {
-                    <option value={place.to_string()} selected={place == chosen}>{ *option }</option>
+                { for options.iter().enumerate().map(|(index, option)| html! {
+                    <option value={index.to_string()} selected={index == chosen}>{ *option }</option>
                 }) }
             </select>
         };
     }
-    if let Value::Flag(on) = value {
+    if let Value::Flag(enabled) = value {
         let onchange = filter_callback(set, |event: Event| {
             Some(Value::Flag(event.target_dyn_into::<HtmlInputElement>()?.checked()))
         });
-        return html! { <input type="checkbox" data-testid={testid} checked={on} {onchange} /> };
+        return html! { <input type="checkbox" data-testid={testid} checked={enabled} {onchange} /> };
     }
     let onchange = filter_callback(set, move |event: Event| {
         parse_value(kind, &event.target_dyn_into::<HtmlInputElement>()?.value()).filter(|value| kind.allows(value))
@@ -285,11 +283,11 @@ pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callb
 
 fn format_value(value: &Value) -> String {
     match value {
-        Value::Duration(length) => length.to_string(),
+        Value::Duration(duration) => duration.to_string(),
         Value::Integer(number) => number.to_string(),
         Value::Real(number) => format_trimmed(*number, 4),
-        Value::Flag(on) => on.to_string(),
-        Value::Choice(place) => place.to_string(),
+        Value::Flag(enabled) => enabled.to_string(),
+        Value::Choice(index) => index.to_string(),
         Value::Durations(list) => format_list(list),
         Value::Integers(list) => format_list(list),
     }
@@ -311,7 +309,7 @@ fn parse_value(kind: ParamKind, text: &str) -> Option<Value> {
     }
 }
 
-/// Entries between commas; nothing at all is the empty list.
+/// Parses a comma-separated list. Empty text is the empty list.
 fn parse_list<T: FromStr>(text: &str) -> Option<Vec<T>> {
     let entries = text.split(',').map(str::trim).filter(|entry| !entry.is_empty());
     entries.map(|entry| entry.parse().ok()).collect()

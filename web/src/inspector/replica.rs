@@ -12,12 +12,12 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::vocabulary::format_datum;
 use yew::{Html, html};
 
-/// How far back the last decisions are looked for, in events.
+/// Number of recent events that are searched for the node's decisions.
 const LOOK_BACK: u64 = 4_000;
-/// How many of them are shown.
+/// Maximum number of decisions shown.
 const DECISIONS: usize = 3;
 
-/// The control node with this id.
+/// Renders the inspector for the control node `id`.
 pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let Some(node) = scene.frame.replica(id) else { return html! {} };
     let health = match node.health {
@@ -28,32 +28,32 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         Health::Slow => Some(Text::Slow),
         Health::Up => None,
     };
-    let words = scene.vocabulary();
+    let vocabulary = scene.vocabulary();
     let abilities =
         scene.frame.session().scenario().control.as_ref().and_then(ControlPolicy::abilities).unwrap_or_default();
-    let about = match health {
+    let summary = match health {
         Some(health) => scene.translate(health).to_owned(),
-        None => words.fill(Text::RoleInTerm, &[words.role_label(node), &words.term_label(node.replica.current_term)]),
+        None => vocabulary.fill(Text::RoleInTerm, &[vocabulary.role_label(node), &vocabulary.term_label(node.replica.current_term)]),
     };
-    let toggles: &[&'static str] = match node.health {
+    let main_actions: &[&'static str] = match node.health {
         Health::Crashed if node.repairing => &["crash"],
         Health::Crashed => &["restart"],
         Health::Paused => &["crash", "resume"],
         _ => &["crash", "freeze", "isolate"],
     };
-    let of_role: &[&'static str] = match node.health {
+    let role_actions: &[&'static str] = match node.health {
         Health::Crashed | Health::Paused => &[],
         _ if node.replica.role == Role::Leader => &["snapshot"],
         _ if abilities.transfer => &["time-out", "transfer", "snapshot"],
         _ => &["time-out", "snapshot"],
     };
     let disk = if node.disk_full { "free-disk" } else { "fill-disk" };
-    let lie = if node.disk_lies > 0 { "honest-disk" } else { "lie-disk" };
+    let lying_disk = if node.disk_lies > 0 { "honest-disk" } else { "lie-disk" };
     let speed = if node.delay.is_zero() { "slow" } else { "full-speed" };
     let clock = if node.clock_rate == 1.0 { "fast-clock" } else { "right-clock" };
-    let more = html! {
+    let secondary_actions = html! {
         <>
-            if node.health != Health::Crashed { { action_buttons(scene, &[of_role, &[speed, "impair", disk, lie, clock]].concat()) } }
+            if node.health != Health::Crashed { { action_buttons(scene, &[role_actions, &[speed, "impair", disk, lying_disk, clock]].concat()) } }
             if abilities.corruption { { action_buttons(scene, &["corrupt-disk"]) } }
             if abilities.membership { { members(scene, node) } }
             if node.health == Health::Up || node.health == Health::Slow {
@@ -64,11 +64,11 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
             }
         </>
     };
-    let has_more = node.health != Health::Crashed || abilities.corruption || abilities.membership;
+    let has_secondary_actions = node.health != Health::Crashed || abilities.corruption || abilities.membership;
     html! {
         <>
-            { heading(&node.name, &about) }
-            { node_actions(scene, toggles, has_more.then_some(more)) }
+            { heading(&node.name, &summary) }
+            { node_actions(scene, main_actions, has_secondary_actions.then_some(secondary_actions)) }
             if let Some(details) = &node.details {
                 { protocol_fields(scene, node, details) }
             } else {
@@ -83,12 +83,12 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     }
 }
 
-/// What this node is among the members, as the leader has them, and what can become of it.
+/// Renders the node's membership status according to the leader (or to the node, if there is no leader), and the actions that change it.
 fn members(scene: &Scene, node: &ControlView) -> Html {
     let names = |set: ReplicaSet| set.iter().map(|id| scene.frame.replica_name(id)).collect::<Vec<_>>().join(" ");
-    let of = scene.frame.leader().unwrap_or(node);
-    let members = of.replica.membership;
-    let (text, verbs_of_it): (String, &[&'static str]) = if members.is_joint() {
+    let source_node = scene.frame.leader().unwrap_or(node);
+    let members = source_node.replica.membership;
+    let (text, member_actions): (String, &[&'static str]) = if members.is_joint() {
         let text = scene.fill(Text::MemberJoint, &[&names(members.outgoing), &names(members.voters)]);
         (text, &[])
     } else if members.voters.contains(node.id) {
@@ -103,12 +103,12 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
         <section data-testid="members">
             <h3>{ scene.translate(Text::Membership) }</h3>
             <p class="soft">{ text }</p>
-            { action_buttons(scene, verbs_of_it) }
+            { action_buttons(scene, member_actions) }
         </section>
     }
 }
 
-/// The state of a replica under the names that its protocol gives.
+/// Renders a replica's state with the field names that its protocol uses.
 fn protocol_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html {
     let field = |(name, value): &(&'static str, Datum)| fact(name, format_datum(&scene.frame, scene.ui.lang, value));
     let timers = [(Text::ElectionIn, &node.election), (Text::Lease, &node.lease)].into_iter();
@@ -157,7 +157,7 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
 fn in_memory(scene: &Scene, node: &ControlView) -> Html {
     let replica = &node.replica;
     let names = |set: ReplicaSet| set.iter().map(|id| scene.frame.replica_name(id)).collect::<Vec<_>>().join(" ");
-    let campaign = matches!(replica.role, Role::Candidate | Role::PreCandidate);
+    let is_campaigning = matches!(replica.role, Role::Candidate | Role::PreCandidate);
     let votes = &replica.votes;
     let ballots = [(votes.granted, "✓"), (votes.refused, "✕"), (votes.pending, "?")];
     let ballots = ballots.iter().flat_map(|(set, sign)| {
@@ -166,19 +166,19 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
     let ballots = ballots.collect::<Vec<_>>().join("  ");
     let leader =
         replica.leader.map_or_else(|| scene.translate(Text::NobodyYet).to_owned(), |id| scene.frame.replica_name(id));
-    let left = node.election.as_ref().map(|timer| timer.due.since(scene.frame.view.now));
+    let time_to_election = node.election.as_ref().map(|timer| timer.due.since(scene.frame.view.now));
     html! {
         <section>
             <h3>{ scene.translate(Text::InMemory) }</h3>
             <dl class="facts">
                 { fact("commitIndex", replica.commit_index.to_string()) }
                 { fact("lastApplied", replica.last_applied.to_string()) }
-                if campaign { { fact(scene.translate(Text::Votes), ballots) } }
+                if is_campaigning { { fact(scene.translate(Text::Votes), ballots) } }
                 if replica.role != Role::Leader { { fact(scene.translate(Text::KnownLeader), leader) } }
                 { fact(scene.translate(Text::SessionsRow), node.sessions.to_string()) }
                 if !node.delay.is_zero() { { fact(scene.translate(Text::TakesEach), format_duration(node.delay)) } }
                 if node.unread > 0 { { fact(scene.translate(Text::Unread), node.unread.to_string()) } }
-                if let Some(left) = left { { fact(scene.translate(Text::ElectionIn), format_duration(left)) } }
+                if let Some(time_to_election) = time_to_election { { fact(scene.translate(Text::ElectionIn), format_duration(time_to_election)) } }
                 { fact(scene.translate(Text::Voters), names(replica.membership.voters)) }
                 { for replica.peers.iter().map(|peer| html! {
                     <div key={peer.id.0}>
@@ -191,12 +191,12 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
     }
 }
 
-/// The last decisions of this node, newest first.
+/// Returns the most recent decisions of the node `id`, newest first.
 fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
     let session = scene.frame.session();
     let next = scene.frame.view.next;
     let recent = session.trace().since(Seq(next.0.saturating_sub(LOOK_BACK))).take_while(|event| event.seq < next);
-    let about = recent.filter(|event| {
+    let node_decisions = recent.filter(|event| {
         event.site == Site::Control(id)
             && matches!(
                 event.kind,
@@ -208,6 +208,6 @@ fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
                     | EventKind::ReadRefused { .. }
             )
     });
-    let all: Vec<_> = about.map(|event| event.seq).collect();
-    all.into_iter().rev().take(DECISIONS).collect()
+    let seqs: Vec<_> = node_decisions.map(|event| event.seq).collect();
+    seqs.into_iter().rev().take(DECISIONS).collect()
 }

@@ -1,4 +1,4 @@
-//! Choosers for the clients' patience and the six families of resilience, made from the core's tables.
+//! Controls for the clients' timeouts and for the six families of resilience policies, generated from the core's policy tables.
 
 use super::policies::{PolicyTable, control, editor_link, with_param};
 use crate::boards::resilience;
@@ -13,7 +13,7 @@ use switchyard::view::PolicyView;
 use switchyard_picture::text::{Lang, Text, param_help, param_name};
 use yew::{Callback, Event, Html, html};
 
-/// The section of the inspector: folded in a run that uses none of it.
+/// Renders the inspector's resilience section, which is collapsed if the run uses no resilience features.
 pub fn section(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_ref();
     let session = scene.frame.session();
@@ -55,25 +55,25 @@ static CLIENT: [(Text, Param); 4] = [
     (Text::CancelAbandoned, param("cancel", FLAG)),
 ];
 
-/// A change to the policy at a place: another key, or another value of a parameter.
+/// A change to one policy: the key of another policy, or a new value for a parameter.
 enum Edit {
     Key(String),
     Param(&'static str, Value),
 }
 
-/// Where choosers stand.
+/// The shared context for rendering a set of resilience controls.
 pub struct ResilienceForm<'a> {
-    /// The language.
+    /// The UI language.
     pub lang: Lang,
-    /// What their ids for tests begin with.
+    /// Prefix of the controls' test IDs.
     pub prefix: &'a str,
-    /// Takes the input that sets what was chosen.
+    /// Callback that receives the input for each choice.
     pub emit: Callback<Input>,
 }
 
 impl ResilienceForm<'_> {
-    /// All of them; that of spares where there are some.
-    pub fn all(&self, policies: &Policies, spares: bool) -> Html {
+    /// Renders the controls of all families and the client settings. The standby family is only included if `has_spares` is set.
+    pub fn all(&self, policies: &Policies, has_spares: bool) -> Html {
         let timeout = policies.detect.as_ref().and_then(|detect| {
             let mut policy = Policy::new("fixed_timeout")?;
             policy
@@ -84,32 +84,32 @@ impl ResilienceForm<'_> {
         });
         html! {
             <>
-                if spares { { self.family(Text::StandbyFamily, policies.standby.as_slice(), 1, |mut one| one.pop().map(Input::SetStandby)) } }
-                { self.family(Text::RetryFamily, policies.retry.as_slice(), 1, |mut one| one.pop().map(Input::SetRetry)) }
-                { self.family(Text::GuardFamily, &policies.guard.0, STACK_MAX, |all| Some(Input::SetGuard(Stack(all)))) }
-                { self.family(Text::AdmitFamily, &policies.admit.0, STACK_MAX, |all| Some(Input::SetAdmit(Stack(all)))) }
-                { self.family(Text::DetectFamily, policies.detector.clone().or(timeout).as_slice(), 1, |mut one| one.pop().map(Input::SetDetect)) }
-                { self.family(Text::Healing, &policies.heal.0, STACK_MAX, |all| Some(Input::SetHeal(Stack(all)))) }
+                if has_spares { { self.family(Text::StandbyFamily, policies.standby.as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetStandby)) } }
+                { self.family(Text::RetryFamily, policies.retry.as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetRetry)) }
+                { self.family(Text::GuardFamily, &policies.guard.0, STACK_MAX, |stack| Some(Input::SetGuard(Stack(stack)))) }
+                { self.family(Text::AdmitFamily, &policies.admit.0, STACK_MAX, |stack| Some(Input::SetAdmit(Stack(stack)))) }
+                { self.family(Text::DetectFamily, policies.detector.clone().or(timeout).as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetDetect)) }
+                { self.family(Text::Healing, &policies.heal.0, STACK_MAX, |stack| Some(Input::SetHeal(Stack(stack)))) }
                 { self.client_settings(policies.client.unwrap_or_default()) }
             </>
         }
     }
 
     fn client_settings(&self, client: Client) -> Html {
-        let lengths = [client.timeout, client.deadline].map(|length| Value::Duration(length.unwrap_or_default()));
-        let values = lengths.into_iter().chain([client.propagate, client.cancel].map(Value::Flag));
+        let durations = [client.timeout, client.deadline].map(|duration| Value::Duration(duration.unwrap_or_default()));
+        let values = durations.into_iter().chain([client.propagate, client.cancel].map(Value::Flag));
         let field = |((label, param), value): (&'static (Text, Param), Value)| {
-            let changed = move |value| {
-                let said = |length: Duration| Some(length).filter(|length| !length.is_zero());
+            let to_input = move |value| {
+                let non_zero = |duration: Duration| Some(duration).filter(|duration| !duration.is_zero());
                 Some(Input::SetClient(match (param.key, value) {
-                    ("timeout", Value::Duration(length)) => Client { timeout: said(length), ..client },
-                    ("deadline", Value::Duration(length)) => Client { deadline: said(length), ..client },
+                    ("timeout", Value::Duration(duration)) => Client { timeout: non_zero(duration), ..client },
+                    ("deadline", Value::Duration(duration)) => Client { deadline: non_zero(duration), ..client },
                     ("propagate", Value::Flag(propagate)) => Client { propagate, ..client },
                     ("cancel", Value::Flag(cancel)) => Client { cancel, ..client },
                     _ => return None,
                 }))
             };
-            self.field(*label, param, value, Rc::new(changed))
+            self.field(*label, param, value, Rc::new(to_input))
         };
         CLIENT.iter().zip(values).map(field).collect()
     }
@@ -125,7 +125,7 @@ impl ResilienceForm<'_> {
         html! { <label class="field"><span>{ self.lang.translate(label) }</span>{ control(&format!("{}client", self.prefix), param, value, &set) }</label> }
     }
 
-    /// A chooser for each policy in force, and an empty one while there is room for another.
+    /// Renders a selector for each active policy of a family, and an empty one if there are fewer than `max`.
     fn family<F: Family>(
         &self,
         label: Text,
@@ -133,40 +133,40 @@ impl ResilienceForm<'_> {
         max: usize,
         input: fn(Vec<Policy<F>>) -> Option<Input>,
     ) -> Html {
-        let slot = |place: usize| {
-            let own = policies.get(place).map(PolicyView::of);
-            let all = policies.to_vec();
-            let table = PolicyTable::of::<F>(self.lang, own.as_ref().map_or(F::TABLE[0].key, |own| own.key))?;
+        let slot = |index: usize| {
+            let current = policies.get(index).map(PolicyView::of);
+            let stack = policies.to_vec();
+            let table = PolicyTable::of::<F>(self.lang, current.as_ref().map_or(F::TABLE[0].key, |current| current.key))?;
             let edit = filter_callback(&self.emit, move |edit| {
-                let new = match edit {
+                let replacement = match edit {
                     Edit::Key(key) => Policy::new(&key),
-                    Edit::Param(key, value) => Some(with_param(&PolicyView::of(all.get(place)?), key, value)?),
+                    Edit::Param(key, value) => Some(with_param(&PolicyView::of(stack.get(index)?), key, value)?),
                 };
-                input(all[..place].iter().cloned().chain(new).chain(all.iter().skip(place + 1).cloned()).collect())
+                input(stack[..index].iter().cloned().chain(replacement).chain(stack.iter().skip(index + 1).cloned()).collect())
             });
-            let empty = (max > 1 || own.is_none()).then_some(if place > 0 && own.is_none() {
+            let none_label = (max > 1 || current.is_none()).then_some(if index > 0 && current.is_none() {
                 Text::AddPolicy
             } else {
                 Text::NoPolicy
             });
-            Some(self.slot((label, format!("{}{}-{place}", self.prefix, F::NAME)), &table, own.as_ref(), empty, &edit))
+            Some(self.slot((label, format!("{}{}-{index}", self.prefix, F::NAME)), &table, current.as_ref(), none_label, &edit))
         };
         html! { <div class="family">{ for (0..max.min(policies.len() + 1)).filter_map(slot) }</div> }
     }
 
-    /// `empty` is what the choice of no policy is called, where there is one.
+    /// Renders one policy selector with its parameters. `none_label` is the label of the "no policy" option, if that option is offered.
     fn slot(
         &self,
         (label, id): (Text, String),
         table: &PolicyTable,
-        own: Option<&PolicyView>,
-        empty: Option<Text>,
+        current: Option<&PolicyView>,
+        none_label: Option<Text>,
         edit: &Callback<Edit>,
     ) -> Html {
         let lang = self.lang;
-        let key = own.map_or("", |own| own.key);
-        let choices = empty.map(|text| ("", lang.translate(text))).into_iter().chain(table.choices.iter().copied());
-        let values = own.map_or(&[][..], |own| &own.params);
+        let key = current.map_or("", |current| current.key);
+        let choices = none_label.map(|text| ("", lang.translate(text))).into_iter().chain(table.choices.iter().copied());
+        let values = current.map_or(&[][..], |current| &current.params);
         let field = |(param, (_, value)): (&'static Param, &(&str, Value))| {
             html! {
                 <label key={param.key} class="field"><span>{ param_name(lang, key, param) }</span>
@@ -180,7 +180,7 @@ impl ResilienceForm<'_> {
                     <select data-testid={id.clone()} onchange={filter_callback(edit, |event: Event| browser::selected_value(&event).map(Edit::Key))}>
                         { for choices.map(|(value, name)| html! { <option key={format!("{key}/{value}")} {value} selected={value == key}>{ name }</option> }) }
                     </select>
-                    if own.is_some() { <small>{ table.summary }</small> }
+                    if current.is_some() { <small>{ table.summary }</small> }
                 </label>
                 if !values.is_empty() {
                     <details class="params"><summary>{ lang.translate(Text::Parameters) }</summary>{ for table.params.iter().zip(values).map(field) }</details>

@@ -17,30 +17,32 @@ use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
 
 /// The sizes that the slider stops at.
 pub const SIZES: [u16; 11] = [5, 8, 20, 50, 100, 200, 500, 1_000, 2_000, 3_500, 5_000];
-/// When the messages are counted: after the first election, for so long.
-const COUNT_WINDOW: (Time, Duration) = (Time(2 * SECOND), Duration(SECOND));
+/// Start of the interval in which messages are counted, chosen to lie after the first election.
+const COUNT_START: Time = Time(2 * SECOND);
+/// Length of the interval in which messages are counted.
+const COUNT_DURATION: Duration = Duration(SECOND);
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub scene: Scene,
-    /// How many workers there are.
+    /// The current number of workers.
     pub workers: u16,
 }
 
-/// What the drawing is told.
+/// A message to the [`Scale`] component.
 pub(super) enum Msg {
-    /// It is unfolded, or folded.
+    /// The chart was expanded (`true`) or collapsed.
     Open(bool),
-    /// The next size is to be measured.
+    /// Measures the next size.
     Measure,
 }
 
-/// The slider and the curve. The curve is measured once it is unfolded: sizes are measured one after the other, between two drawings, smallest first.
+/// The cluster size slider and the chart of message rates. Once the chart is expanded, one size is measured between renders, smallest first.
 pub(super) struct Scale {
     open: bool,
     scenario: Option<Scenario>,
     costs: Vec<MessageCost>,
-    next: Option<Timeout>,
+    /*>>measure_timer*/ next: Option<Timeout>,
 }
 
 impl Component for Scale {
@@ -58,9 +60,9 @@ impl Component for Scale {
             self.schedule_measurement(cx);
             return true;
         }
-        let measured = SIZES.get(self.costs.len()).zip(self.scenario.as_ref());
+        let next_size = SIZES.get(self.costs.len()).zip(self.scenario.as_ref());
         let Some(Ok(cost)) =
-            measured.map(|(size, scenario)| cost::measure(scenario, *size, COUNT_WINDOW.0, COUNT_WINDOW.1))
+            next_size.map(|(size, scenario)| cost::measure(scenario, *size, COUNT_START, COUNT_DURATION))
         else {
             return false;
         };
@@ -71,12 +73,12 @@ impl Component for Scale {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { scene, workers } = cx.props();
-        let place = SIZES.iter().position(|size| size >= workers).unwrap_or(SIZES.len() - 1);
+        let index = SIZES.iter().position(|size| size >= workers).unwrap_or(SIZES.len() - 1);
         let emit = scene.emit.clone();
         let onchange = move |event: Event| {
             let value =
                 event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse::<usize>().ok());
-            if let Some(size) = value.and_then(|place| SIZES.get(place)) {
+            if let Some(size) = value.and_then(|index| SIZES.get(index)) {
                 emit.emit(Command::OpenScaled(*size));
             }
         };
@@ -87,7 +89,7 @@ impl Component for Scale {
                 <h3>{ scene.translate(Text::ScaleTitle) }</h3>
                 <label class="field">
                     <span>{ scene.fill(Text::ScaleWorkers, &[&count]) }</span>
-                    <DraftInput value={place.to_string()}>
+                    <DraftInput value={index.to_string()}>
                         <input type="range" min="0" max={(SIZES.len() - 1).to_string()} aria-valuetext={count.clone()}
                             data-testid="scale-slider" {onchange} />
                     </DraftInput>
@@ -102,18 +104,18 @@ impl Component for Scale {
 }
 
 impl Scale {
-    /// Measures the next size when the page has drawn.
+    /// Schedules the measurement of the next size for after the page has rendered.
     fn schedule_measurement(&mut self, cx: &Context<Self>) {
         let link = cx.link().clone();
-        // While time passes the run comes first.
-        let rest = if cx.props().scene.frame.playing { 120 } else { 10 };
-        let more = self.open && self.costs.len() < SIZES.len();
-        self.next = more.then(|| Timeout::new(rest, move || link.send_message(Msg::Measure)));
+        // Wait longer during playback, to leave time for the run.
+        let delay_ms = if cx.props().scene.frame.playing { 120 } else { 10 };
+        let has_next = self.open && self.costs.len() < SIZES.len();
+        self.next = has_next.then(|| Timeout::new(delay_ms, move || link.send_message(Msg::Measure)));
     }
 
     fn curve(&self, scene: &Scene, workers: u16) -> Html {
-        let here = self.costs.iter().find(|cost| cost.workers >= workers);
-        let said = here.map_or_else(String::new, |cost| {
+        let current_cost = self.costs.iter().find(|cost| cost.workers >= workers);
+        let caption = current_cost.map_or_else(String::new, |cost| {
             scene.fill(
                 Text::CostHere,
                 &[
@@ -135,7 +137,7 @@ impl Scale {
             let points = self.costs.iter().map(|cost| (log_size(cost.workers), messages(cost).max(1.0).log10()));
             Series::new(scene.translate(name), points.collect(), Style::line(colour, 1.8).dash(dash))
         });
-        let drawing = drawing(Some(scene.fill(Text::CostLabel, &[&said])), Some(190.0), move |pen, area| {
+        let drawing = drawing(Some(scene.fill(Text::CostLabel, &[&caption])), Some(190.0), move |svg, area| {
             let x_ticks = &[5, 50, 500, 5_000].map(|size| (log_size(size), size.to_string()));
             let y_ticks = (0..).map(f64::from).zip(["1", "10", "100", "1k", "10k", "100k"].map(String::from)).collect();
             let chart = LineChart {
@@ -146,10 +148,10 @@ impl Scale {
                 x_name: "",
                 y_ticks,
             };
-            chart.draw(pen, area).draw_rule(pen, log_size(workers), Style::line(Colour::Accent, 1.5));
+            chart.draw(svg, area).draw_rule(svg, log_size(workers), Style::line(Colour::Accent, 1.5));
         });
         html! {
-            <figure class="cost" data-testid="cost-curve" data-points={self.costs.len().to_string()}>{ drawing }<p class="soft">{ said }</p></figure>
+            <figure class="cost" data-testid="cost-curve" data-points={self.costs.len().to_string()}>{ drawing }<p class="soft">{ caption }</p></figure>
         }
     }
 }

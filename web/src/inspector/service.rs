@@ -11,21 +11,21 @@ use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-/// The service with this id.
+/// Renders the inspector for the service `id`.
 pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
     let Some(service) = scene.frame.service(id) else { return html! {} };
-    let (_, sign, words) = ServiceHealth::of(scene, service).appearance();
-    let containers: Vec<_> = scene.frame.view.containers.iter().filter(|it| it.service == id).collect();
+    let (_, sign, label) = ServiceHealth::of(scene, service).appearance();
+    let containers: Vec<_> = scene.frame.view.containers.iter().filter(|container| container.service == id).collect();
     let waiting = containers.iter().find(|container| !container.ruled_out.is_empty());
-    let verbs_: &[&'static str] = match service.kind {
+    let action_keys: &[&'static str] = match service.kind {
         ServiceKind::Service => &["scale-up", "scale-down", "rollout"],
         ServiceKind::Job => &["scale-up", "scale-down"],
         ServiceKind::Daemon => &["rollout"],
     };
     html! {
         <>
-            { heading(&service.name, &format!("{sign} {}", scene.translate(words))) }
-            { action_buttons(scene, verbs_) }
+            { heading(&service.name, &format!("{sign} {}", scene.translate(label))) }
+            { action_buttons(scene, action_keys) }
             { facts(scene, service) }
             if !service.depends_on.is_empty() {
                 <section>
@@ -67,22 +67,23 @@ fn facts(scene: &Scene, service: &ServiceView) -> Html {
     }
 }
 
-fn needs(scene: &Scene, service: &ServiceView) -> Html {
+/*>>dependencies*/ fn needs(scene: &Scene, service: &ServiceView) -> Html {
     html! {
         <ul class="needs-list">
-            { for service.depends_on.iter().map(|needed| {
-                let (class, sign, words) = match needed.met {
-                    true => ("holds", "✓", Text::Met),
-                    false => ("", "○", Text::NotMet),
-                };
+            { for service.depends_on.iter().map(|dependency| {
+                let (class, sign, label) = if dependency.met {
+                   ("holds", "✓", Text::Met)
+               } else {
+                   ("", "○", Text::NotMet)
+               };
                 html! {
-                    <li key={needed.service.0} class={classes!(class)}>
+                    <li key={dependency.service.0} class={classes!(class)}>
                         <span aria-hidden="true">{ sign }</span>
-                        <button class="link" onclick={scene.on(Command::Select(Selected::Service(needed.service)))}>
-                            { scene.frame.service_name(needed.service) }
+                        <button class="link" onclick={scene.on(Command::Select(Selected::Service(dependency.service)))}>
+                            { scene.frame.service_name(dependency.service) }
                         </button>
-                        <span class="soft">{ scene.translate(condition_text(needed.condition)) }</span>
-                        <span class="unseen">{ scene.translate(words) }</span>
+                        <span class="soft">{ scene.translate(condition_text(dependency.condition)) }</span>
+                        <span class="unseen">{ scene.translate(label) }</span>
                     </li>
                 }
             }) }

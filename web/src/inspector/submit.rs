@@ -1,4 +1,4 @@
-//! The form that submits tasks: a class, how many, and how much work each is.
+//! The form for submitting tasks manually, with a class, a count and the amount of work per task.
 
 use crate::state::Command;
 use switchyard::scenario::{Input, Submit};
@@ -6,18 +6,18 @@ use switchyard_picture::text::{Lang, Text};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Html, NodeRef, Properties, SubmitEvent, component, html, use_node_ref};
 
-/// The most tasks that one click submits.
+/// Maximum number of tasks per submission.
 const TASKS_MAX: u32 = 1_000;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    /// Each class as its scenario spells it, and as it is shown.
+    /// The name of each class in the scenario, and its display name.
     pub classes: Vec<(String, String)>,
     pub lang: Lang,
     pub emit: Callback<Command>,
 }
 
-/// The form.
+/// Renders the task submission form.
 #[component]
 pub(super) fn SubmitForm(props: &Props) -> Html {
     let Props { classes, lang, emit } = props;
@@ -40,8 +40,8 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
         <form class="submit" {onsubmit}>
             <label class="field"><span>{ lang.translate(Text::Class) }</span>
                 <select ref={class}>
-                    { for classes.iter().enumerate().map(|(place, (name, shown))| html! {
-                        <option key={name.clone()} value={name.clone()} selected={place == 0}>{ shown }</option>
+                    { for classes.iter().enumerate().map(|(index, (name, display_name))| html! {
+                        <option key={name.clone()} value={name.clone()} selected={index == 0}>{ display_name }</option>
                     }) }
                 </select>
             </label>

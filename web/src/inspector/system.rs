@@ -1,4 +1,4 @@
-//! The system as a whole, its gateway, and its control plane.
+//! The inspectors of the whole system, the gateway and the control plane.
 
 use super::parts::{action_buttons, heading};
 use super::policies::policies;
@@ -20,24 +20,24 @@ use switchyard_picture::wording::{broken_assumptions, describe_violation, invari
 use switchyard_picture::{library, numbers};
 use yew::{Html, html};
 
-/// Nothing is selected: the scenario, where tasks stand, the policies, and what can be done.
+/// Renders the inspector when nothing is selected: the scenario, the task counts, the policies and the available actions.
 pub(super) fn system(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
-    let key = scene.ui.builtin_index.and_then(|place| library::builtins().nth(place)).map_or("", |(key, _)| key);
+    let key = scene.ui.builtin_index.and_then(|index| library::builtins().nth(index)).map_or("", |(key, _)| key);
     let title = scenario_title(lang, key).map_or_else(|| scene.frame.session().scenario().title.clone(), str::to_owned);
     let summary = whole_summary(scene);
     let title = if title.is_empty() { scene.translate(Text::System).to_owned() } else { title };
     let summary = if summary.is_empty() { scene.translate(Text::SystemHint).to_owned() } else { summary };
     let view = &scene.frame.view;
-    let works = has_work(scene);
+    let has_tasks = has_work(scene);
     html! {
         <>
             { heading(&title, &summary) }
             if !view.services.is_empty() { { containers(scene) } }
-            if works { { tally(scene) } }
+            if has_tasks { { tally(scene) } }
             { invariants(scene) }
             { messages(scene) }
-            if works { { policies(scene) }{ resilience::section(scene) } }
+            if has_tasks { { policies(scene) }{ resilience::section(scene) } }
             { actions(scene) }
             if let Some(workers) = scene.ui.scaled_workers { <Scale scene={scene.clone()} {workers} /> }
             { fingerprint(scene) }
@@ -45,15 +45,15 @@ pub(super) fn system(scene: &Scene) -> Html {
     }
 }
 
-/// False for a control plane by itself and for containers alone: they have no tasks, and nothing to order any by.
+/// Returns whether the scenario can have tasks. A scenario with only a control plane or only containers has neither tasks nor scheduling policies for them.
 fn has_work(scene: &Scene) -> bool {
     let view = &scene.frame.view;
     !view.classes.is_empty() || !view.workers.is_empty() && view.services.is_empty()
 }
 
-/// What tells two runs apart. Only while time stands still: it changes with every event.
+/// Renders the run's fingerprint, a hash that distinguishes runs. The value is only shown while paused, because it changes with every event.
 fn fingerprint(scene: &Scene) -> Html {
-    let said = if scene.frame.playing {
+    let content = if scene.frame.playing {
         html! { <p class="soft">{ scene.translate(Text::FingerprintPaused) }</p> }
     } else {
         let value = format!("{:016x}", scene.frame.session().fingerprint().value());
@@ -62,10 +62,10 @@ fn fingerprint(scene: &Scene) -> Html {
                 <small>{ scene.translate(Text::FingerprintHint) }</small></p>
         }
     };
-    html! { <section><h3>{ scene.translate(Text::Fingerprint) }</h3>{ said }</section> }
+    html! { <section><h3>{ scene.translate(Text::Fingerprint) }</h3>{ content }</section> }
 }
 
-/// The gateway.
+/// Renders the inspector for the gateway.
 pub(super) fn gateway(scene: &Scene) -> Html {
     html! {
         <>
@@ -77,7 +77,7 @@ pub(super) fn gateway(scene: &Scene) -> Html {
     }
 }
 
-/// The control plane.
+/// Renders the inspector for the control plane.
 pub(super) fn control(scene: &Scene) -> Html {
     html! {
         <>
@@ -92,8 +92,8 @@ pub(super) fn control(scene: &Scene) -> Html {
 }
 
 fn actions(scene: &Scene) -> Html {
-    let shown = |class: &ClassView| (class.name.clone(), scene.frame.class_name(scene.ui.lang, class.id));
-    let classes: Vec<_> = scene.frame.view.classes.iter().map(shown).collect();
+    let class_names = |class: &ClassView| (class.name.clone(), scene.frame.class_name(scene.ui.lang, class.id));
+    let classes: Vec<_> = scene.frame.view.classes.iter().map(class_names).collect();
     html! {
         <section>
             <h3>{ scene.translate(Text::Actions) }</h3>
@@ -106,14 +106,14 @@ fn actions(scene: &Scene) -> Html {
     }
 }
 
-/// The most messages that are listed.
+/// Maximum number of in-flight messages listed.
 const MESSAGES_MAX: usize = 16;
 
-/// The most of one way, from one site to another.
+/// Maximum number of in-flight messages listed for each pair of sender and receiver.
 const LINK_MESSAGES_MAX: usize = 3;
 
-/// What can be done to a replicated control plane as a whole.
-const CONTROL_VERBS: &[&str] = &[
+/// Keys of the actions on a replicated control plane as a whole.
+/*>>CONTROL_ACTIONS*/ const CONTROL_VERBS: &[&str] = &[
     "crash-leader",
     "halves",
     "heal",
@@ -125,34 +125,35 @@ const CONTROL_VERBS: &[&str] = &[
     "protocols",
 ];
 
-/// What is checked after every step of a replicated control plane, and whether it holds.
+/// Renders the invariants that are checked after every step of a replicated control plane, and whether each holds.
 fn invariants(scene: &Scene) -> Html {
     if scene.frame.view.control.is_empty() {
         return html! {};
     }
     let view = &scene.frame.view;
-    let broken = view.broken.map(|violation| violation.invariant);
+    let violated = view.broken.map(|violation| violation.invariant);
     let lang = scene.ui.lang;
-    let said = view.broken.map(|violation| describe_violation(&scene.frame, lang, &violation));
-    let own = profile(view).map_or(&[][..], |profile| profile.promises);
+    let violation_text = view.broken.map(|violation| describe_violation(&scene.frame, lang, &violation));
+    let protocol_invariants = profile(view).map_or(&[][..], |profile| profile.promises);
     // Single-decree Paxos has no leader and no log.
-    let is_of_leaders =
-        |promise: &Invariant| matches!(promise, Invariant::ElectionSafety | Invariant::LeaderAppendOnly);
-    let applies = |promise: &Invariant| {
-        scene.frame.picture_kind != PictureKind::Paxos || !is_of_leaders(promise) || broken == Some(*promise)
+    let is_about_leaders =
+        |invariant: &Invariant| matches!(invariant, Invariant::ElectionSafety | Invariant::LeaderAppendOnly);
+    let applies = |invariant: &Invariant| {
+        scene.frame.picture_kind != PictureKind::Paxos || !is_about_leaders(invariant) || violated == Some(*invariant)
     };
-    let is_made =
-        |promise: &Invariant| Invariant::COMMON.contains(promise) && applies(promise) || own.contains(promise);
-    let excuses = if broken.is_some() { broken_assumptions(&scene.frame, lang) } else { Vec::new() };
+    let is_guaranteed =
+        |invariant: &Invariant| Invariant::COMMON.contains(invariant) && applies(invariant) || protocol_invariants.contains(invariant);
+    let violated_assumptions = if violated.is_some() { broken_assumptions(&scene.frame, lang) } else { Vec::new() };
     html! {
         <section>
             <h3>{ scene.translate(Text::Promises) }</h3>
             <ul class="promises" data-testid="promises">
-                { for Invariant::ALL.into_iter().filter(is_made).map(|invariant| {
-                    let (class, sign, state) = match broken == Some(invariant) {
-                        true => ("broken", "✕", Text::PromiseBroken),
-                        false => ("holds", "✓", Text::PromiseHolds),
-                    };
+                { for Invariant::ALL.into_iter().filter(is_guaranteed).map(|invariant| {
+                    let (class, sign, state) = if violated == Some(invariant) {
+                       ("broken", "✕", Text::PromiseBroken)
+                   } else {
+                       ("holds", "✓", Text::PromiseHolds)
+                   };
                     html! {
                         <li class={class} title={scene.translate(state)}>
                             <span aria-hidden="true">{ sign }</span>{ scene.translate(invariant_text(invariant)) }
@@ -161,9 +162,9 @@ fn invariants(scene: &Scene) -> Html {
                     }
                 }) }
             </ul>
-            if let Some(said) = said {
+            if let Some(violation_text) = violation_text {
                 <p class="breach" data-testid="breach">
-                    { said }{ lang.translate(Text::FullStop) }{ for excuses.iter().map(|excuse| format!(" {excuse}")) }
+                    { violation_text }{ lang.translate(Text::FullStop) }{ for violated_assumptions.iter().map(|assumption| format!(" {assumption}")) }
                     if let Some(at) = view.broken_at {
                         { " " }<button class="link" onclick={scene.on(Command::ExplainEvent(at))}>{ scene.translate(Text::BreachSee) }</button>
                     }
@@ -173,26 +174,25 @@ fn invariants(scene: &Scene) -> Html {
     }
 }
 
-/// What is on its way, to be meddled with. Only while time stands still: otherwise it is gone before it can be read.
-/// Of a way with many messages the first few are listed, so that no way hides the others.
+/// Renders the in-flight messages with buttons to drop, hold or deliver them. They are only shown while paused, because they would otherwise vanish too quickly. Each link is limited to its first few messages, so that a busy link does not hide the others.
 fn messages(scene: &Scene) -> Html {
     let view = &scene.frame.view;
-    let mut ways: BTreeMap<(Site, Site), usize> = BTreeMap::new();
-    let mut first = |message: &&MessageView| {
-        let count = ways.entry((message.from, message.to)).or_default();
+    let mut counts_by_link: BTreeMap<(Site, Site), usize> = BTreeMap::new();
+    let mut is_within_link_limit = |message: &&MessageView| {
+        let count = counts_by_link.entry((message.from, message.to)).or_default();
         *count += 1;
         *count <= LINK_MESSAGES_MAX
     };
-    let alive = || view.messages.iter().filter(|message| !message.lost);
-    let shown: Vec<_> = alive().filter(&mut first).take(MESSAGES_MAX).collect();
-    let more = alive().count() - shown.len();
+    let in_flight = || view.messages.iter().filter(|message| !message.lost);
+    let shown: Vec<_> = in_flight().filter(&mut is_within_link_limit).take(MESSAGES_MAX).collect();
+    let omitted_count = in_flight().count() - shown.len();
     if scene.frame.playing || shown.is_empty() {
         return html! {};
     }
     let lang = scene.ui.lang;
     let name = |at: Site| site_name(&scene.frame, lang, at);
-    let verb = |input: Input, text: Text, about: &str| {
-        let label = format!("{} · {about}", scene.translate(text));
+    let action_button = |input: Input, text: Text, description: &str| {
+        let label = format!("{} · {description}", scene.translate(text));
         html! { <button class="link" aria-label={label} onclick={scene.on(Command::ApplyInput(input))}>{ scene.translate(text) }</button> }
     };
     html! {
@@ -202,24 +202,26 @@ fn messages(scene: &Scene) -> Html {
                 { for shown.into_iter().map(|message| {
                     let task = message.task.map_or_else(String::new, |(task, _)| format!(" {}", scene.frame.task_name(task)));
                     let held = if message.due == Time::NEVER { scene.translate(Text::IsHeld) } else { "" };
-                    let (what, from, to) = (message_name(lang, message.what), name(message.from), name(message.to));
-                    let about = format!("{what}{task} {from} → {to}{held}");
+                    let kind = message_name(lang, message.what);
+                   let from = name(message.from);
+                   let to = name(message.to);
+                    let description = format!("{kind}{task} {from} → {to}{held}");
                     html! {
                         <li key={message.id.0}>
-                            <span>{ &about }</span>
-                            { verb(Input::Drop(message.id.0), Text::DropIt, &about) }
-                            { verb(Input::Hold(message.id.0), Text::HoldIt, &about) }
-                            { verb(Input::Deliver(message.id.0), Text::DeliverIt, &about) }
+                            <span>{ &description }</span>
+                            { action_button(Input::Drop(message.id.0), Text::DropIt, &description) }
+                            { action_button(Input::Hold(message.id.0), Text::HoldIt, &description) }
+                            { action_button(Input::Deliver(message.id.0), Text::DeliverIt, &description) }
                         </li>
                     }
                 }) }
             </ul>
-            if more > 0 { <p class="soft">{ scene.fill(Text::AndMore, &[&more.to_string()]) }</p> }
+            if omitted_count > 0 { <p class="soft">{ scene.fill(Text::AndMore, &[&omitted_count.to_string()]) }</p> }
         </section>
     }
 }
 
-/// Where containers stand, and what can be done to all of them.
+/// Renders the container counts by state, and the actions on all services.
 fn containers(scene: &Scene) -> Html {
     let tally = &scene.frame.view.container_tally;
     let lines = [
@@ -245,7 +247,7 @@ fn containers(scene: &Scene) -> Html {
     }
 }
 
-/// Where tasks stand.
+/// Renders the task counts by state.
 fn tally(scene: &Scene) -> Html {
     let tally = &scene.frame.view.tally;
     let session = scene.frame.session();

@@ -14,8 +14,9 @@ use switchyard_picture::wording;
 use switchyard_picture::wording::decision;
 use yew::{Html, Properties, classes, component, html, use_mut_ref};
 
-/// The most decisions shown, and the most lines of history.
+/// Maximum number of decisions shown.
 const DECISIONS: usize = 4;
+/// Maximum number of events shown in the history.
 const HISTORY_LINES_MAX: usize = 40;
 
 #[derive(PartialEq, Properties)]
@@ -24,7 +25,7 @@ pub(super) struct Props {
     pub id: TaskId,
 }
 
-/// The task's whole story.
+/// Renders the task's state, the decisions about it and its event history.
 #[component]
 pub(super) fn TaskTimeline(props: &Props) -> Html {
     let Props { scene, id } = props;
@@ -34,23 +35,23 @@ pub(super) fn TaskTimeline(props: &Props) -> Html {
         *scan = (*id, EventScan::default());
     }
     scan.1.update(&scene.frame, |event| event.kind.task() == Some(*id));
-    let seen: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
+    let events: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
     let detail = scene.frame.session().task(*id);
     let name = scene.frame.task_name(*id);
-    let waits = detail.as_ref().is_some_and(|detail| detail.status == TaskStatus::Waiting);
-    let prospect = if waits { placement_preview(scene, *id) } else { None };
-    let decided = seen.iter().any(|seq| is_decision(scene, *seq));
+    let is_waiting = detail.as_ref().is_some_and(|detail| detail.status == TaskStatus::Waiting);
+    let preview = if is_waiting { placement_preview(scene, *id) } else { None };
+    let has_decisions = events.iter().any(|seq| is_decision(scene, *seq));
     html! {
         <>
             { detail.as_ref().map_or_else(|| heading(&name, ""), |detail| summary(scene, &name, detail)) }
             <section>
                 <h3>{ scene.translate(Text::Why) }</h3>
-                { prospect.clone() }
-                if prospect.is_none() || decided { { reasons(scene, &seen) } }
+                { preview.clone() }
+                if preview.is_none() || has_decisions { { reasons(scene, &events) } }
             </section>
             <section>
                 <h3>{ scene.translate(Text::History) }</h3>
-                { history(scene, &seen) }
+                { history(scene, &events) }
             </section>
         </>
     }
@@ -65,9 +66,9 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
         TaskStatus::Rejected => scene.translate(Text::StatusRejected).to_owned(),
     };
     let task = &detail.task;
-    let needs = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)].into_iter().filter(|(_, n)| task.demand[*n] > 0.0);
-    let needs: Vec<_> =
-        needs.map(|(name, n)| format!("{} {}", format_trimmed(task.demand[n], 2), scene.translate(name))).collect();
+    let demands = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)].into_iter().filter(|(_, resource)| task.demand[*resource] > 0.0);
+    let demands: Vec<_> =
+        demands.map(|(name, resource)| format!("{} {}", format_trimmed(task.demand[resource], 2), scene.translate(name))).collect();
     html! {
         <>
             <header class="subject">
@@ -81,7 +82,7 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
                     { fact(scene.translate(Text::WorkRow), format_duration(task.work)) }
                     { fact(scene.translate(Text::RemainingRow), format_duration(task.remaining)) }
                     if task.predicted != task.work { { fact(scene.translate(Text::PredictedRow), format_duration(task.predicted)) } }
-                    { fact(scene.translate(Text::NeedsRow), needs.join(", ")) }
+                    { fact(scene.translate(Text::NeedsRow), demands.join(", ")) }
                     { fact(scene.translate(Text::PriorityRow), task.priority.to_string()) }
                     if let Some(key) = &detail.key { { fact(scene.translate(Text::KeyRow), key.clone()) } }
                     if task.deadline != Time::NEVER { { fact(scene.translate(Text::DeadlineRow), format_time(task.deadline)) } }
@@ -98,32 +99,32 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
     }
 }
 
-/// The decisions about the task: the picked one first, then the newest that have happened.
-pub(super) fn reasons(scene: &Scene, seen: &[Seq]) -> Html {
-    let past: Vec<_> = seen.iter().copied().filter(|seq| is_decision(scene, *seq)).collect();
+/// Renders the most recent past decisions among `events`, newest first.
+pub(super) fn reasons(scene: &Scene, events: &[Seq]) -> Html {
+    let past: Vec<_> = events.iter().copied().filter(|seq| is_decision(scene, *seq)).collect();
     if past.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::NoWhyYet) }</p> };
     }
     html! { { for past.into_iter().rev().take(DECISIONS).map(|seq| why::card(scene, seq)) } }
 }
 
-/// True for a decision that has been made.
+/// Returns whether the event `seq` is a decision that has already happened.
 fn is_decision(scene: &Scene, seq: Seq) -> bool {
     let session = scene.frame.session();
     let event = session.trace().get(seq).filter(|_| seq < scene.frame.view.next);
     event.is_some_and(|event| decision::decision_reason(&event.kind).is_some())
 }
 
-pub(super) fn history(scene: &Scene, seen: &[Seq]) -> Html {
+pub(super) fn history(scene: &Scene, events: &[Seq]) -> Html {
     let session = scene.frame.session();
-    let lines = seen.iter().filter_map(|seq| session.trace().get(*seq)).take(HISTORY_LINES_MAX);
+    let lines = events.iter().filter_map(|seq| session.trace().get(*seq)).take(HISTORY_LINES_MAX);
     html! {
         <ol class="history">
             { for lines.map(|event| {
-                let future = event.seq >= scene.frame.view.next;
-                let picked = scene.ui.selected_event == Some(event.seq);
+                let is_future = event.seq >= scene.frame.view.next;
+                let is_selected = scene.ui.selected_event == Some(event.seq);
                 html! {
-                    <li key={event.seq.0} class={classes!(future.then_some("future"), picked.then_some("picked"))}>
+                    <li key={event.seq.0} class={classes!(is_future.then_some("future"), is_selected.then_some("picked"))}>
                         <button onclick={scene.on(Command::ExplainEvent(event.seq))}>
                             <time>{ format_time(event.at) }</time>
                             <span>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>

@@ -1,4 +1,4 @@
-//! The explanation of a decision: the rule, what it compared, and how each candidate fared. The same card for every decision.
+//! The card that explains a decision: the rule, the scores that it compared, and the verdict on each candidate. All kinds of decision use this card.
 
 use super::funnel::FunnelCard;
 use crate::state::{Command, Scene};
@@ -11,18 +11,18 @@ use switchyard_picture::wording::decision::{RuleText, ScoreKind, among_text, can
 use switchyard_picture::wording::{incident, raft};
 use yew::{Html, classes, html};
 
-/// The most candidates a card shows.
+/// Maximum number of candidates on a card.
 const CANDIDATES_MAX: usize = 8;
 
-/// The card of the event `seq`; nothing when it is no decision or is forgotten.
+/// Renders the card for the event `seq`. Renders nothing if the event is not a decision or is no longer in the trace.
 pub fn card(scene: &Scene, seq: Seq) -> Html {
     let frame = &scene.frame;
     let session = frame.session();
     let Some(event) = session.trace().get(seq) else { return html! {} };
-    let (rule, among, candidates) = match (&event.kind, decision_reason(&event.kind)) {
-        (_, Some(why)) => {
-            let rule = RuleText::of(scene.ui.lang, why.rule);
-            (rule, among_text(scene.ui.lang, why.among), session.trace().candidates(seq).copied().collect())
+    let (rule, count_text, candidates) = match (&event.kind, decision_reason(&event.kind)) {
+        (_, Some(reason)) => {
+            let rule = RuleText::of(scene.ui.lang, reason.rule);
+            (rule, among_text(scene.ui.lang, reason.among), session.trace().candidates(seq).copied().collect())
         }
         (EventKind::Consensus { note }, None) => {
             (RuleText { name: "", source: raft::citation(note), score_kind: None }, String::new(), Vec::new())
@@ -31,8 +31,8 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
             let source = session.scenario().control.as_ref().map_or("", |control| control.entry().source);
             (RuleText { name: "", source, score_kind: None }, String::new(), Vec::new())
         }
-        (EventKind::Resilience(what), None) => {
-            let [name, source] = incident::rule(scene.ui.lang, **what).unwrap_or_default();
+        (EventKind::Resilience(incident), None) => {
+            let [name, source] = incident::rule(scene.ui.lang, **incident).unwrap_or_default();
             (RuleText { name, source, score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::SubmitRepeated { .. }, None) => {
@@ -54,18 +54,18 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
         ) => (RuleText { name: "", source: "", score_kind: None }, String::new(), Vec::new()),
         _ => return html! {},
     };
-    let among_all = decision_reason(&event.kind).map_or(0, |why| why.among);
-    let future = seq >= frame.view.next;
-    let picked = scene.ui.selected_event == Some(seq);
-    let kept = session.has_funnel(seq);
+    let candidate_count = decision_reason(&event.kind).map_or(0, |reason| reason.among);
+    let is_future = seq >= frame.view.next;
+    let is_selected = scene.ui.selected_event == Some(seq);
+    let has_funnel = session.has_funnel(seq);
     html! {
-        <article class={classes!("why", future.then_some("future"), picked.then_some("picked"))} data-testid="why" key={seq.0}>
+        <article class={classes!("why", is_future.then_some("future"), is_selected.then_some("picked"))} data-testid="why" key={seq.0}>
             <h4 aria-level="3">{ title(frame, scene.ui.lang, event) }</h4>
-            if !rule.name.is_empty() { <p>{ rule.name }{ among }</p> }
-            if kept {
+            if !rule.name.is_empty() { <p>{ rule.name }{ count_text }</p> }
+            if has_funnel {
                 <FunnelCard scene={scene.clone()} {seq} />
             } else {
-                { table(scene, &rule, &candidates, among_all) }
+                { table(scene, &rule, &candidates, candidate_count) }
             }
             <p class="source">
                 <button class="link" onclick={scene.on(Command::ExplainEvent(seq))}>{ format!("{} · {seq}", format_time(event.at)) }</button>
@@ -76,16 +76,16 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     }
 }
 
-fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -> Html {
+fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], candidate_count: u32) -> Html {
     if candidates.is_empty() {
         return html! {};
     }
     let lang = scene.ui.lang;
     let shown = candidates.iter().take(CANDIDATES_MAX).filter(|candidate| candidate.who != CandidateId::Bound).count();
-    let more = (among as usize).saturating_sub(shown);
+    let omitted_count = (candidate_count as usize).saturating_sub(shown);
     let row = |candidate: &Candidate| {
         let name = candidate_name(&scene.frame, lang, candidate.who);
-        let (class, sign, said) = match candidate.verdict {
+        let (class, sign, verdict_label) = match candidate.verdict {
             Verdict::Chosen => ("won", "✓", lang.translate(Text::Chosen).to_owned()),
             Verdict::Passed => ("", "", String::new()),
             Verdict::Proved => ("bound", "✓", lang.translate(Text::SearchProved).to_owned()),
@@ -93,44 +93,44 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -
             other => ("out", "✕", lang.translate(verdict_text(other)).to_owned()),
         };
         let score = match (candidate.verdict, rule.score_kind) {
-            (Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved, Some(scale)) => {
-                scale.format(candidate.score)
+            (Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved, Some(score_kind)) => {
+                score_kind.format(candidate.score)
             }
             _ => String::new(),
         };
         html! {
             <tr {class}>
-                <th scope="row">{ name }</th><td>{ score }</td><td class="verdict">{ sign }{ " " }{ said }</td>
+                <th scope="row">{ name }</th><td>{ score }</td><td class="verdict">{ sign }{ " " }{ verdict_label }</td>
             </tr>
         }
     };
     html! {
         <table>
-            if let Some(scale) = rule.score_kind {
-                <caption>{ caption(lang, scale, candidates) }</caption>
+            if let Some(score_kind) = rule.score_kind {
+                <caption>{ caption(lang, score_kind, candidates) }</caption>
             }
             <tbody>{ for candidates.iter().take(CANDIDATES_MAX).map(row) }</tbody>
-            if more > 0 {
-                <tfoot><tr><td colspan="3">{ lang.fill(Text::AndMore, &[&more.to_string()]) }</td></tr></tfoot>
+            if omitted_count > 0 {
+                <tfoot><tr><td colspan="3">{ lang.fill(Text::AndMore, &[&omitted_count.to_string()]) }</td></tr></tfoot>
             }
         </table>
     }
 }
 
-/// What the numbers are; where a search has found a plan, they are about all of it.
-fn caption(lang: Lang, scale: ScoreKind, candidates: &[Candidate]) -> String {
-    let said = lang.translate(scale.name());
+/// Returns the caption that names the scores. If a search produced a plan, the scores refer to the whole plan.
+fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[Candidate]) -> String {
+    let score_name = lang.translate(score_kind.name());
     if candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {
-        lang.fill(Text::OfPlan, &[said])
+        lang.fill(Text::OfPlan, &[score_name])
     } else {
-        said.to_owned()
+        score_name.to_owned()
     }
 }
 
-/// How far the plan that was chosen may be from the best.
-fn gap(lang: Lang, scale: Option<ScoreKind>, candidates: &[Candidate], bound: i64) -> String {
-    match Candidate::chosen_score(candidates).zip(scale) {
-        Some((chosen, scale)) => lang.fill(Text::SearchGap, &[&scale.format((chosen - bound).abs())]),
+/// Describes the optimality gap: the distance between the chosen plan's score and `bound`.
+fn gap(lang: Lang, score_kind: Option<ScoreKind>, candidates: &[Candidate], bound: i64) -> String {
+    match Candidate::chosen_score(candidates).zip(score_kind) {
+        Some((chosen, score_kind)) => lang.fill(Text::SearchGap, &[&score_kind.format((chosen - bound).abs())]),
         None => lang.translate(Text::SearchUnproved).to_owned(),
     }
 }

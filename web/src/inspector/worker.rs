@@ -11,12 +11,14 @@ use switchyard_picture::numbers::{format_percent, format_trimmed};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// How far back the last decisions are looked for, in events.
+/// Number of recent events that are searched for decisions about the worker.
 const LOOK_BACK: u64 = 3_000;
-/// How many of them are shown.
+/// Maximum number of decisions shown.
 const DECISIONS: usize = 2;
+/// Maximum number of actions shown outside the collapsed section.
+const MAIN_ACTIONS_MAX: usize = 3;
 
-/// The worker with this id.
+/// Renders the inspector for the worker `id`.
 pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     let Some(worker) = scene.frame.worker(id) else { return html! {} };
     let health = match worker.health {
@@ -26,24 +28,24 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         Health::Slow => Text::Slow,
         Health::Up => Text::Up,
     };
-    let more = [(worker.suspected, Text::Suspected), (worker.cordoned, Text::Draining)].into_iter();
-    let more = more.filter(|(is, _)| *is).map(|(_, words)| scene.translate(words));
-    let health = std::iter::once(scene.translate(health)).chain(more).collect::<Vec<_>>().join(" · ");
-    let mut toggles: Vec<&'static str> = match worker.health {
+    let flags = [(worker.suspected, Text::Suspected), (worker.cordoned, Text::Draining)].into_iter();
+    let flags = flags.filter(|(is_set, _)| *is_set).map(|(_, label)| scene.translate(label));
+    let health = std::iter::once(scene.translate(health)).chain(flags).collect::<Vec<_>>().join(" · ");
+    let mut action_keys: Vec<&'static str> = match worker.health {
         Health::Up => vec!["crash", "freeze", "isolate", "slow", "impair", "remove"],
         Health::Slow => vec!["crash", "freeze", "full-speed", "isolate", "impair", "remove"],
         Health::Paused => vec!["crash", "resume", "isolate", "remove"],
         Health::Crashed => vec!["restart", "remove"],
         Health::Removed => vec![],
     };
-    let containers: Vec<_> = scene.frame.view.containers.iter().filter(|it| it.node == Some(id)).collect();
+    let containers: Vec<_> = scene.frame.view.containers.iter().filter(|container| container.node == Some(id)).collect();
     if !scene.frame.view.services.is_empty() && worker.health != Health::Removed {
-        toggles.push(if worker.cordoned { "uncordon" } else { "drain" });
+        action_keys.push(if worker.cordoned { "uncordon" } else { "drain" });
     }
     if worker.results > 0 {
-        toggles.push("corrupt-results");
+        action_keys.push("corrupt-results");
     }
-    let (main, others) = toggles.split_at(toggles.len().min(3));
+    let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX));
     let protected: Vec<_> = scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
     html! {
         <>
@@ -53,10 +55,10 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
             if !protected.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::DrainWaits) }</h3>
-                    { for protected.iter().map(|it| {
-                        let name = scene.frame.container_name(it.container);
-                        let counts = [it.ready.to_string(), it.must_stay.to_string()];
-                        html! { <p key={it.container.0}>{ scene.fill(Text::BlockedBy, &[&name, &counts[0], &counts[1]]) }</p> }
+                    { for protected.iter().map(|blocked| {
+                        let name = scene.frame.container_name(blocked.container);
+                        let counts = [blocked.ready.to_string(), blocked.must_stay.to_string()];
+                        html! { <p key={blocked.container.0}>{ scene.fill(Text::BlockedBy, &[&name, &counts[0], &counts[1]]) }</p> }
                     }) }
                 </section>
             }
@@ -95,8 +97,8 @@ fn blocked(worker: &WorkerView) -> Vec<TaskView> {
 }
 
 fn facts(scene: &Scene, worker: &WorkerView) -> Html {
-    let amount = |place: usize| {
-        format!("{} / {}", format_trimmed(worker.used[place], 2), format_trimmed(worker.capacity[place], 2))
+    let amount = |resource: usize| {
+        format!("{} / {}", format_trimmed(worker.used[resource], 2), format_trimmed(worker.capacity[resource], 2))
     };
     html! {
         <section>
@@ -123,15 +125,15 @@ fn facts(scene: &Scene, worker: &WorkerView) -> Html {
     }
 }
 
-/// The last decisions about this node, newest first.
+/// Returns the most recent decisions about the node `id`, newest first.
 fn decisions(scene: &Scene, id: NodeId) -> Vec<Seq> {
     let session = scene.frame.session();
     let next = scene.frame.view.next;
     let recent = session.trace().since(Seq(next.0.saturating_sub(LOOK_BACK))).take_while(|event| event.seq < next);
-    let about = recent.filter(|event| {
+    let node_decisions = recent.filter(|event| {
         matches!(event.kind, EventKind::TaskAssigned { node, .. } | EventKind::TaskStarted { node, .. }
             | EventKind::TaskPreempted { node, .. } | EventKind::ContainerPlaced { node, .. } if node == id)
     });
-    let all: Vec<_> = about.map(|event| event.seq).collect();
-    all.into_iter().rev().take(DECISIONS).collect()
+    let seqs: Vec<_> = node_decisions.map(|event| event.seq).collect();
+    seqs.into_iter().rev().take(DECISIONS).collect()
 }

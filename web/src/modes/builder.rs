@@ -1,4 +1,4 @@
-//! The builder: a diagram of the tiers that runs while it is edited, the goal below it, and the controls of one part beside it.
+//! The system builder: a live, editable diagram of the service tiers, with the goal below it and the selected part's controls next to it.
 
 mod controls;
 mod diagram;
@@ -17,14 +17,14 @@ use switchyard_picture::builder::{TierLoad, headline};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The builder.
+/// Renders the system builder.
 pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
-    // The whole run's figures stand still while it plays.
-    let so_far =
+    // Prefer the metrics of the complete run, which do not change during playback.
+    let load_so_far =
         if state.outcome.is_none() { TierLoad::of(&state.system, &scene.frame.view) } else { TierLoad::default() };
-    let load = state.outcome.as_ref().map_or(&so_far, |outcome| &outcome.load);
-    let is_known = state.outcome.is_some() || !scene.frame.is_looking_ahead;
-    let said = if is_known {
+    let load = state.outcome.as_ref().map_or(&load_so_far, |outcome| &outcome.load);
+    let is_computed = state.outcome.is_some() || !scene.frame.is_looking_ahead;
+    let headline_text = if is_computed {
         headline(&state.system, load, scene.ui.lang)
     } else {
         scene.translate(Text::BuildComputing).to_owned()
@@ -40,7 +40,7 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
             <Stylesheet text={include_str!("builder/style.css")} />
             <div class="builder-main">
                 <header>
-                    <h2 data-testid="build-headline" aria-live="polite" aria-busy={(!is_known).to_string()}>{ said }</h2>
+                    <h2 data-testid="build-headline" aria-live="polite" aria-busy={(!is_computed).to_string()}>{ headline_text }</h2>
                     <div class="builder-tabs">
                         { tab(false, "build-diagram", scene.translate(Text::BuildDiagram)) }{ tab(true, "build-yaml", "YAML") }
                     </div>

@@ -1,15 +1,14 @@
-//! The reader's own Kubernetes cluster: why a pod is pending, what if, how much more fits, what a repacking frees.
+//! Analysis of the user's own Kubernetes cluster: why a pod is pending, what a change would cause, how many more pods fit, and which nodes repacking would free.
 //!
-//! The background worker reads the files, keeps the cluster and answers; the page's program only draws answers. Nothing of
-//! the files is sent, stored or written into the address.
+//! The background worker reads the files, holds the cluster and answers queries; the page only renders the answers. The files' contents are never uploaded, stored or written into the URL.
 //!
 //! | module | what it is |
 //! | --- | --- |
 //! | [`crate::background::cluster`] | questions and answers |
-//! | `choices` | what the reader has chosen, and the question that follows from it |
-//! | `view`, `head` | the component that asks and waits; its tabs and its buttons |
+//! | `choices` | the user's selections, and the query built from them |
+//! | `view`, `head` | the component that sends queries to the worker; its tabs and its buttons |
 //! | `why`, `what_if`, `capacity`, `share` | the answers |
-//! | `parts`, `chinese` | what those have in common; the core's phrases in Chinese |
+//! | `parts`, `chinese` | shared components; the core's phrases in Chinese |
 
 mod choices;
 mod chinese;
@@ -27,12 +26,12 @@ use crate::state::cluster::ClusterDump;
 use switchyard_picture::actions::Action;
 use yew::{Html, html};
 
-/// The view, in the place of the stage.
+/// Renders the cluster view, which replaces the stage.
 pub fn cluster(scene: &Scene, dump: &ClusterDump) -> Html {
     html! { <view::View scene={scene.clone()} dump={dump.clone()} /> }
 }
 
-/// False for the keys of a run while a cluster hides it: arrows and the space bar then scroll.
+/// Returns whether the keyboard shortcut for `action` is enabled. The run's shortcuts are disabled while the cluster view hides it, so that the arrow keys and the space bar scroll.
 pub fn allows_shortcut(action: &Action) -> bool {
     !browser::element_exists("cluster") || ["help", "palette", "language", "share", "back"].contains(&action.key)
 }

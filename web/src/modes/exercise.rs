@@ -1,7 +1,6 @@
-//! An exercise beside its figure: the task, what may be done, the goals as far as the run has come, and the code at last.
+//! The sidebar of an exercise: the task, the allowed inputs, the progress on each goal, and finally the completion code.
 //!
-//! What is done is graded when it is done, to the end of the run (`Exercise::grade`), and each goal is ticked when the
-//! moment at which it is reached has come. The completion code comes with the last tick.
+//! After each input, the run is graded all the way to its end (`Exercise::grade`). Each goal is ticked once playback arrives at the time at which it is reached. The completion code appears with the last tick.
 
 mod allowed_inputs;
 mod prediction;
@@ -21,19 +20,19 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast as _, classes, html};
 
-/// The exercise beside the figure.
-pub fn sidebar(scene: &Scene, task: &ActiveExercise) -> Html {
-    let file = task.assignment.file();
-    let exercise = task.assignment.exercise();
+/// Renders the sidebar for the `active` exercise.
+pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
+    let file = active.assignment.file();
+    let exercise = active.assignment.exercise();
     if !file.choices.is_empty() {
         return html! { <Prediction ..scene.clone() /> };
     }
     let tag = scene.ui.lang.tag();
     let frame = &scene.frame;
-    let goals = task.goals(frame.view.now, frame.at_end());
+    let goals = active.goals(frame.view.now, frame.at_end());
     let predicates = exercise.reach.iter().chain(&exercise.never).chain(&exercise.end);
-    let foul = match &task.outcome {
-        Some(Err(RuleViolation::TooMany(most))) => Some(scene.fill(Text::TaskTooMany, &[&most.to_string()])),
+    let violation = match &active.outcome {
+        Some(Err(RuleViolation::TooMany(max))) => Some(scene.fill(Text::TaskTooMany, &[&max.to_string()])),
         Some(Err(RuleViolation::MayNot(name))) => {
             Some(scene.fill(Text::TaskMayNot, &[label(name).map_or(name, |text| scene.translate(text))]))
         }
@@ -49,60 +48,60 @@ pub fn sidebar(scene: &Scene, task: &ActiveExercise) -> Html {
             </header>
             <div class="say">
                 <p>{ file.task.say(tag) }</p>
-                { student(scene, task) }
-                if let Some(code) = task.earlier_code().filter(|_| task.inputs.is_empty()) { { solved_notice(scene, Text::SolvedEarlier, &code) } }
+                { student(scene, active) }
+                if let Some(code) = active.earlier_code().filter(|_| active.inputs.is_empty()) { { solved_notice(scene, Text::SolvedEarlier, &code) } }
             </div>
             <ol class="goals">
-                { for goals.iter().zip(file.goals()).zip(predicates).map(|((mark, words), predicate)| goal(scene, *mark, words, predicate)) }
+                { for goals.iter().zip(file.goals()).zip(predicates).map(|((status, spec), predicate)| goal(scene, *status, spec, predicate)) }
             </ol>
-            if let Some(code) = task.code() {
+            if let Some(code) = active.code() {
                 { solved_notice(scene, Text::Solved, code) }
             } else {
-                if let Some(foul) = foul { <p class="bad" role="status" data-testid="task-foul">{ foul }</p> }
-                { allowed_inputs::input_controls(scene, task) }
+                if let Some(violation) = violation { <p class="bad" role="status" data-testid="task-foul">{ violation }</p> }
+                { allowed_inputs::input_controls(scene, active) }
             }
         </section>
     }
 }
 
-/// The first hint, folded, with the next inside it.
-pub fn hints(scene: &Scene, all: &[Words]) -> Html {
-    all.iter().enumerate().rev().fold(html! {}, |next, (index, hint)| {
+/// Renders `hints` as nested collapsed sections, so that each hint reveals the next.
+pub fn hints(scene: &Scene, hints: &[Words]) -> Html {
+    hints.iter().enumerate().rev().fold(html! {}, |next, (index, hint)| {
         let label = scene.translate(if index == 0 { Text::TaskHint } else { Text::TaskNextHint });
         html! { <details class="hints"><summary>{ label }</summary><div><p>{ hint.say(scene.ui.lang.tag()) }</p>{ next }</div></details> }
     })
 }
 
-/// The present value of the metric that a goal compares, if it is one comparison with a number.
-fn present_value(scene: &Scene, goal: &Predicate) -> Option<String> {
-    // A bound of 0 or 1 asks whether something happens, which the mark tells.
+/// Returns the current value of the metric in `goal`, if the goal is a single comparison with a number.
+/*>>current_value*/ fn present_value(scene: &Scene, goal: &Predicate) -> Option<String> {
+    // A bound of 0 or 1 only tests whether something happened, which the goal's tick already shows.
     let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;
     let value = expect::measured(&scene.frame.view, scene.frame.session().world(), metric)?;
     let is_time = expect::unit(metric) == Some(expect::Unit::Seconds);
     value.is_finite().then(|| if is_time { format_seconds(value) } else { format_trimmed(value, 2) })
 }
 
-fn goal(scene: &Scene, mark: GoalStatus, goal: &Goal, predicate: &Predicate) -> Html {
-    let (class, said) = match mark {
+fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -> Html {
+    let (class, status_label) = match status {
         GoalStatus::Open => ("open", Text::GoalOpen),
         GoalStatus::Reached(_) => ("reached", Text::GoalReached),
         GoalStatus::Missed => ("missed", Text::GoalMissed),
     };
-    let at = match mark {
+    let at = match status {
         GoalStatus::Reached(Some(at)) => Some(format_time(at)),
         _ => present_value(scene, predicate).map(|value| scene.fill(Text::GoalValue, &[&value])),
     };
     html! {
         <li class={classes!(class)} data-testid="goal" data-mark={class}>
-            <span class="unseen">{ scene.translate(said) }{ ": " }</span>{ goal.said(scene.ui.lang.tag()) }
+            <span class="unseen">{ scene.translate(status_label) }{ ": " }</span>{ goal.said(scene.ui.lang.tag()) }
             if let Some(at) = at { <small>{ at }</small> }
         </li>
     }
 }
 
-/// The student's id: as a field where the address asks for one.
-fn student(scene: &Scene, task: &ActiveExercise) -> Html {
-    let id = task.assignment.student().unwrap_or_default().to_owned();
+/// Renders the student's ID, as an editable field if the URL requires the student to enter one.
+fn student(scene: &Scene, active: &ActiveExercise) -> Html {
+    let id = active.assignment.student().unwrap_or_default().to_owned();
     if !address::asks_for_student() {
         return html! { if !id.is_empty() { <small data-testid="student">{ scene.fill(Text::TaskFor, &[&id]) }</small> } };
     }

@@ -1,8 +1,6 @@
-//! The table in which jobs are typed, and what becomes of them at every keystroke: a Gantt chart with waiting times, and the
-//! same jobs under the other disciplines.
+//! The job table for textbook CPU scheduling problems. Each keystroke updates a Gantt chart with waiting times, and a comparison of the same jobs under the other disciplines.
 //!
-//! It stands where the stage and the panels stood. The run of the page is the run of these jobs under the chosen discipline,
-//! so that its link, its figures and its data are those of any run.
+//! The view replaces the stage and the panels. The page's run is the run of these jobs under the chosen discipline, so links and exports work as for any other run.
 
 mod chart;
 mod grid;
@@ -23,7 +21,7 @@ use switchyard_picture::text::{Lang, Text};
 use switchyard_places::Place;
 use yew::{Html, classes, html};
 
-/// What textbooks call a discipline, and what that stands for.
+/// Returns the textbook's short name for `method`, followed by its full name.
 pub fn names(method: Method) -> [Text; 2] {
     match method.discipline() {
         _ if method == Method::Hrrn => [Text::JobsHrrn, Text::JobsHrrnLong],
@@ -38,8 +36,8 @@ pub fn names(method: Method) -> [Text; 2] {
     }
 }
 
-/// What stands small below a discipline's name: the choice that decides its chart.
-pub fn rule_of(lang: Lang, method: Method, settings: &Settings) -> String {
+/// Returns the subtitle for `method`: the setting that determines its chart, such as the quantum.
+/*>>setting_summary*/ pub fn rule_of(lang: Lang, method: Method, settings: &Settings) -> String {
     let rules = &settings.rules;
     match method.discipline() {
         _ if method == Method::Feedback => lang.fill(Text::JobsLevelsOf, &[&Level::format_all(&settings.levels)]),
@@ -54,12 +52,12 @@ pub fn rule_of(lang: Lang, method: Method, settings: &Settings) -> String {
     }
 }
 
-/// A figure of the table.
+/// Formats `time` in seconds for the table, with at most two decimals.
 pub fn format_time(time: Duration) -> String {
     format_trimmed(time.as_secs_f64(), 2)
 }
 
-/// The way back to the table that practice has replaced.
+/// Renders the button that restores the table that practice mode replaced.
 fn restore_button(scene: &Scene, jobs: &JobTable) -> Html {
     html! {
         if jobs.rows_before_practice.is_some() {
@@ -68,7 +66,7 @@ fn restore_button(scene: &Scene, jobs: &JobTable) -> Html {
     }
 }
 
-/// The view.
+/// Renders the job table with its results, or the practice view.
 pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
     let (title, content) = match &jobs.practice {
         Some(practice) => (Text::PracticeTitle, practice::practice(scene, jobs, practice)),
@@ -83,12 +81,12 @@ pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
 }
 
 fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
-    let (set, places) = jobs.job_set();
+    let (set, row_indices) = jobs.job_set();
     let methods = Method::ALL.into_iter().filter(|method| method.discipline().suits(&set.jobs));
-    let shown: Vec<_> = methods.map(|method| (method, set.solve(method).ok().flatten())).collect();
-    let chosen = shown.iter().find(|(method, _)| *method == jobs.method).and_then(|(_, solution)| solution.as_ref());
+    let solutions: Vec<_> = methods.map(|method| (method, set.solve(method).ok().flatten())).collect();
+    let chosen = solutions.iter().find(|(method, _)| *method == jobs.method).and_then(|(_, solution)| solution.as_ref());
     let end =
-        shown.iter().filter_map(|(_, solution)| Some(solution.as_ref()?.schedule.end())).max().unwrap_or_default();
+        solutions.iter().filter_map(|(_, solution)| Some(solution.as_ref()?.schedule.end())).max().unwrap_or_default();
     let axis = Axis::to(end);
     html! {
         <>
@@ -103,19 +101,19 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
             } else {
                 <div class="jobs-found">
                     if let Some(solution) = chosen {
-                        { chart::chart(scene, &set, jobs.method, &places, solution, &axis) }
+                        { chart::chart(scene, &set, jobs.method, &row_indices, solution, &axis) }
                         { chart::formulas(scene, &set) }
                     } else {
                         <p class="jobs-none" role="status">{ scene.translate(Text::JobsQuantumTooSmall) }</p>
                     }
-                    { compare(scene, jobs, &set, &places, &shown, &axis) }
+                    { compare(scene, jobs, &set, &row_indices, &solutions, &axis) }
                 </div>
             }
         </>
     }
 }
 
-fn files(scene: &Scene, jobs: &JobTable) -> Html {
+/*>>action_buttons*/ fn files(scene: &Scene, jobs: &JobTable) -> Html {
     let button = |key: &'static str, label: Text, command: Command| {
         html! { <button class="plain boxed" data-testid={key} onclick={scene.on(command)}>{ scene.translate(label) }</button> }
     };
@@ -133,7 +131,7 @@ fn files(scene: &Scene, jobs: &JobTable) -> Html {
     }
 }
 
-/// The address of the guide's homework page with this table in its form: see `static/teach/homework.js`.
+/// Returns the URL of the teachers' homework page with this table filled in. See `static/teach/homework.js`.
 fn homework(lang: Lang, jobs: &JobTable) -> String {
     let rows: Vec<_> =
         table::rows_of(&jobs.job_set().0).iter().map(|row| row.join("\t").trim_end().to_owned()).collect();
@@ -152,40 +150,40 @@ fn homework(lang: Lang, jobs: &JobTable) -> String {
     )
 }
 
-/// The same jobs under each discipline: its strip, its averages. A click shows its chart.
+/// Renders a row for each discipline, with its schedule as a strip and its averages. Clicking a row shows its full chart.
 fn compare(
     scene: &Scene,
     jobs: &JobTable,
     set: &JobSet,
-    places: &[usize],
-    shown: &[(Method, Option<Solution>)],
+    row_indices: &[usize],
+    solutions: &[(Method, Option<Solution>)],
     axis: &Axis,
 ) -> Html {
-    let shown: Vec<_> =
-        shown.iter().map(|(method, solution)| (*method, solution.as_ref().map(|it| &it.schedule))).collect();
-    let least = shown
+    let schedules: Vec<_> =
+        solutions.iter().map(|(method, solution)| (*method, solution.as_ref().map(|solution| &solution.schedule))).collect();
+    let min_waiting = schedules
         .iter()
         .filter_map(|(_, schedule)| Some(schedule.as_ref()?.mean(|job| job.waiting)))
         .fold(f64::MAX, f64::min);
     let row = |(method, schedule): &(Method, Option<&Schedule>)| {
-        let [name, long] = names(*method);
+        let [name, full_name] = names(*method);
         let current = *method == jobs.method;
-        let mean = |of: fn(&Times) -> Duration| {
-            schedule.as_ref().map_or("–".to_owned(), |one| format_trimmed(one.mean(of), 2))
+        let mean = |metric: fn(&Times) -> Duration| {
+            schedule.as_ref().map_or("–".to_owned(), |schedule| format_trimmed(schedule.mean(metric), 2))
         };
-        let best = schedule.as_ref().is_some_and(|one| one.mean(|job| job.waiting) <= least + 1e-9);
+        let best = schedule.as_ref().is_some_and(|schedule| schedule.mean(|job| job.waiting) <= min_waiting + 1e-9);
         let choose = scene.on(Command::Jobs(JobsRequest::Choose(*method)));
         let key = method.key();
         html! {
             <tr {key} class={classes!(current.then_some("chosen"))} data-testid={format!("jobs-{key}")}>
                 <th scope="row">
-                    <button class="link" aria-pressed={current.to_string()} title={scene.translate(long)} onclick={choose.clone()}>{ scene.translate(name) }</button>
+                    <button class="link" aria-pressed={current.to_string()} title={scene.translate(full_name)} onclick={choose.clone()}>{ scene.translate(name) }</button>
                     <small>{ rule_of(scene.ui.lang, *method, &jobs.settings) }</small>
                 </th>
                 <td class="jobs-strip" onclick={choose}>
-                    if let Some(schedule) = schedule { { chart::strip(set, places, schedule, axis) } }
+                    if let Some(schedule) = schedule { { chart::strip(set, row_indices, schedule, axis) } }
                 </td>
-                <td data-label={scene.translate(Text::JobsEnd)}>{ schedule.map(|one| number(one.end().0)) }</td>
+                <td data-label={scene.translate(Text::JobsEnd)}>{ schedule.map(|schedule| number(schedule.end().0)) }</td>
                 <td class={classes!("main", best.then_some("least"))} data-label={scene.translate(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
                 <td data-label={scene.translate(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
                 <td data-label={scene.translate(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
@@ -196,12 +194,12 @@ fn compare(
         <table class="jobs-table jobs-compare">
             <caption><strong>{ scene.translate(Text::JobsCompare) }</strong><span class="soft">{ scene.translate(Text::JobsCompareHint) }</span></caption>
             { chart::head(scene, set, None) }
-            <tbody>{ for shown.iter().map(row) }</tbody>
+            <tbody>{ for schedules.iter().map(row) }</tbody>
         </table>
     }
 }
 
-/// What is wrong with a cell, in words.
+/// Returns the error message for an invalid cell.
 fn fault(lang: Lang, fault: Fault) -> &'static str {
     lang.translate(match fault {
         Fault::NoNumber => Text::JobsNoNumber,
@@ -211,7 +209,7 @@ fn fault(lang: Lang, fault: Fault) -> &'static str {
     })
 }
 
-/// The results as a table for spreadsheets and documents: a row for each job, and the averages.
+/// Returns the results as tab-separated text for spreadsheets and documents: a row for each job, and the averages.
 pub fn results_tsv(lang: Lang, jobs: &JobTable) -> Option<String> {
     let (set, _) = jobs.job_set();
     let schedule = set.solve(jobs.method).ok()??.schedule;
@@ -226,8 +224,8 @@ pub fn results_tsv(lang: Lang, jobs: &JobTable) -> Option<String> {
     ];
     let mut lines = vec![head.map(|text| lang.translate(text).to_owned()).join("\t")];
     for (job, times) in set.jobs.iter().zip(&schedule.times) {
-        let figures = [job.arrival.0, job.burst.0, times.end.0, times.waiting.0, times.turnaround.0, times.response.0];
-        lines.push(format!("{}\t{}", job.name, figures.map(number).join("\t")));
+        let values = [job.arrival.0, job.burst.0, times.end.0, times.waiting.0, times.turnaround.0, times.response.0];
+        lines.push(format!("{}\t{}", job.name, values.map(number).join("\t")));
     }
     let means =
         [schedule.mean(|job| job.waiting), schedule.mean(|job| job.turnaround), schedule.mean(|job| job.response)];

@@ -1,7 +1,6 @@
-//! The presenting mode: the stage fills the screen, one sentence above it can be read from the last row, and a remote's keys
-//! lead from cue to cue.
+//! Presentation mode. The stage fills the screen below a caption that is large enough for a lecture hall, and a presenter's remote moves between cues (points at which playback pauses).
 //!
-//! What is decided is asked first: the question stands until the run has answered it. Both follow from the moment alone.
+//! Before an outcome is shown, the caption poses it as a question, which remains until the run has answered it. Both question and answer depend only on the simulated time.
 
 use super::protocols::rings;
 use crate::browser;
@@ -36,31 +35,31 @@ use switchyard_picture::wording::caption::{StageCaption, caption, election_capti
 use switchyard_picture::wording::decision;
 use yew::{Callback, Html, html};
 
-/// The width for which the Gantt chart is drawn, in CSS pixels; it is enlarged to the screen's.
+/// Width at which the Gantt chart is laid out, in CSS pixels. The chart is then scaled to the screen's width.
 const CHART_WIDTH: f64 = 640.0;
 
-/// Sizes that only this mode has: fetched when it begins.
+/// The style sheet for this mode's sizes, which is loaded when the mode begins.
 const STYLESHEET: &str = include_str!("present/style.css");
-/// Marks that are nearer than this part of the course become one.
+/// Fraction of the timeline within which markers are merged.
 const MERGE_DISTANCE: f64 = 0.025;
 
-/// The page in this mode.
+/// Renders the page in presentation mode.
 pub fn present(scene: &Scene, present: Presentation) -> Html {
     let has_picture = scene.ui.shows_picture(&scene.frame);
-    let said = stage_caption(scene).map_or_else(
+    let caption_html = stage_caption(scene).map_or_else(
         || html! { <Caption ..scene.clone() /> },
-        |StageCaption { text: said, detail }| html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ detail }</p></> },
+        |StageCaption { text, detail }| html! { <><p data-testid="said">{ text }</p><p data-testid="said-more">{ detail }</p></> },
     );
     let view = &scene.frame.view;
     html! {
         <>
             <Stylesheet text={STYLESHEET} />
             <main class="parts">
-                <div class="said" aria-live="polite">{ said }</div>
+                <div class="said" aria-live="polite">{ caption_html }</div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
                     if has_picture { { picture(scene) } } else if scene.frame.protocol_frames.is_empty() { { scene_view(scene) } } else { { rings(scene) } }
                     if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW_WORKERS {
-                        // Who runs when is what such a run is about.
+                        // In a small run without a control plane, the schedule is the main point of interest.
                         <div class="chart-wide" ~style={format!("zoom:{}", format_decimal(browser::width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>
                     }
                 </section>
@@ -71,7 +70,7 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
     }
 }
 
-/// The words above the stage; none where a picture has its own caption. Questions about leaders and workers are the cluster's.
+/// Returns the caption above the stage, or `None` if a topic-specific picture supplies its own. Questions about leaders and workers only appear with the cluster stage.
 fn stage_caption(scene: &Scene) -> Option<StageCaption> {
     let frame = &scene.frame;
     let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.topic);
@@ -85,21 +84,21 @@ fn stage_caption(scene: &Scene) -> Option<StageCaption> {
     }
 }
 
-/// The question that is open, or what was decided last.
+/// Returns a caption with the open question or the most recent outcome.
 fn question(scene: &Scene) -> StageCaption {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     if !frame.protocol_frames.is_empty() {
-        let said = protocols::headline(&frame.protocol_frames, lang).unwrap_or_else(|| title(scene));
-        return StageCaption { text: said, detail: String::new() };
+        let text = protocols::headline(&frame.protocol_frames, lang).unwrap_or_else(|| title(scene));
+        return StageCaption { text, detail: String::new() };
     }
     let trace = frame.trace();
     let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now));
-    // What happens on the way to the answer stands below the question.
-    let ask = |said: String| {
+    // Events that lead up to the answer appear below the question.
+    let ask = |text: String| {
         let since = cue.map_or(Time::ZERO, |cue| cue.at);
         let detail = if frame.view.now > since { leadership_changes(frame, lang) } else { String::new() };
-        StageCaption { text: said, detail }
+        StageCaption { text, detail }
     };
     let name = |seq: Seq| trace.get(seq).map_or_else(String::new, |event| wording::site_name(frame, lang, event.site));
     let kind = |seq: Seq| trace.get(seq).map(|event| &event.kind);
@@ -121,7 +120,7 @@ fn question(scene: &Scene) -> StageCaption {
                 CandidateId::Task(task) => Some(task),
                 _ => None,
             });
-            // By number: the order of the candidates would tell.
+            // Sort by task ID, because the order of the candidates would give the answer away.
             let waiting: BTreeSet<_> = waiting.gather();
             let names: Vec<_> = waiting.into_iter().map(|task| frame.task_name(task)).collect();
             StageCaption {
@@ -130,10 +129,10 @@ fn question(scene: &Scene) -> StageCaption {
             }
         }
         Some(CueTopic::Invariants) => ask(lang.translate(Text::AskPromises).to_owned()),
-        Some(CueTopic::Stop(sentence)) => ask(lang.fill(Text::AskStop, &[sentence])),
-        Some(CueTopic::StopHit(sentence, seq)) => {
+        Some(CueTopic::Stop(condition)) => ask(lang.fill(Text::AskStop, &[condition])),
+        Some(CueTopic::StopHit(condition, seq)) => {
             let detail = trace.get(*seq).map_or_else(String::new, |event| wording::headline(frame, lang, event));
-            StageCaption { text: lang.fill(Text::CameStop, &[sentence]), detail }
+            StageCaption { text: lang.fill(Text::CameStop, &[condition]), detail }
         }
         Some(CueTopic::Event(seq)) => {
             trace.get(*seq).map_or_else(|| caption(frame, lang), |event| decision_caption(scene, event))
@@ -142,22 +141,22 @@ fn question(scene: &Scene) -> StageCaption {
             ask(lang.translate(Text::AskFirst).to_owned())
         }
         None if frame.view.control.len() > 1 || frame.view.over => caption(frame, lang),
-        // Where nothing is decided, it is about the whole.
+        // With no question or outcome to show, describe the scenario.
         None => StageCaption { text: title(scene), detail: summary(scene) },
     }
 }
 
-/// What happened to the leadership since it was asked about.
+/// Describes how the leadership has changed since the question was posed.
 fn leadership_changes(frame: &Frame, lang: Lang) -> String {
-    let Some(StageCaption { text: said, detail }) = election_caption(frame, lang) else {
+    let Some(StageCaption { text, detail }) = election_caption(frame, lang) else {
         return caption(frame, lang).text;
     };
-    // The crash itself is in the question: what it means is not.
-    let crashed = frame.view.control.iter().any(|node| said == lang.fill(Text::StoryCrashed, &[&node.name]));
-    if crashed { detail } else { said }
+    // The question already mentions the crash, so show its consequence instead.
+    let crashed = frame.view.control.iter().any(|node| text == lang.fill(Text::StoryCrashed, &[&node.name]));
+    if crashed { detail } else { text }
 }
 
-/// An event that decides something: what, and how it came about or how things are.
+/// Returns the caption for a deciding event: the outcome, and either its reason or the current state.
 fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
@@ -183,13 +182,13 @@ fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
     }
 }
 
-/// The time, how far the run is, and what a pointer may press.
+/// Renders the footer with the time, the run's progress and the buttons.
 fn footer(scene: &Scene) -> Html {
     let frame = &scene.frame;
-    let reach = frame.timeline_end.0.max(1) as f64;
-    let share = |at: Time| (at.0 as f64 / reach * 100.0).clamp(0.0, 100.0);
-    // What comes is not told before it is asked.
-    let past = frame.timeline.marks().partition_point(|notable| notable.seq < frame.view.next);
+    let end_micros = frame.timeline_end.0.max(1) as f64;
+    let percent = |at: Time| (at.0 as f64 / end_micros * 100.0).clamp(0.0, 100.0);
+    // Hide future markers, which would give answers away.
+    let past = frame.timeline.marks().partition_point(|marker| marker.seq < frame.view.next);
     let now = frame.view.now;
     let leaders = frame.timeline.term_history().leaders().into_iter().filter(|(_, from, _)| *from <= now);
     html! {
@@ -199,11 +198,11 @@ fn footer(scene: &Scene) -> Html {
             <div class="cue-course" aria-hidden="true">
                 { for leaders.rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(now).min(now);
-                    html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", share(from), share(end) - share(from))}></i> }
+                    html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", percent(from), percent(end) - percent(from))}></i> }
                 }) }
-                { for group_marks(&frame.timeline.marks()[..past], reach * MERGE_DISTANCE).map(|group| {
+                { for group_marks(&frame.timeline.marks()[..past], end_micros * MERGE_DISTANCE).map(|group| {
                     let (class, sign) = sign(group);
-                    html! { <span {class} ~style={format!("left:{:.2}%", share(group[0].at))}>{ sign }</span> }
+                    html! { <span {class} ~style={format!("left:{:.2}%", percent(group[0].at))}>{ sign }</span> }
                 }) }
                 <span class="playhead" id="playhead"></span>
             </div>
@@ -217,7 +216,7 @@ fn footer(scene: &Scene) -> Html {
 fn button(scene: &Scene, key: &'static str) -> Html {
     let Some(action) = actions::action(key) else { return html! {} };
     let command = ActionContext::of(&scene.frame, &scene.ui).command(action);
-    let sign = match key {
+    let icon_name = match key {
         "cue-back" => "step-back",
         "cue-on" => "step",
         "room" => "theme",
@@ -230,6 +229,6 @@ fn button(scene: &Scene, key: &'static str) -> Html {
         format!("{}{}", scene.translate(label), keys.map_or(String::new(), |key| format!(" ({})", key_label(key))));
     let onclick = command.map_or_else(|_| Callback::noop(), |command| scene.on(command));
     html! {
-        <button class="round" data-testid={key} {title} aria-label={scene.translate(label)} {onclick}>{ icon(sign) }</button>
+        <button class="round" data-testid={key} {title} aria-label={scene.translate(label)} {onclick}>{ icon(icon_name) }</button>
     }
 }

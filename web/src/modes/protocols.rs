@@ -1,7 +1,6 @@
-//! Protocols side by side: a ring for each, and below them their words and their costs in one table.
+//! Consensus protocols side by side: a ring of replicas for each, above a table that compares their terminology and costs.
 //!
-//! It stands in the place of the stage while the scenario has `compare.with`. `report` says what is shown, for the page and for
-//! still figures; `chooser` picks protocols and mistakes; `notice` tells of a broken rule.
+//! The view replaces the stage if the scenario has `compare.with`. The `protocols` module of `switchyard_picture` computes the content, for both the page and still figures. `chooser` selects the protocols and deliberate mistakes, and `notice` warns that a protocol rule is deliberately broken.
 
 mod chooser;
 mod lane;
@@ -24,24 +23,24 @@ use yew::{Html, classes, html};
 
 const STYLESHEET: &str = include_str!("protocols/style.css");
 
-/// The view.
+/// Renders the protocol comparison.
 pub fn protocols(scene: &Scene) -> Html {
     let lanes = &scene.frame.protocol_frames;
     let lang = scene.ui.lang;
-    let said = protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
+    let headline_text = protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
     let node = selected(scene);
-    let log_of = node
+    let log_label = node
         .map_or_else(|| scene.translate(Text::LeadersLog).to_owned(), |node| scene.fill(Text::LogOf, &[&node.name]));
     let log = |lane: &Frame| {
         lane::log(lane, lang, node.map_or_else(|| protocols::most_advanced(lane), |node| lane.replica(node.id)))
     };
-    let logs = html! { <tr><th scope="row">{ log_of }</th>{ for lanes.iter().map(log) }</tr> };
+    let logs = html! { <tr><th scope="row">{ log_label }</th>{ for lanes.iter().map(log) }</tr> };
     let costs = protocols::cost_rows(lanes, lang);
     html! {
         <section class="protocols" id="stage" data-testid="protocols" aria-label={scene.translate(Text::Protocols)} tabindex="0"
             ~style={format!("--lanes:{}", lanes.len())}>
             <header>
-                <p data-testid="lead">{ said }</p>
+                <p data-testid="lead">{ headline_text }</p>
                 { headline::button(scene, primary_action(scene)) }
             </header>
             { rings(scene) }
@@ -63,11 +62,11 @@ pub fn protocols(scene: &Scene) -> Html {
     }
 }
 
-/// The lanes without the table.
+/// Renders each protocol's ring of replicas, without the table.
 pub fn rings(scene: &Scene) -> Html {
     let names = protocols::lane_names(&scene.frame.protocol_frames, scene.ui.lang);
     let lanes = scene.frame.protocol_frames.iter().zip(names).enumerate();
-    let cards = lanes.map(|(place, (lane, name))| lane::card(scene, place, lane, name));
+    let cards = lanes.map(|(index, (lane, name))| lane::card(scene, index, lane, name));
     html! { <div class="protocol-lanes" id="yard"><Stylesheet text={STYLESHEET} />{ for cards }</div> }
 }
 
@@ -75,7 +74,7 @@ fn selected(scene: &Scene) -> Option<&ControlView> {
     if let Selected::Replica(id) = scene.ui.selected { scene.frame.replica(id) } else { None }
 }
 
-/// The one button: for the selected node, for a node that is down, or for the leader of each lane.
+/// Returns the label and command of the main button, which usually acts on the selected node, a crashed node, or each protocol's leader.
 fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     let frame = &scene.frame;
     let mut lanes = frame.protocol_frames.iter().zip(protocols::lane_names(&frame.protocol_frames, scene.ui.lang));
@@ -100,7 +99,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     }
 }
 
-fn table(scene: &Scene, title: Text, rows: &[Row], last: Html) -> Html {
+fn table(scene: &Scene, title: Text, rows: &[Row], extra_row: Html) -> Html {
     let cell = |cell: &Cell| {
         html! {
             <td class={classes!(cell.is_current.then_some("current"), cell.is_bad.then_some("bad"))}>
@@ -115,7 +114,7 @@ fn table(scene: &Scene, title: Text, rows: &[Row], last: Html) -> Html {
             <thead><tr><th scope="col">{ scene.translate(title) }</th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             <tbody>
                 { for rows.iter().map(|row| html! { <tr><th scope="row">{ row.label }</th>{ for row.cells.iter().map(cell) }</tr> }) }
-                { last }
+                { extra_row }
             </tbody>
         </table>
     }

@@ -1,6 +1,6 @@
-//! The race: the same tasks under several policies, one lane above the other on one clock; or all lanes at rising load.
+//! The race view, which runs the same tasks under several sets of policies (lanes). It shows the lanes stacked on one time axis, or a sweep of all lanes over increasing load.
 //!
-//! It stands where the stage and the panels stood. The transport is the same: it moves all lanes.
+//! The view replaces the stage and the panels. The normal playback controls move all lanes.
 
 mod bars;
 mod curves;
@@ -25,7 +25,7 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
-/// The race.
+/// Renders the race view.
 pub fn race(scene: &Scene, race: &Race) -> Html {
     let body = match race.tab {
         RaceTab::Lanes => lanes(scene, race),
@@ -51,8 +51,8 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
     }
 }
 
-fn tab_button(scene: &Scene, shown: RaceTab, tab: RaceTab) -> Html {
-    let current = shown == tab;
+fn tab_button(scene: &Scene, active_tab: RaceTab, tab: RaceTab) -> Html {
+    let current = active_tab == tab;
     let other = RaceTab::ALL.into_iter().find(|other| *other != tab).unwrap_or(tab);
     let emit = scene.emit.clone();
     let onkeydown = move |event: KeyboardEvent| {
@@ -71,7 +71,7 @@ fn tab_button(scene: &Scene, shown: RaceTab, tab: RaceTab) -> Html {
     }
 }
 
-/// What all lanes share: the stretch of time that is shown, the rows of their charts, the longest queue.
+/// The axes shared by all lanes' charts: the visible time window, the rows, and the maximum queue length.
 struct SharedAxes {
     window: Window,
     now: Time,
@@ -81,26 +81,26 @@ struct SharedAxes {
 }
 
 impl SharedAxes {
-    fn of(frame: &Frame, lanes: &[LaneState]) -> Self {
-        let known = lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
-        let most = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
+    /*>>new*/ fn of(frame: &Frame, lanes: &[LaneState]) -> Self {
+        let simulated_until = lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
+        let max_spans = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
         let now = lanes.first().map_or(Time::ZERO, |lane| lane.view.now);
-        let window = Window::of(now, ticks::timeline_end(known).min(frame.timeline_end.max(known)), most);
+        let window = Window::of(now, ticks::timeline_end(simulated_until).min(frame.timeline_end.max(simulated_until)), max_spans);
         let waiting = lanes.iter().flat_map(|lane| &lane.view.metrics.series.waiting);
-        let deepest = waiting.copied().fold(0.0, f32::max);
+        let longest_queue = waiting.copied().fold(0.0, f32::max);
         let spans: Vec<_> = lanes.iter().flat_map(|lane| bars::running(lane, window)).collect();
         let workers = lanes.iter().map(|lane| &lane.view.workers[..]).max_by_key(|workers| workers.len());
         let rows = rows(workers.unwrap_or_default(), &spans.iter().collect::<Vec<_>>());
-        Self { window, now, lanes: lanes.len(), rows, queue_max: deepest.into() }
+        Self { window, now, lanes: lanes.len(), rows, queue_max: longest_queue.into() }
     }
 }
 
 fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneState]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
-    let course = SharedAxes::of(&scene.frame, &lanes);
+    let axes = SharedAxes::of(&scene.frame, &lanes);
     let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::of(&lane.view)).collect::<Vec<_>>());
     let table = metrics::table(scene, &lanes, &shortfalls);
-    let may_go = race.lane_choices.len() > LANES_MIN;
+    let is_removable = race.lane_choices.len() > LANES_MIN;
     html! {
         <>
             { resilience::styles() }
@@ -110,26 +110,26 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                 <p class="verdict" data-testid="race-verdict">{ metrics::verdict(scene, &table, &shortfalls) }</p>
             }
             <ol class="racers">
-                { for (0..race.lane_choices.len()).map(|place| html! {
-                    <li key={place} class="racer" data-testid={format!("lane-{place}")}>
-                        { lane::head(scene, place, &race.lane_choices, may_go) }
-                        if let Some(moment) = lanes.get(place) {
-                            if let Some(chart) = resilience::lane_chart(scene, &moment.view.metrics, lanes.iter().map(|lane| &lane.view.metrics)) {
+                { for (0..race.lane_choices.len()).map(|index| html! {
+                    <li key={index} class="racer" data-testid={format!("lane-{index}")}>
+                        { lane::head(scene, index, &race.lane_choices, is_removable) }
+                        if let Some(lane_state) = lanes.get(index) {
+                            if let Some(chart) = resilience::lane_chart(scene, &lane_state.view.metrics, lanes.iter().map(|lane| &lane.view.metrics)) {
                                 { chart }
-                                { metrics::lane_metrics(scene, place, &table) }
+                                { metrics::lane_metrics(scene, index, &table) }
                             } else {
-                                { lane::chart(scene, place, moment, &course) }
-                                { metrics::lane_metrics(scene, place, &table) }
-                                { lane::divergence(scene, place, &lanes) }
+                                { lane::chart(scene, index, lane_state, &axes) }
+                                { metrics::lane_metrics(scene, index, &table) }
+                                { lane::divergence(scene, index, &lanes) }
                             }
-                            if let Some(halted) = lane::halt_notice(scene, place, moment) { { halted } }
-                            else if let Some(work) = shortfalls[place] { { lane::shortfall_note(scene, place, moment, work) } }
-                            { notes::list(scene.ui.lang, &moment.notes, &format!("notes-{place}")) }
+                            if let Some(halted) = lane::halt_notice(scene, index, lane_state) { { halted } }
+                            else if let Some(work) = shortfalls[index] { { lane::shortfall_note(scene, index, lane_state, work) } }
+                            { notes::list(scene.ui.lang, &lane_state.notes, &format!("notes-{index}")) }
                         }
                     </li>
                 }) }
             </ol>
-            <div class="racers-axis">{ plot::axis(course.window.from, course.window.to, 8) }</div>
+            <div class="racers-axis">{ plot::axis(axes.window.from, axes.window.to, 8) }</div>
         </>
     }
 }

@@ -1,4 +1,4 @@
-//! The desk of a reader's own policy: its editor beside the picture of the run, and its rivals or tests below that.
+//! The workspace for a user's policy script: the editor next to the run's picture, with a comparison against built-in policies or an exercise's tests below.
 
 mod code;
 mod names;
@@ -24,12 +24,12 @@ use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with,
 
 const STYLESHEET: &str = include_str!("script/style.css");
 
-/// How many printed lines the editor shows.
+/// Maximum number of lines of script output that the editor shows.
 const PRINTED_LINES: usize = 50;
 
-/// The desk.
-pub fn editor(scene: &Scene, writing: &EditorState) -> Html {
-    html! { <Editor scene={scene.clone()} state={writing.clone()} /> }
+/// Renders the script workspace.
+pub fn editor(scene: &Scene, state: &EditorState) -> Html {
+    html! { <Editor scene={scene.clone()} state={state.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -45,13 +45,13 @@ fn Editor(Props { scene, state }: &Props) -> Html {
     let sliders = use_memo((role, script.clone()), |(role, script)| {
         script.as_ref().and_then(|script| script::sliders(*role, script).ok()).unwrap_or_default()
     });
-    let task = scene.ui.exercise.as_ref();
+    let active_exercise = scene.ui.exercise.as_ref();
     html! {
         <div class="desk" data-testid="desk">
             <Stylesheet text={STYLESHEET} />
             <header class="desk-head">
-                if let Some(task) = task {
-                    <p class="desk-task" data-testid="lead">{ task.assignment.file().task.say(scene.ui.lang.tag()) }</p>
+                if let Some(active_exercise) = active_exercise {
+                    <p class="desk-task" data-testid="lead">{ active_exercise.assignment.file().task.say(scene.ui.lang.tag()) }</p>
                 } else {
                     <h2 data-testid="lead">{ scene.translate(role_texts(role)[1]) }</h2>
                     { roles(scene, role) }
@@ -64,8 +64,8 @@ fn Editor(Props { scene, state }: &Props) -> Html {
                 { names::names(scene, role, &sliders) }
             </div>
             { stage(scene) }
-            if let Some(task) = task {
-                <exercise::Tests scene={scene.clone()} task={Rc::clone(task)} script={script.filter(|_| state.status == Status::Running)} />
+            if let Some(active_exercise) = active_exercise {
+                <exercise::Tests scene={scene.clone()} exercise={Rc::clone(active_exercise)} script={script.filter(|_| state.status == Status::Running)} />
             } else {
                 <Comparison scene={scene.clone()} {role} />
             }
@@ -73,15 +73,15 @@ fn Editor(Props { scene, state }: &Props) -> Html {
     }
 }
 
-fn code_editor(scene: &Scene, writing: &EditorState, script: Option<&Script>, sliders: &[Slider]) -> Html {
-    let halt = scene.frame.session().world().script_fault().filter(|halt| halt.role == writing.role).cloned();
-    let (fault, stopped) = match &writing.status {
+fn code_editor(scene: &Scene, state: &EditorState, script: Option<&Script>, sliders: &[Slider]) -> Html {
+    let halt = scene.frame.session().world().script_fault().filter(|halt| halt.role == state.role).cloned();
+    let (fault, stopped) = match &state.status {
         Status::Faulty(fault) => (Some(fault.clone()), None),
         Status::Running => halt.map(|halt| (halt.fault, halt.at)).unzip(),
         Status::Untried => (None, None),
     };
-    let note = match &writing.status {
-        Status::Untried => html! { <Loading scene={scene.clone()} state={writing.clone()} /> },
+    let note = match &state.status {
+        Status::Untried => html! { <Loading scene={scene.clone()} state={state.clone()} /> },
         Status::Faulty(_) if script.is_some() => html! { scene.translate(Text::ScriptKept) },
         _ => html! { scene.translate(Text::ScriptRuns) },
     };
@@ -91,96 +91,96 @@ fn code_editor(scene: &Scene, writing: &EditorState, script: Option<&Script>, sl
             <header>
                 <h3 id="desk-title">{ scene.translate(Text::ScriptYours) }</h3>
                 // An example may be the solution of an exercise.
-                if scene.ui.exercise.is_none() { { examples(scene, writing) } } else { { exercise::start_over_button(scene) } }
-                { download(scene, writing) }
+                if scene.ui.exercise.is_none() { { examples(scene, state) } } else { { exercise::start_over_button(scene) } }
+                { download(scene, state) }
             </header>
-            <CodeField key={writing.role.key()} source={Rc::clone(&writing.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
+            <CodeField key={state.role.key()} source={Rc::clone(&state.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
             <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
-            { printed_output(scene, writing.role) }
+            { printed_output(scene, state.role) }
             { names::sliders(scene, sliders) }
         </section>
     }
 }
 
-/// The last lines that the script has printed up to the moment that is shown.
+/// Renders the last lines that the script printed up to the current simulated time.
 fn printed_output(scene: &Scene, role: Role) -> Html {
     let session = scene.frame.session();
     let world = session.world();
-    let own: Vec<_> = world.script_output().iter().filter(|line| line.role == role).collect();
-    let last = &own[own.len().saturating_sub(PRINTED_LINES)..];
+    let output: Vec<_> = world.script_output().iter().filter(|line| line.role == role).collect();
+    let last = &output[output.len().saturating_sub(PRINTED_LINES)..];
     let lines: Vec<_> = last.iter().map(|line| format!("{}  {}", format_time(line.at), line.text)).collect();
     let is_empty = lines.is_empty();
-    let is_cut = world.is_script_output_cut();
+    let is_truncated = world.is_script_output_cut();
     let text = lines.join("\n");
     html! {
         if !is_empty {
             <div class="desk-printed" data-testid="script-printed" role="group" aria-label={scene.translate(Text::ScriptPrinted)} tabindex="0">
-                if is_cut { <p>{ scene.translate(Text::ScriptPrintedCut) }</p> }
+                if is_truncated { <p>{ scene.translate(Text::ScriptPrintedCut) }</p> }
                 <pre>{ text }</pre>
             </div>
         }
     }
 }
 
-/// Fetches the interpreter without blocking the page, then has the source tried.
+/// Fetches the interpreter without blocking the page, and then runs the editor's source.
 #[component]
 fn Loading(Props { scene, state }: &Props) -> Html {
     let emit = scene.emit.clone();
     use_effect_with(state.clone(), move |state| {
         let source = Rc::clone(&state.source);
-        let is_wanted = Rc::new(());
-        let wanted = Rc::downgrade(&is_wanted);
+        let alive = Rc::new(());
+        let weak_alive = Rc::downgrade(&alive);
         spawn_local(async move {
             switchyard_interpreter::preload().await;
-            if wanted.upgrade().is_some() {
+            if weak_alive.upgrade().is_some() {
                 emit.emit(Command::Script(ScriptRequest::Try(source)));
             }
         });
-        move || drop(is_wanted)
+        move || drop(alive)
     });
     html! { <span class="desk-loading">{ scene.translate(Text::ScriptLoading) }</span> }
 }
 
-fn roles(scene: &Scene, own: Role) -> Html {
+fn roles(scene: &Scene, current: Role) -> Html {
     let onchange = filter_callback(&scene.emit, |event: Event| {
         Some(Command::Script(ScriptRequest::Sample(Role::of_key(&browser::selected_value(&event)?)?)))
     });
     html! {
         <select data-testid="script-role" aria-label={scene.translate(Text::ScriptRole)} {onchange}>
             { for Role::ALL.map(|role| html! {
-                // A chooser that was used ignores `selected`: the key makes its lines anew.
-                <option key={format!("{}/{}", own.key(), role.key())} value={role.key()} selected={role == own}>{ scene.translate(role_texts(role)[0]) }</option>
+                // A `<select>` ignores `selected` once the user has changed it, so the key recreates its options.
+                <option key={format!("{}/{}", current.key(), role.key())} value={role.key()} selected={role == current}>{ scene.translate(role_texts(role)[0]) }</option>
             }) }
         </select>
     }
 }
 
-fn examples(scene: &Scene, writing: &EditorState) -> Html {
-    let role = writing.role;
-    let shown = role.examples().find(|example| *example.source == *writing.source).map_or("", |example| example.key);
+fn examples(scene: &Scene, state: &EditorState) -> Html {
+    let role = state.role;
+    let current_key = role.examples().find(|example| *example.source == *state.source).map_or("", |example| example.key);
     let onchange = filter_callback(&scene.emit, move |event: Event| {
         let key = event.target_dyn_into::<HtmlSelectElement>()?.value();
         Some(Command::Script(ScriptRequest::Try(role.examples().find(|example| example.key == key)?.source.into())))
     });
     let option = |key: &'static str, title: &str| {
-        html! { <option key={format!("{shown}/{key}")} value={key} selected={key == shown} disabled={key.is_empty()}>{ title }</option> }
+        html! { <option key={format!("{current_key}/{key}")} value={key} selected={key == current_key} disabled={key.is_empty()}>{ title }</option> }
     };
-    let all = role.examples().map(|example| option(example.key, example_title(scene.ui.lang, &example)));
+    let options = role.examples().map(|example| option(example.key, example_title(scene.ui.lang, &example)));
     html! {
         <select data-testid="script-examples" aria-label={scene.translate(Text::ScriptExamples)} {onchange}>
-            { for [option("", scene.translate(Text::ScriptExamples))].into_iter().chain(all) }
+            { for [option("", scene.translate(Text::ScriptExamples))].into_iter().chain(options) }
         </select>
     }
 }
 
-fn download(scene: &Scene, writing: &EditorState) -> Html {
-    let name = format!("{}.rhai", scene.ui.exercise.as_ref().map_or(writing.role.key(), |task| task.assignment.name()));
+fn download(scene: &Scene, state: &EditorState) -> Html {
+    let name = format!("{}.rhai", scene.ui.exercise.as_ref().map_or(state.role.key(), |active_exercise| active_exercise.assignment.name()));
     let label = scene.fill(Text::QuoteSave, &[&name]);
-    let source = Rc::clone(&writing.source);
+    let source = Rc::clone(&state.source);
     let emit = scene.emit.clone();
     let onclick = move |_| {
-        if let Err(why) = save::text(&source, &name) {
-            emit.emit(Command::ReadFailed(name.clone(), why));
+        if let Err(error) = save::text(&source, &name) {
+            emit.emit(Command::ReadFailed(name.clone(), error));
         }
     };
     html! { <button class="plain square" data-testid="script-save" title={label.clone()} aria-label={label} {onclick}>{ icon("download") }</button> }

@@ -13,40 +13,55 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::incident::{circuit_text, failure_texts};
 use yew::{Html, html};
 
-/// The most clients of a class that have a dot on the stage.
+/// Maximum number of clients per class that get a dot on the stage.
 const DOTS_MAX: usize = 24;
+/// Maximum number of rows in the table of clients.
+const CLIENT_ROWS_MAX: usize = 128;
 
-/// Requests, attempts, attempts served and answers in time, each a second, over the last two seconds or the last bucket.
-pub(super) fn recent_rates(trend: &Trend) -> [f64; 4] {
+/// The clients' traffic, in events per second.
+pub(super) struct Rates {
+/// New requests.
+pub requests: f64,
+/// Attempts, including retries.
+pub attempts: f64,
+/// Attempts served (throughput).
+pub served: f64,
+/// Requests answered in time (goodput).
+pub answered: f64,
+}
+
+/// Returns the mean rates over the last two seconds, or over the last bucket if that is longer.
+pub(super) fn recent_rates(trend: &Trend) -> Rates {
     let buckets = (2 * SECOND / trend.width.0).max(1) as usize;
-    [0, 1, 2, 3].map(|line| {
+    let rate = |line: usize| {
         let last = trend.lines[line].rchunks(buckets).next().unwrap_or(&[0.0]);
         f64::from(last.iter().sum::<f32>()) / last.len() as f64 / trend.width.as_secs_f64()
-    })
+};
+Rates { requests: rate(0), attempts: rate(1), served: rate(2), answered: rate(3) }
 }
 
-pub(super) fn overview(scene: &Scene, figures: &ClientFigures) -> Html {
-    let [asked, _, served, answered] =
-        recent_rates(&figures.trend).map(|rate| format_trimmed(rate, u32::from(rate < 10.0)));
-    let shown = [
-        ("asked", Text::AskedNow, asked),
-        ("served", Text::ThroughputNow, served),
-        ("goodput", Text::GoodputNow, answered),
-        ("amplification", Text::Amplification, format_decimal(figures.amplification, 2)),
-        ("wasted", Text::Wasted, format!("{} %", format_percent(figures.wasted))),
-        ("client-p99", Text::ClientP99, format_seconds(figures.latency.p99)),
+pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
+    let rates = recent_rates(&metrics.trend);
+let format_rate = |rate: f64| format_trimmed(rate, u32::from(rate < 10.0));
+    let key_metrics = [
+        ("asked", Text::AskedNow, format_rate(rates.requests)),
+        ("served", Text::ThroughputNow, format_rate(rates.served)),
+        ("goodput", Text::GoodputNow, format_rate(rates.answered)),
+        ("amplification", Text::Amplification, format_decimal(metrics.amplification, 2)),
+        ("wasted", Text::Wasted, format!("{} %", format_percent(metrics.wasted))),
+        ("client-p99", Text::ClientP99, format_seconds(metrics.latency.p99)),
     ];
-    html! { <div class="duo">{ large_metrics(scene, shown) }{ plot(scene, requests_chart(&figures.trend, axis_end(scene)), None) }</div> }
+    html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ plot(scene, requests_chart(&metrics.trend, axis_end(scene)), None) }</div> }
 }
 
-/// The amplification of each layer, where there are several.
-pub(super) fn layers(scene: &Scene, figures: &ClientFigures) -> Option<Html> {
-    let layer = |it: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, it.class), format_decimal(it.amplification, 1)) }</span> };
-    (figures.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for figures.layers.iter().map(layer) }</p> })
+/// Renders the retry amplification of each layer, or returns `None` unless there are several layers.
+pub(super) fn layers(scene: &Scene, metrics: &ClientFigures) -> Option<Html> {
+    let render_layer = |layer: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, layer.class), format_decimal(layer.amplification, 1)) }</span> };
+    (metrics.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for metrics.layers.iter().map(render_layer) }</p> })
 }
 
-/// Each reason leads to the last request that failed for it.
-pub(super) fn failures(scene: &Scene, figures: &ClientFigures) -> Html {
+/// Renders the failure counts by reason. Each reason links to the last request that failed for it.
+pub(super) fn failures(scene: &Scene, metrics: &ClientFigures) -> Html {
     let reason = |count: &FailureCount| {
         html! {
             <button key={count.reason as usize} class="link" data-testid="failure" title={scene.translate(Text::SeeWhy)} onclick={count.last.map(|seq| scene.on(Command::ExplainEvent(seq)))}>
@@ -56,38 +71,38 @@ pub(super) fn failures(scene: &Scene, figures: &ClientFigures) -> Html {
     };
     html! {
         <p class="row"><b>{ scene.translate(Text::FailedRequests) }</b>
-            if figures.failures.is_empty() { <span class="soft">{ scene.translate(Text::NoneYet) }</span> } else { <>{ for figures.failures.iter().map(reason) }</> }
+            if metrics.failures.is_empty() { <span class="soft">{ scene.translate(Text::NoneYet) }</span> } else { <>{ for metrics.failures.iter().map(reason) }</> }
         </p>
     }
 }
 
-pub(crate) fn tables(scene: &Scene, figures: &ClientFigures) -> Html {
+pub(crate) fn tables(scene: &Scene, metrics: &ClientFigures) -> Html {
     let name = |class| scene.frame.class_name(scene.ui.lang, class);
-    let layer = |it: &LayerFigures| {
+    let render_layer = |layer: &LayerFigures| {
         let counts =
-            [it.requests, it.answered, it.failed, it.requests - it.answered - it.failed].map(|count| count.to_string());
-        [&[name(it.class)], &counts[..], &[format_decimal(it.amplification, 2)]].concat()
+            [layer.requests, layer.answered, layer.failed, layer.requests - layer.answered - layer.failed].map(|count| count.to_string());
+        [&[name(layer.class)], &counts[..], &[format_decimal(layer.amplification, 2)]].concat()
     };
-    let client = |it: &ClientView| {
-        let circuit = it.circuit.map_or("–", |state| scene.translate(circuit_text(state)));
-        let limit = it.limit.map_or("–".to_owned(), |limit| limit.to_string());
+    let render_client = |client: &ClientView| {
+        let circuit = client.circuit.map_or("–", |state| scene.translate(circuit_text(state)));
+        let limit = client.limit.map_or("–".to_owned(), |limit| limit.to_string());
         vec![
-            format!("{} {}", name(it.class), it.number + 1),
-            scene.translate(state(it).1).to_owned(),
-            it.open.to_string(),
+            format!("{} {}", name(client.class), client.number + 1),
+            scene.translate(state(client).1).to_owned(),
+            client.open.to_string(),
             circuit.to_owned(),
             limit,
         ]
     };
     html! {
         <div class="tables">
-            { table(scene, &[Text::Layer, Text::Requests, Text::InTime, Text::FailedShort, Text::OpenRequests, Text::Amplification], figures.layers.iter().map(layer).collect()) }
-            { table(scene, &[Text::OneClient, Text::ClientState, Text::OpenRequests, Text::Breaker, Text::InFlightLimit], figures.each.iter().take(128).map(client).collect()) }
+            { table(scene, &[Text::Layer, Text::Requests, Text::InTime, Text::FailedShort, Text::OpenRequests, Text::Amplification], metrics.layers.iter().map(render_layer).collect()) }
+            { table(scene, &[Text::OneClient, Text::ClientState, Text::OpenRequests, Text::Breaker, Text::InFlightLimit], metrics.each.iter().take(CLIENT_ROWS_MAX).map(render_client).collect()) }
         </div>
     }
 }
 
-/// Its class of style, and its name.
+/// Returns the CSS class and the label for the state of `client`.
 fn state(client: &ClientView) -> (&'static str, Text) {
     if client.retrying > 0 {
         ("retries", Text::ClientRetries)
@@ -100,22 +115,22 @@ fn state(client: &ClientView) -> (&'static str, Text) {
     }
 }
 
-/// Beside a class on the stage: how many of its requests wait, retry and were given up, and a dot for each of several clients.
-pub fn marks(scene: &Scene, figures: &ClientFigures, class: ClassId) -> Html {
+/// Renders the indicators next to `class` on the stage: the numbers of waiting, retrying and failed requests, and a dot per client if there are several.
+pub fn marks(scene: &Scene, metrics: &ClientFigures, class: ClassId) -> Html {
     let sum = |read: fn(&LayerFigures) -> u64| {
-        figures.layers.iter().filter(|layer| layer.class == class).map(read).sum::<u64>()
+        metrics.layers.iter().filter(|layer| layer.class == class).map(read).sum::<u64>()
     };
     let counts = [
-        ("waits", Text::ClientWaits, sum(|it| it.requests - it.answered - it.failed - it.retrying)),
-        ("retries", Text::ClientRetries, sum(|it| it.retrying)),
-        ("gave-up", Text::ClientGaveUp, sum(|it| it.failed)),
+        ("waits", Text::ClientWaits, sum(|layer| layer.requests - layer.answered - layer.failed - layer.retrying)),
+        ("retries", Text::ClientRetries, sum(|layer| layer.retrying)),
+        ("gave-up", Text::ClientGaveUp, sum(|layer| layer.failed)),
     ];
-    let own: Vec<_> = figures.each.iter().filter(|client| client.class == class).take(DOTS_MAX).collect();
-    let circuit = own.iter().filter_map(|client| client.circuit).max().filter(|state| *state != Circuit::Closed);
+    let clients: Vec<_> = metrics.each.iter().filter(|client| client.class == class).take(DOTS_MAX).collect();
+    let circuit = clients.iter().filter_map(|client| client.circuit).max().filter(|state| *state != Circuit::Closed);
     html! {
         <span class="patience" data-testid="patience">
             { for counts.map(|(class, label, count)| html! { <span title={scene.translate(label)}><i {class}></i><b>{ count }</b><small>{ scene.translate(label) }</small></span> }) }
-            if own.len() > 1 { <span class="each" aria-hidden="true">{ for own.iter().map(|client| html! { <i class={state(client).0}></i> }) }</span> }
+            if clients.len() > 1 { <span class="each" aria-hidden="true">{ for clients.iter().map(|client| html! { <i class={state(client).0}></i> }) }</span> }
             if let Some(state) = circuit { <em>{ scene.fill(Text::BreakerIs, &[scene.translate(circuit_text(state))]) }</em> }
         </span>
     }

@@ -1,6 +1,6 @@
-//! Causing an outage and curing it. The cures are the lanes of the scenario's race, put in force in the one run.
+//! Controls for causing and remedying an outage. The remedies are the alternative policies (lanes) that the scenario declares for a race, applied to the current run.
 
-use super::clients::recent_rates;
+use super::clients::{Rates, recent_rates};
 use crate::state::action::input_command;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::{self, summary};
@@ -15,54 +15,58 @@ use switchyard_picture::wording::policy::name_of;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, component, html, use_memo, use_state};
 
-/// An input that makes the run like a lane, and the one that takes it back.
+/// An input that switches the run to a lane's policy, and the input that reverts it.
 #[derive(PartialEq)]
-struct Remedy {
-    apply: Input,
-    undo: Input,
-}
+struct Remedy { apply: Input, undo: Input, }
 
-/// The lanes that differ from the scenario in one policy, if the scenario itself is the first lane.
+/// Initial position of the stall slider, in milliseconds.
+const DEFAULT_STALL_MS: u64 = 1_000;
+/// Attempts per request above which an outage may be described as a retry storm.
+const STORM_ATTEMPTS_PER_REQUEST: f64 = 1.3;
+/// Ratio of throughput to goodput above which an outage may be described as a retry storm.
+const STORM_SERVED_PER_ANSWER: f64 = 2.0;
+
+/// Returns a remedy for each lane that differs from `scenario` in exactly one policy. Returns none unless the first lane has the scenario's own policies.
 fn remedies(scenario: &Scenario) -> Vec<Remedy> {
-    let own = &scenario.policies;
+    let base = &scenario.policies;
     let lanes = LaneChoice::declared_in(scenario);
-    let cure = |LaneChoice { policies: lane, .. }: &LaneChoice| {
-        let [apply] = lane.inputs().filter(|input| own.is_changed_by(input)).collect::<Vec<_>>().try_into().ok()?;
-        Some(Remedy { apply, undo: own.inputs().find(|input| lane.is_changed_by(input))? })
+    let to_remedy = |LaneChoice { policies: lane, .. }: &LaneChoice| {
+        let [apply] = lane.inputs().filter(|input| base.is_changed_by(input)).collect::<Vec<_>>().try_into().ok()?;
+        Some(Remedy { apply, undo: base.inputs().find(|input| lane.is_changed_by(input))? })
     };
-    lanes.iter().filter(|_| lanes[0].policies == *own).filter_map(cure).collect()
+    lanes.iter().filter(|_| lanes[0].policies == *base).filter_map(to_remedy).collect()
 }
 
-/// Stalls the last worker that is in service, which in a chain is the innermost.
-fn stall(scene: &Scene, span: Duration) -> Option<(String, Option<Command>)> {
+/// Returns the label and the command for stalling the last worker in service, which in a call chain is the innermost.
+fn stall(scene: &Scene, duration: Duration) -> Option<(String, Option<Command>)> {
     let node = scene.frame.view.workers.iter().rfind(|worker| worker.health != Health::Removed)?.name.clone();
-    let label = scene.fill(Text::StallFor, &[&node, &format_duration(span)]);
-    Some((label, input_command(&scene.frame, scene.ui.lang, Input::Stall(TimedCondition { node, length: span })).ok()))
+    let label = scene.fill(Text::StallFor, &[&node, &format_duration(duration)]);
+    Some((label, input_command(&scene.frame, scene.ui.lang, Input::Stall(TimedCondition { node, length: duration })).ok()))
 }
 
-/// The slider and the cures.
+/// Renders the stall slider and a toggle for each remedy.
 #[component]
 pub(super) fn Controls(scene: &Scene) -> Html {
     let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
-    let millis = use_state(|| 1_000);
-    let span = Duration::from_millis(*millis);
+    let millis = use_state(|| DEFAULT_STALL_MS);
+    let duration = Duration::from_millis(*millis);
     let setter = millis.setter();
-    let (Some(view), Some((label, command))) = (&scene.frame.view.metrics.resilience, stall(scene, span)) else {
+    let (Some(view), Some((label, command))) = (&scene.frame.view.metrics.resilience, stall(scene, duration)) else {
         return html! {};
     };
     let oninput = move |event: InputEvent| {
-        setter.set(event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(1_000))
+        setter.set(event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(DEFAULT_STALL_MS))
     };
-    let switch = |cure: &Remedy| {
-        let on = !view.policies.is_changed_by(&cure.apply);
-        let onclick = scene.on(Command::ApplyInput(if on { &cure.undo } else { &cure.apply }.clone()));
-        html! { <button class="plain boxed" data-testid="cure" aria-pressed={on.to_string()} {onclick}>{ name_of(scene.ui.lang, &cure.apply) }</button> }
+    let switch = |remedy: &Remedy| {
+        let is_applied = !view.policies.is_changed_by(&remedy.apply);
+        let onclick = scene.on(Command::ApplyInput(if is_applied { &remedy.undo } else { &remedy.apply }.clone()));
+        html! { <button class="plain boxed" data-testid="cure" aria-pressed={is_applied.to_string()} {onclick}>{ name_of(scene.ui.lang, &remedy.apply) }</button> }
     };
     html! {
         <div class="levers">
             <p class="row stall">
                 <input type="range" min="100" max="3000" step="100" value={millis.to_string()} data-testid="stall-length"
-                    aria-label={scene.translate(Text::StallLength)} aria-valuetext={format_duration(span)} {oninput} />
+                    aria-label={scene.translate(Text::StallLength)} aria-valuetext={format_duration(duration)} {oninput} />
                 <button class="plain boxed" data-testid="stall" aria-disabled={command.is_none().to_string()} onclick={command.map(|command| scene.on(command))}>{ label }</button>
             </p>
             if !remedies.is_empty() { <p class="row"><b>{ scene.translate(Text::TryCure) }</b>{ for remedies.iter().map(switch) }</p> }
@@ -70,7 +74,7 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     }
 }
 
-/// The sentence above the stage of a run about resilience, and the one thing worth doing next.
+/// Renders the headline above the stage of a resilience scenario, with one suggested next action.
 pub fn headline(scene: &Scene) -> Html {
     html! { <Headline ..scene.clone() /> }
 }
@@ -78,16 +82,17 @@ pub fn headline(scene: &Scene) -> Html {
 #[component]
 fn Headline(scene: &Scene) -> Html {
     let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
-    let (said, offer) = outage_headline(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
+    let (message, offer) = outage_headline(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
     let play = if scene.frame.view.next == Seq(0) { Text::LeadRun } else { Text::LeadResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
         .then(|| (scene.translate(play).to_owned(), Some(Command::Play(true))));
-    headline::line(scene, said, run.or(offer).or_else(|| headline::race(scene)))
+    headline::line(scene, message, run.or(offer).or_else(|| headline::race(scene)))
 }
 
+/// A headline's text, and the label and command of its suggested action.
 type HeadlineParts = (String, Option<(String, Option<Command>)>);
 
-/// The story of a stall, for scenarios whose clients time out and that have cures.
+/// Returns a headline for the current phase of a stall. Returns `None` unless the scenario has client timeouts and remedies.
 fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> {
     let frame = &scene.frame;
     let view = scene.frame.view.metrics.resilience.as_ref()?;
@@ -95,18 +100,18 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     let last = remedies.last()?;
     let _ = view.policies.client?.timeout?;
     let offer = input_command(frame, scene.ui.lang, last.apply.clone()).ok();
-    let cure =
+    let remedy_action =
         offer.map(|command| (scene.fill(Text::CureWith, &[&name_of(scene.ui.lang, &last.apply)]), Some(command)));
-    let [asked, attempts, served, answered] = recent_rates(&clients.trend);
+    let Rates { requests, attempts, served, answered } = recent_rates(&clients.trend);
     if let Some(worker) = frame.view.workers.iter().find(|worker| worker.health != Health::Up) {
         return (worker.health == Health::Paused)
             .then(|| (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND)));
     }
-    let failing = if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > asked / 4.0 };
-    Some(if failing && attempts > 1.3 * asked && served > 2.0 * answered {
-        (scene.translate(Text::LeadStorm).to_owned(), cure)
+    let failing = if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > requests / 4.0 };
+    Some(if failing && attempts > STORM_ATTEMPTS_PER_REQUEST * requests && served > STORM_SERVED_PER_ANSWER * answered {
+        (scene.translate(Text::LeadStorm).to_owned(), remedy_action)
     } else if failing {
-        (scene.translate(Text::LeadFailing).to_owned(), cure)
+        (scene.translate(Text::LeadFailing).to_owned(), remedy_action)
     } else if clients.outage > 0.0 {
         (scene.fill(Text::LeadCured, &[&format_seconds(clients.outage).replace(' ', "\u{a0}")]), None)
     } else {
@@ -123,9 +128,9 @@ mod tests {
     use switchyard_picture::text::Lang;
 
     #[test]
-    fn each_lane_of_the_storm_is_a_cure_that_can_be_taken_back() {
+    fn retry_storm_lanes_are_reversible_remedies() {
         let scenario = switchyard::builtin::scenario("retry-storm").unwrap();
-        let names: Vec<_> = remedies(&scenario).iter().map(|cure| name_of(Lang::En, &cure.apply)).collect();
+        let names: Vec<_> = remedies(&scenario).iter().map(|remedy| name_of(Lang::En, &remedy.apply)).collect();
         assert_eq!(
             names,
             ["Full jitter", "Retry budget (Finagle)", "Circuit breaker", "Short queue", "Last in, first out"]

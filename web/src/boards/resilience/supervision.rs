@@ -1,4 +1,4 @@
-//! Detection, healing, alarms and availability.
+//! Dashboard sections for failure detection, self-healing, alarms and availability.
 
 use super::{axis_end, large_metrics, table};
 use crate::state::Scene;
@@ -14,34 +14,34 @@ use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-pub(super) fn detection(scene: &Scene, figures: &DetectorFigures) -> Html {
-    let shown = [
+pub(super) fn detection(scene: &Scene, metrics: &DetectorFigures) -> Html {
+    let key_metrics = [
         (
             "time-to-detect",
             Text::TimeToDetect,
-            if figures.detected > 0 { format_seconds(figures.time_to_detect) } else { "–".to_owned() },
+            if metrics.detected > 0 { format_seconds(metrics.time_to_detect) } else { "–".to_owned() },
         ),
-        ("false-alarms", Text::FalseAlarms, figures.false_alarms.to_string()),
-        ("detector-messages", Text::DetectorMessages, format_decimal(figures.messages, 1)),
+        ("false-alarms", Text::FalseAlarms, metrics.false_alarms.to_string()),
+        ("detector-messages", Text::DetectorMessages, format_decimal(metrics.messages, 1)),
     ];
-    html! { <div class="duo">{ large_metrics(scene, shown) }{ suspicion(scene, &figures.trend) }</div> }
+    html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ suspicion(scene, &metrics.trend) }</div> }
 }
 
-/// A strip for each worker: as high as the suspicion, and marked where it was given up.
+/// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted where the worker was considered failed.
 pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
-    let reach = axis_end(scene);
-    let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, reach));
+    let end_time = axis_end(scene);
+    let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, end_time));
     let area = |line: &[f32], min: f32| {
         let values = line.iter().map(|value| if *value >= min { f64::from(*value) } else { 0.0 });
         Series::stepped("", bucket_points(values, trend.width), Style::default()).area_path(scale)
     };
     let strip = |(node, line): (u16, &Vec<f32>)| {
         let name = scene.frame.node_name(NodeId(node));
-        let [last, most] = [line.last().copied().unwrap_or(0.0), line.iter().copied().fold(0.0, f32::max)]
-            .map(|it| format_trimmed(it.into(), 2));
+        let [last, max] = [line.last().copied().unwrap_or(0.0), line.iter().copied().fold(0.0, f32::max)]
+            .map(|level| format_trimmed(level.into(), 2));
         html! {
             <><span>{ &name }</span>
-                <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={scene.fill(Text::ChartLabel, &[&name, &last, &most])}>
+                <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={scene.fill(Text::ChartLabel, &[&name, &last, &max])}>
                     <path d={area(line, 0.0)} /><path class="given-up" d={area(line, 1.0)} />
                 </svg></>
         }
@@ -49,12 +49,12 @@ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     html! {
         <figure class="chart" data-testid="suspicion">
             <figcaption>{ scene.translate(Text::Suspicion) }</figcaption>
-            <div class="strips">{ for (0..).zip(&trend.lines).map(strip) }<span></span>{ axis(Time::ZERO, reach, 4) }</div>
+            <div class="strips">{ for (0..).zip(&trend.lines).map(strip) }<span></span>{ axis(Time::ZERO, end_time, 4) }</div>
         </figure>
     }
 }
 
-pub(super) fn healing(scene: &Scene, figures: &HealingFigures) -> Html {
+pub(super) fn healing(scene: &Scene, metrics: &HealingFigures) -> Html {
     use Text::{
         HealDrains, HealEjections, HealMigrations, HealPromotions, HealQuarantines, HealReplacements, HealRestarts,
         HealRollbacks, HealWithheld,
@@ -70,51 +70,51 @@ pub(super) fn healing(scene: &Scene, figures: &HealingFigures) -> Html {
         HealRollbacks,
         HealWithheld,
     ];
-    let done = figures.named().into_iter().zip(labels).filter(|((_, count), _)| *count > 0);
+    let performed = metrics.named().into_iter().zip(labels).filter(|((_, count), _)| *count > 0);
     html! {
         <p class="row" data-testid="healing"><b>{ scene.translate(Text::Healing) }</b>
-            if *figures == HealingFigures::default() { <span class="soft">{ scene.translate(Text::NoneYet) }</span> }
-            { for done.map(|((_, count), label)| html! { <span>{ format!("{} × {count}", scene.translate(label)) }</span> }) }
+            if *metrics == HealingFigures::default() { <span class="soft">{ scene.translate(Text::NoneYet) }</span> }
+            { for performed.map(|((_, count), label)| html! { <span>{ format!("{} × {count}", scene.translate(label)) }</span> }) }
         </p>
     }
 }
 
 pub(super) fn alarms(scene: &Scene, alarms: &[AlarmView]) -> Html {
-    let one = |alarm: &AlarmView| {
+    let render_alarm = |alarm: &AlarmView| {
         let state = [Text::AlarmQuiet, Text::AlarmPending, Text::AlarmFiring]
             [usize::from(alarm.holds) + usize::from(alarm.firing)];
         let value = alarm.value.map_or("–".to_owned(), |value| format_trimmed(value, 2));
         html! { <span class={classes!("alarm", alarm.firing.then_some("firing"))} data-testid="alarm">{ format!("{} · {} · {value}", alarm.name, scene.translate(state)) }</span> }
     };
-    html! { if !alarms.is_empty() { <p class="row"><b>{ scene.translate(Text::Alarms) }</b>{ for alarms.iter().map(one) }</p> } }
+    html! { if !alarms.is_empty() { <p class="row"><b>{ scene.translate(Text::Alarms) }</b>{ for alarms.iter().map(render_alarm) }</p> } }
 }
 
-pub(super) fn availability(scene: &Scene, figures: &AvailabilityFigures) -> Html {
+pub(super) fn availability(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
     let share = |share: f64| format!("{} %", format_trimmed(share * 100.0, if share < 0.9999 { 3 } else { 5 }));
-    let shown = [
-        ("measured", Text::AvailabilityMeasured, share(figures.measured)),
-        ("formula", Text::AvailabilityFormula, share(figures.formula)),
-        ("nines", Text::Nines, figures.nines.map_or("–".to_owned(), |nines| format_decimal(nines, 1))),
-        ("downtime", Text::Downtime, format_decimal(figures.downtime, 0)),
-        ("mttr", Text::Mttr, format_seconds(figures.mttr)),
-        ("rpo", Text::Rpo, format_seconds(figures.rpo)),
+    let key_metrics = [
+        ("measured", Text::AvailabilityMeasured, share(metrics.measured)),
+        ("formula", Text::AvailabilityFormula, share(metrics.formula)),
+        ("nines", Text::Nines, metrics.nines.map_or("–".to_owned(), |nines| format_decimal(nines, 1))),
+        ("downtime", Text::Downtime, format_decimal(metrics.downtime, 0)),
+        ("mttr", Text::Mttr, format_seconds(metrics.mttr)),
+        ("rpo", Text::Rpo, format_seconds(metrics.rpo)),
     ];
-    html! { <div class="duo">{ large_metrics(scene, shown) }{ options(scene, figures) }</div> }
+    html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ options(scene, metrics) }</div> }
 }
 
-/// What each nine costs.
-pub(super) fn options(scene: &Scene, figures: &AvailabilityFigures) -> Html {
-    let row = |it: &SpareOption| {
+/// Renders a table of the availability (in nines), downtime and price for each number of spares.
+/*>>spare_options*/ pub(super) fn options(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
+    let row = |option: &SpareOption| {
         vec![
-            it.spares.to_string(),
-            format_decimal(it.nines, 2),
-            format_decimal(it.downtime, 1),
-            format_decimal(it.price, 2),
+            option.spares.to_string(),
+            format_decimal(option.nines, 2),
+            format_decimal(option.downtime, 1),
+            format_decimal(option.price, 2),
         ]
     };
     table(
         scene,
         &[Text::SparesByFormula, Text::Nines, Text::Downtime, Text::PriceHour],
-        figures.options.iter().map(row).collect(),
+        metrics.options.iter().map(row).collect(),
     )
 }

@@ -1,4 +1,4 @@
-//! The sheet of a database: its sweeps, of which one is unfolded, and its runs. The latest come first.
+//! The database dialog. It lists the sweeps, at most one of them expanded, and the runs, newest first.
 
 use super::{chart, runs, truncate};
 use crate::state::Scene;
@@ -10,13 +10,13 @@ use switchyard_database::{State, Sweep};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, html};
 
-/// A sweep with more rows than this in all its charts shows one figure at a time.
+/// Maximum total number of rows in a sweep's charts. A larger sweep shows one metric at a time.
 const ROWS_AT_ONCE: usize = 100;
 
 pub enum Msg {
-    /// Unfolds the sweep with this number, or folds it.
+    /// Expands or collapses the sweep with this number.
     Toggle(i64),
-    /// Shows the figure at this place.
+    /// Shows the metric at this index.
     Metric(usize),
 }
 
@@ -30,8 +30,8 @@ impl Component for Listing {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let alone = cx.props().ui.database.as_ref().filter(|opened| opened.contents.runs.is_empty());
-        Self { expanded: alone.and_then(|opened| opened.contents.sweeps.keys().next_back().copied()), metric_index: 0 }
+        let without_runs = cx.props().ui.database.as_ref().filter(|database| database.contents.runs.is_empty());
+        Self { expanded: without_runs.and_then(|database| database.contents.sweeps.keys().next_back().copied()), metric_index: 0 }
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
@@ -39,7 +39,7 @@ impl Component for Listing {
             Msg::Toggle(number) => {
                 *self = Self { expanded: (self.expanded != Some(number)).then_some(number), metric_index: 0 }
             }
-            Msg::Metric(place) => self.metric_index = place,
+            Msg::Metric(index) => self.metric_index = index,
         }
         true
     }
@@ -48,28 +48,28 @@ impl Component for Listing {
         if cx.props().ui.database != old.ui.database {
             *self = Self::create(cx);
         }
-        // The run behind it goes on, and changes nothing here.
+        // New frames of the run behind the dialog do not affect it.
         cx.props().ui != old.ui
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let Some(opened) = &scene.ui.database else { return html! {} };
-        let runs = &opened.contents.runs;
-        let sweeps = &opened.contents.sweeps;
-        let unlisted = opened.contents.unlisted;
-        let is_growing = runs.values().any(|run| run.state == State::Unfinished)
+        let Some(database) = &scene.ui.database else { return html! {} };
+        let runs = &database.contents.runs;
+        let sweeps = &database.contents.sweeps;
+        let unlisted = database.contents.unlisted;
+        let may_be_incomplete = runs.values().any(|run| run.state == State::Unfinished)
             || sweeps.values().any(|sweep| sweep.comparisons.is_empty())
             || runs.is_empty() && sweeps.is_empty();
         html! {
             <Modal scene={scene.clone()} title={Text::Database} name="database-sheet">
                 <Stylesheet text={include_str!("style.css")} />
-                <p class="db-name soft">{ &*opened.name }</p>
+                <p class="db-name soft">{ &*database.name }</p>
                 if runs.is_empty() && sweeps.is_empty() {
                     <p class="soft saved-none">{ scene.translate(Text::DatabaseNothing) }</p>
                 }
-                if is_growing && !opened.has_wal {
-                    <p class="db-hint" data-testid="database-log">{ scene.fill(Text::DatabaseLog, &[&opened.name]) }</p>
+                if may_be_incomplete && !database.has_wal {
+                    <p class="db-hint" data-testid="database-log">{ scene.fill(Text::DatabaseLog, &[&database.name]) }</p>
                 }
                 if !sweeps.is_empty() {
                     <section>
@@ -95,11 +95,11 @@ impl Listing {
     fn sweep(&self, cx: &Context<Self>, number: i64, sweep: &Sweep) -> Html {
         let scene = cx.props();
         let design = &sweep.design;
-        let is_unfolded = self.expanded == Some(number);
+        let is_expanded = self.expanded == Some(number);
         let trials = scene.fill(Text::DatabaseTrials, &[&sweep.trials.to_string(), &design.trials().to_string()]);
         html! {
             <li>
-                <button class="db-line" data-testid={format!("database-sweep-{number}")} aria-expanded={is_unfolded.to_string()}
+                <button class="db-line" data-testid={format!("database-sweep-{number}")} aria-expanded={is_expanded.to_string()}
                     onclick={cx.link().callback(move |_| Msg::Toggle(number))}>
                     <span class="db-number">{ number }</span>
                     <strong>{ truncate(&design.title) }</strong>
@@ -109,9 +109,9 @@ impl Listing {
                         if sweep.unmet_trials > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsUnmet, &[&sweep.unmet_trials.to_string()]) }</span> }
                         <span>{ scene.fill(Text::DatabaseVersion, &[&truncate(&design.version)]) }</span>
                     </span>
-                    <span class="db-verb">{ icon(if is_unfolded { "up" } else { "down" }) }</span>
+                    <span class="db-verb">{ icon(if is_expanded { "up" } else { "down" }) }</span>
                 </button>
-                if is_unfolded {
+                if is_expanded {
                     <div class="db-result" data-testid="database-result">{ self.result(cx, sweep) }</div>
                 }
             </li>
@@ -125,11 +125,11 @@ impl Listing {
             return html! { <p class="soft">{ scene.translate(Text::DatabaseNoResult) }</p> };
         };
         let is_long = comparisons.len() > 1 && comparisons.len() * chosen.rows.len() > ROWS_AT_ONCE;
-        let figures: Vec<_> = comparisons.iter().map(|it| (it.figure.clone(), truncate(&it.figure))).collect();
+        let metric_options: Vec<_> = comparisons.iter().map(|comparison| (comparison.figure.clone(), truncate(&comparison.figure))).collect();
         html! {
             <>
                 if is_long {
-                    { chooser(scene, Text::DatabaseFigure, "database-figure", &figures, &chosen.figure, cx.link().callback(Msg::Metric)) }
+                    { chooser(scene, Text::DatabaseFigure, "database-figure", &metric_options, &chosen.figure, cx.link().callback(Msg::Metric)) }
                     { chart::chart(scene, sweep, chosen) }
                 } else {
                     { for comparisons.iter().map(|comparison| chart::chart(scene, sweep, comparison)) }

@@ -1,4 +1,4 @@
-//! A stored run as a row of the sheet: its origin, how far it got, and whether its expectations were met.
+//! A stored run as a row of the database dialog: its origin, how far it got, and whether its expectations were met.
 
 use super::truncate;
 use crate::state::database::Request;
@@ -14,10 +14,10 @@ use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, policy_name, scenario_title};
 use yew::{Html, html};
 
-/// The most overrides of a run that are shown, and the most claims that do not hold.
-const NAMED_MAX: usize = 8;
+/// Maximum number of overrides, and of unmet expectations, shown for a run.
+/*>>LISTED_MAX*/ const NAMED_MAX: usize = 8;
 
-pub fn line(scene: &Scene, number: i64, run: &Run) -> Html {
+/*>>row*/ pub fn line(scene: &Scene, number: i64, run: &Run) -> Html {
     let lang = scene.ui.lang;
     let state = match run.state {
         State::Finished => Text::DatabaseFinished,
@@ -44,25 +44,25 @@ pub fn line(scene: &Scene, number: i64, run: &Run) -> Html {
     }
 }
 
-/// That of a built-in scenario is in the reader's language.
+/// Returns the title of `run`, translated if it is a built-in scenario.
 fn title(lang: Lang, run: &Run) -> String {
-    let known = TITLES.iter().find(|(_, title)| *title == run.title).and_then(|(key, _)| scenario_title(lang, key));
-    truncate(known.unwrap_or(if run.title.is_empty() { &run.source } else { &run.title }))
+    let translated = TITLES.iter().find(|(_, title)| *title == run.title).and_then(|(key, _)| scenario_title(lang, key));
+    truncate(translated.unwrap_or(if run.title.is_empty() { &run.source } else { &run.title }))
 }
 
-/// The order of waiting tasks and the choice of a node; `None` for policies that this version does not have.
+/// Returns the names of the queue policy and of the policy that chooses a node, or `None` if this version does not have these policies.
 fn policies(lang: Lang, run: &Run) -> Option<[&'static str; 2]> {
-    let Policies { queue, balance, place, .. } = from_text(&run.policies).ok()?;
-    let node = match place.index() {
+    let Policies { queue, balance, place: placement, .. } = from_text(&run.policies).ok()?;
+    let node_policy = match placement.index() {
         0 => policy_name::<Balance>(lang, balance.entry()),
-        _ => policy_name::<Place>(lang, place.entry()),
+        _ => policy_name::<Place>(lang, placement.entry()),
     };
-    Some([policy_name::<Queue>(lang, queue.entry()), node])
+    Some([policy_name::<Queue>(lang, queue.entry()), node_policy])
 }
 
-fn claims(lang: Lang, run: &Run) -> Html {
+/*>>expectations*/ fn claims(lang: Lang, run: &Run) -> Html {
     let unmet: Vec<_> =
-        run.claims.iter().filter(|(_, holds)| !holds).take(NAMED_MAX).map(|it| truncate(&it.0)).collect();
+        run.claims.iter().filter(|(_, holds)| !holds).take(NAMED_MAX).map(|claim| truncate(&claim.0)).collect();
     match (run.claims.is_empty(), unmet.is_empty()) {
         (true, _) => html! {},
         (false, true) => html! { <span class="good">{ lang.translate(Text::DatabaseMet) }</span> },

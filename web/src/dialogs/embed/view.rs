@@ -15,42 +15,42 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Context, Event, FocusEvent, Html, TargetCast, classes, html};
 
 impl EmbedDialog {
-    /// What can be chosen.
+    /// Renders the option controls.
     pub(super) fn choices(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
-        let said = |key: &str, text: Text| (key.to_owned(), scene.translate(text).to_owned());
+        let option = |key: &str, text: Text| (key.to_owned(), scene.translate(text).to_owned());
         let forms = [("element", Text::QuoteElement), ("frame", Text::QuoteFrame), ("picture", Text::QuotePicture)]
-            .map(|(key, text)| said(key, text));
+            .map(|(key, text)| option(key, text));
         let tabs = panels::available_tabs(scene);
-        let mut below = vec![said("none", Text::QuoteNoPanel)];
-        below.extend(tabs.iter().map(|tab| said(tab.key(), tab.label())));
-        let moments =
-            [("now".to_owned(), scene.fill(Text::QuoteNow, &[&format_time(self.at)])), said("start", Text::QuoteStart)];
-        let own = said("own", Text::QuoteOwn);
-        let themes = [own.clone(), said("light", Text::QuoteLight), said("dark", Text::QuoteDark)];
-        let langs = [own, ("en".to_owned(), "English".to_owned()), ("zh".to_owned(), "简体中文".to_owned())];
+        let mut panel_options = vec![option("none", Text::QuoteNoPanel)];
+        panel_options.extend(tabs.iter().map(|tab| option(tab.key(), tab.label())));
+        let start_options =
+            [("now".to_owned(), scene.fill(Text::QuoteNow, &[&format_time(self.at)])), option("start", Text::QuoteStart)];
+        let visitor_default = option("own", Text::QuoteOwn);
+        let themes = [visitor_default.clone(), option("light", Text::QuoteLight), option("dark", Text::QuoteDark)];
+        let langs = [visitor_default, ("en".to_owned(), "English".to_owned()), ("zh".to_owned(), "简体中文".to_owned())];
         let panel = self.embed.panel.map_or("none", Tab::key);
         let theme = self.theme.map_or("own", Theme::key);
         let lang = self.lang.map_or("own", |lang| if lang == Lang::En { "en" } else { "zh" });
-        let of_panel = link
-            .callback(move |place: usize| Msg::Panel(place.checked_sub(1).and_then(|place| tabs.get(place).copied())));
-        let of_theme =
-            link.callback(|place: usize| Msg::Theme([None, Some(Theme::Light), Some(Theme::Dark)][place.min(2)]));
-        let of_lang = link.callback(|place: usize| Msg::Lang([None, Some(Lang::En), Some(Lang::Zh)][place.min(2)]));
-        let live = self.form != SnippetForm::Picture;
+        let on_panel = link
+            .callback(move |index: usize| Msg::Panel(index.checked_sub(1).and_then(|index| tabs.get(index).copied())));
+        let on_theme =
+            link.callback(|index: usize| Msg::Theme([None, Some(Theme::Light), Some(Theme::Dark)][index.min(2)]));
+        let on_lang = link.callback(|index: usize| Msg::Lang([None, Some(Lang::En), Some(Lang::Zh)][index.min(2)]));
+        let is_interactive = self.form != SnippetForm::Picture;
         html! {
             <>
-                { chooser(scene, Text::QuoteForm, "embed-form", &forms, self.form.key(), link.callback(|place: usize| Msg::Form(SnippetForm::ALL[place.min(2)]))) }
+                { chooser(scene, Text::QuoteForm, "embed-form", &forms, self.form.key(), link.callback(|index: usize| Msg::Form(SnippetForm::ALL[index.min(2)]))) }
                 <p class="soft">{ scene.translate(self.form_hint()) }</p>
                 { checkbox(scene, Text::QuoteStage, "embed-stage", self.embed.stage, link.callback(Msg::Stage)) }
-                { chooser(scene, Text::QuotePanel, "embed-panel", &below, panel, of_panel) }
-                { chooser(scene, Text::QuoteFrom, "embed-from", &moments, if self.starts_now { "now" } else { "start" }, link.callback(|place: usize| Msg::Now(place == 0))) }
+                { chooser(scene, Text::QuotePanel, "embed-panel", &panel_options, panel, on_panel) }
+                { chooser(scene, Text::QuoteFrom, "embed-from", &start_options, if self.starts_now { "now" } else { "start" }, link.callback(|index: usize| Msg::Now(index == 0))) }
                 <div class="quote-two">
-                    { chooser(scene, Text::QuoteTheme, "embed-theme", &themes, theme, of_theme) }
-                    { chooser(scene, Text::Language, "embed-language", &langs, lang, of_lang) }
+                    { chooser(scene, Text::QuoteTheme, "embed-theme", &themes, theme, on_theme) }
+                    { chooser(scene, Text::Language, "embed-language", &langs, lang, on_lang) }
                 </div>
-                if live {
+                if is_interactive {
                     <div class="quote-two">
                         { self.height(cx) }
                         <div>
@@ -64,7 +64,7 @@ impl EmbedDialog {
         }
     }
 
-    /// What the chosen form is for.
+    /// Returns the explanation of the chosen kind of snippet.
     fn form_hint(&self) -> Text {
         match self.form {
             SnippetForm::Element => Text::QuoteElementTold,
@@ -90,18 +90,18 @@ impl EmbedDialog {
         }
     }
 
-    /// What is saved as a file.
+    /// Renders the selector for the picture's location, and buttons for any files that must be downloaded.
     fn files(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
-        let picture = self.svg.as_ref().map_or(0, |drawn| data_url(drawn).len());
-        let places = self.locations();
-        let said: Vec<_> = places
+        let picture = self.svg.as_ref().map_or(0, |svg| data_url(svg).len());
+        let locations = self.locations();
+        let location_options: Vec<_> = locations
             .iter()
-            .map(|place| {
+            .map(|location| {
                 (
-                    place.key().to_owned(),
-                    match place {
+                    location.key().to_owned(),
+                    match location {
                         PictureLocation::Site => scene.translate(Text::QuoteSite).to_owned(),
                         PictureLocation::Inline => scene.fill(Text::QuoteInline, &[&format_bytes(picture)]),
                         PictureLocation::File => scene.translate(Text::QuoteFile).to_owned(),
@@ -109,16 +109,16 @@ impl EmbedDialog {
                 )
             })
             .collect();
-        let place = self.location();
-        let chosen = link
-            .callback(move |number: usize| Msg::Location(places.get(number).copied().unwrap_or(PictureLocation::File)));
-        let none = self.svg.is_none();
+        let location = self.location();
+        let on_location = link
+            .callback(move |index: usize| Msg::Location(locations.get(index).copied().unwrap_or(PictureLocation::File)));
+        let lacks_picture = self.svg.is_none();
         html! {
             <>
                 if self.form != SnippetForm::Frame {
-                    { chooser(scene, Text::QuotePictureIs, "embed-picture", &said, place.key(), chosen) }
-                    if place == PictureLocation::File {
-                        <button class="plain boxed" data-testid="save-picture" disabled={none} onclick={link.callback(|_| Msg::SavePicture)}>
+                    { chooser(scene, Text::QuotePictureIs, "embed-picture", &location_options, location.key(), on_location) }
+                    if location == PictureLocation::File {
+                        <button class="plain boxed" data-testid="save-picture" disabled={lacks_picture} onclick={link.callback(|_| Msg::SavePicture)}>
                             { scene.fill(Text::QuoteSave, &[PICTURE_FILE]) }
                         </button>
                     }
@@ -133,10 +133,10 @@ impl EmbedDialog {
         }
     }
 
-    /// All of it as one file.
+    /// Renders the section for downloading everything as one offline HTML file.
     pub(super) fn offline(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let weight = self.sizes.map(|sizes| format!(" ({})", format_bytes(sizes.offline as usize)));
+        let size_label = self.sizes.map(|sizes| format!(" ({})", format_bytes(sizes.offline as usize)));
         let disabled = self.svg.is_none() || self.packing;
         html! {
             <section class="quote-offline" aria-label={scene.translate(Text::QuoteOffline)}>
@@ -145,12 +145,12 @@ impl EmbedDialog {
                     <p class="soft">{ scene.translate(Text::QuoteOfflineTold) }</p>
                 </div>
                 <button class="plain boxed" data-testid="save-html" {disabled} aria-busy={self.packing.to_string()}
-                    onclick={cx.link().callback(|_| Msg::SaveAll)}>{ scene.translate(Text::QuoteSaveAll) }{ weight }</button>
+                    onclick={cx.link().callback(|_| Msg::SaveAll)}>{ scene.translate(Text::QuoteSaveAll) }{ size_label }</button>
             </section>
         }
     }
 
-    /// The figure as it will be.
+    /// Renders the preview of the embedded player.
     pub(super) fn preview(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
@@ -162,22 +162,22 @@ impl EmbedDialog {
                     data-testid={format!("embed-width-{}", width.unwrap_or(0))} onclick={link.callback(move |_| Msg::Width(width))}>{ label }</button>
             }
         };
-        let live = self.form != SnippetForm::Picture;
-        let running = live && self.is_preview_running;
+        let is_interactive = self.form != SnippetForm::Picture;
+        let running = is_interactive && self.is_preview_running;
         let label = if running { Text::QuoteStop } else { Text::QuoteRun };
-        let narrow = self.width.map(|width| format!("width: {width}px"));
+        let width_style = self.width.map(|width| format!("width: {width}px"));
         html! {
             <section class="quote-preview" aria-label={scene.translate(Text::QuotePreview)}>
                 <header>
                     <h3>{ scene.translate(Text::QuotePreview) }</h3>
                     <span class="quote-widths" role="group" aria-label={scene.translate(Text::QuoteWidth)}>{ for WIDTHS.map(width) }</span>
-                    if live {
+                    if is_interactive {
                         <button class="plain boxed" data-testid="embed-run"
                             onclick={link.callback(move |_| Msg::Run(!running))}>{ scene.translate(label) }</button>
                     }
                 </header>
                 <div class="quote-page" tabindex="0" role="group" aria-label={scene.translate(Text::QuotePreview)}>
-                    <div ~style={narrow} data-testid="embed-preview" aria-busy={(self.pending_count > 0).to_string()}>
+                    <div ~style={width_style} data-testid="embed-preview" aria-busy={(self.pending_count > 0).to_string()}>
                         if running { { self.frame() } } else { { self.picture(scene) } }
                     </div>
                 </div>
@@ -185,7 +185,7 @@ impl EmbedDialog {
         }
     }
 
-    /// The figure itself. Another request is another frame: one that runs takes no other.
+    /// Renders the player in an iframe. The iframe is keyed by its URL, because a running player does not pick up new options.
     fn frame(&self) -> Html {
         let src = format!("{}embed/#{}", address::site(), self.inline_options().query());
         let height = self.height.unwrap_or(self.preview_height.max(*HEIGHTS.start()));
@@ -194,44 +194,44 @@ impl EmbedDialog {
 
     fn picture(&self, scene: &Scene) -> Html {
         match (&self.problem, &self.svg) {
-            (Some(why), _) => html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[why]) }</p> },
+            (Some(error), _) => html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> },
             (None, Some(_)) if self.location() == PictureLocation::Site => {
                 html! { <img src={self.picture_url()} alt={self.title.clone()} /> }
             }
-            (None, Some(drawn)) => html! { <img src={data_url(drawn)} alt={self.title.clone()} /> },
+            (None, Some(svg)) => html! { <img src={data_url(svg)} alt={self.title.clone()} /> },
             (None, None) => html! { <p class="soft" role="status">{ scene.translate(Text::ExportDrawing) }</p> },
         }
     }
 
-    /// The markup, and what it weighs.
+    /// Renders the snippet, its length and the download sizes.
     pub(super) fn result(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let markup = self.markup(scene.ui.lang);
-        let letters = markup.chars().count();
-        let address = address::site().len() + "embed/#".len() + self.options().query().len();
-        let fact = |label: Text, id: &'static str, value: String| {
+        let char_count = markup.chars().count();
+        let url_length = address::site().len() + "embed/#".len() + self.options().query().len();
+        let definition = |label: Text, id: &'static str, value: String| {
             html! {
                 <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div>
             }
         };
         let characters = |count: usize| scene.fill(Text::QuoteCharacters, &[&count.to_string()]);
-        let weights = self.sizes.filter(|_| self.form != SnippetForm::Picture).map(|sizes| {
-            let beside =
-                self.svg.as_ref().filter(|_| self.location() != PictureLocation::Inline).map_or(0, |drawn| drawn.len());
-            let first = if self.form == SnippetForm::Element {
-                format_bytes(sizes.element as usize + beside)
+        let download_sizes = self.sizes.filter(|_| self.form != SnippetForm::Picture).map(|sizes| {
+            let picture_bytes =
+                self.svg.as_ref().filter(|_| self.location() != PictureLocation::Inline).map_or(0, |svg| svg.len());
+            let initial_download = if self.form == SnippetForm::Element {
+                format_bytes(sizes.element as usize + picture_bytes)
             } else {
                 scene.translate(Text::QuoteAtOnce).to_owned()
             };
             html! {
                 <>
-                    { fact(Text::QuoteBefore, "embed-before", first) }
-                    { fact(Text::QuoteAfter, "embed-after", format_bytes(sizes.figure as usize)) }
+                    { definition(Text::QuoteBefore, "embed-before", initial_download) }
+                    { definition(Text::QuoteAfter, "embed-after", format_bytes(sizes.figure as usize)) }
                 </>
             }
         });
-        let said = match self.copied {
+        let copy_status = match self.copied {
             Some(true) => scene.translate(Text::QuoteCopied),
             Some(false) => scene.translate(Text::QuoteNotCopied),
             None => "",
@@ -245,14 +245,14 @@ impl EmbedDialog {
             <section class="quote-result" aria-label={scene.translate(Text::QuoteSnippet)}>
                 <header>
                     <h3>{ scene.translate(Text::QuoteSnippet) }</h3>
-                    <span class="soft" role="status" data-testid="embed-copied">{ said }</span>
+                    <span class="soft" role="status" data-testid="embed-copied">{ copy_status }</span>
                     <button class="plain main" data-testid="embed-copy" onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::QuoteCopy) }</button>
                 </header>
                 <textarea readonly=true rows="6" spellcheck="false" data-testid="embed-snippet" aria-label={scene.translate(Text::QuoteSnippet)} value={markup} {onfocus} />
                 <dl class="quote-facts">
-                    { fact(Text::QuoteSnippet, "embed-length", characters(letters)) }
-                    if self.form != SnippetForm::Picture { { fact(Text::QuoteAddress, "embed-address", characters(address)) } }
-                    { weights }
+                    { definition(Text::QuoteSnippet, "embed-length", characters(char_count)) }
+                    if self.form != SnippetForm::Picture { { definition(Text::QuoteAddress, "embed-address", characters(url_length)) } }
+                    { download_sizes }
                 </dl>
             </section>
         }

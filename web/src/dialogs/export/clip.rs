@@ -1,7 +1,6 @@
-//! Clips: a stretch of the run as WebM or GIF, in the export sheet.
+//! The export dialog's section for clips, which show an interval of the run as WebM or GIF.
 //!
-//! A worker of its own draws all frames, which are still figures; then `static/clip/` encodes them. Neither waits for the
-//! clock. Drawing comes first because the clip is as high as its highest frame.
+//! A dedicated worker draws all frames as still figures, and then `static/clip/` encodes them. Neither step runs in real time. All frames are drawn first because the tallest one determines the clip's height.
 
 use crate::background::{BackgroundWorker, Job, WorkerMessage};
 use crate::state::{Scene, filter_callback};
@@ -19,20 +18,20 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Component, Context, Event, Html, Properties, TargetCast, html};
 
-/// Frames in a second, as in `static/clip/clip.js`.
+/// Frames per second. Must match `static/clip/clip.js`.
 const FRAME_RATE: u32 = 20;
-/// How long a clip can play, in seconds. All frames are in memory at once.
+/// The selectable clip lengths, in seconds. All frames are in memory at once.
 const LENGTHS: [u32; 4] = [2, 5, 10, 30];
-/// How wide it can be, in pixels.
+/// The selectable clip widths, in pixels.
 const WIDTHS: [u32; 3] = [640, 960, 1280];
-/// The stretch that is offered first, and how long it plays.
+/// Default length of both the simulated interval and the clip, in seconds.
 const DEFAULT_SECS: u32 = 10;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub scene: Scene,
-    /// The figure that the sheet shows.
-    pub order: ExportRequest,
+    /// The export request for the figure that the dialog shows.
+    pub request: ExportRequest,
 }
 
 pub enum Msg {
@@ -40,25 +39,25 @@ pub enum Msg {
     To(Time),
     Length(u32),
     Width(u32),
-    /// The clip is to be saved, with this ending.
+    /// Starts saving the clip with this file extension.
     Save(&'static str),
     Cancel,
     FromWorker(WorkerMessage),
-    /// So many frames are encoded.
+    /// The number of frames encoded so far.
     Encoded(f64),
     Ended(Result<(), String>),
 }
 
-/// A clip in the making. Dropping it cancels it.
+/// A clip export in progress. Dropping the job cancels it.
 struct ClipJob {
     extension: &'static str,
     name: String,
     count: u32,
     frames: Array,
     encoded: f64,
-    /// Until all frames are drawn.
+    /// The worker that draws the frames, or `None` once all are drawn.
     background: Option<BackgroundWorker>,
-    /// The encoding goes on while this lives.
+    /// Cancellation token. Encoding stops when it is dropped.
     alive: Rc<()>,
 }
 
@@ -80,9 +79,9 @@ impl Component for Clip {
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().scene.frame.session();
         let end = session.scenario().until.unwrap_or(Time::NEVER);
-        let usual = Duration::from_secs(DEFAULT_SECS.into()).0;
-        let from = Time(session.now().0.saturating_sub(usual) / 1_000 * 1_000);
-        let to = Time(from.0 + usual).min(end);
+        let default_span = Duration::from_secs(DEFAULT_SECS.into()).0;
+        let from = Time(session.now().0.saturating_sub(default_span) / 1_000 * 1_000);
+        let to = Time(from.0 + default_span).min(end);
         Self { from, to, end, length_secs: DEFAULT_SECS, width: WIDTHS[0], job: None, problem: None }
     }
 
@@ -93,15 +92,15 @@ impl Component for Clip {
             Msg::Length(secs) => self.length_secs = secs,
             Msg::Width(width) => self.width = width,
             Msg::Save(_) if self.job.is_some() => return false,
-            Msg::Save(ending) => self.problem = self.begin(cx, ending).err(),
+            Msg::Save(extension) => self.problem = self.begin(cx, extension).err(),
             Msg::Cancel => self.job = None,
             Msg::FromWorker(WorkerMessage::Written(frame)) => self.on_frame(cx, &frame),
-            Msg::FromWorker(WorkerMessage::Failed(why)) => {
+            Msg::FromWorker(WorkerMessage::Failed(error)) => {
                 self.job = None;
-                self.problem = Some(why);
+                self.problem = Some(error);
             }
             Msg::FromWorker(_) => return false,
-            Msg::Encoded(count) => self.job.iter_mut().for_each(|making| making.encoded = count),
+            Msg::Encoded(count) => self.job.iter_mut().for_each(|job| job.encoded = count),
             Msg::Ended(outcome) => {
                 self.job = None;
                 self.problem = outcome.err();
@@ -115,14 +114,14 @@ impl Component for Clip {
         let link = cx.link();
         let lengths = LENGTHS.map(|secs| (secs.to_string(), format!("{secs} s")));
         let widths = WIDTHS.map(|width| (width.to_string(), format!("{width} px")));
-        let of_length = link.callback(|place: usize| Msg::Length(LENGTHS[place]));
-        let of_width = link.callback(|place: usize| Msg::Width(WIDTHS[place]));
+        let on_length = link.callback(|index: usize| Msg::Length(LENGTHS[index]));
+        let on_width = link.callback(|index: usize| Msg::Width(WIDTHS[index]));
         // The button that was pressed becomes the one that cancels, so the focus stays where it is.
-        let button = |(ending, label): (&'static str, Text)| {
-            let cancels = self.job.as_ref().is_some_and(|making| making.extension == ending);
-            let onclick = link.callback(move |_| if cancels { Msg::Cancel } else { Msg::Save(ending) });
+        let button = |(extension, label): (&'static str, Text)| {
+            let cancels = self.job.as_ref().is_some_and(|job| job.extension == extension);
+            let onclick = link.callback(move |_| if cancels { Msg::Cancel } else { Msg::Save(extension) });
             html! {
-                <button class="plain boxed" data-testid={format!("save-{ending}")} disabled={self.job.is_some() && !cancels} {onclick}>
+                <button class="plain boxed" data-testid={format!("save-{extension}")} disabled={self.job.is_some() && !cancels} {onclick}>
                     { scene.translate(if cancels { Text::ClipCancel } else { label }) }
                 </button>
             }
@@ -133,18 +132,18 @@ impl Component for Clip {
                 <div class="export-pair">
                     { time_field(scene, Text::ClipFrom, "clip-from", self.from, &link.callback(Msg::From)) }
                     { time_field(scene, Text::ClipTo, "clip-to", self.to, &link.callback(Msg::To)) }
-                    { chooser(scene, Text::ClipLength, "clip-length", &lengths, &self.length_secs.to_string(), of_length) }
-                    { chooser(scene, Text::ClipWidth, "clip-width", &widths, &self.width.to_string(), of_width) }
+                    { chooser(scene, Text::ClipLength, "clip-length", &lengths, &self.length_secs.to_string(), on_length) }
+                    { chooser(scene, Text::ClipWidth, "clip-width", &widths, &self.width.to_string(), on_width) }
                 </div>
                 <div class="export-files">{ for [("webm", Text::SaveWebm), ("gif", Text::SaveGif)].map(button) }</div>
-                if let Some(making) = &self.job {
+                if let Some(job) = &self.job {
                     <div class="export-files">
-                        <progress max={(2 * making.count).to_string()} value={(f64::from(making.frames.length()) + making.encoded).to_string()}
+                        <progress max={(2 * job.count).to_string()} value={(f64::from(job.frames.length()) + job.encoded).to_string()}
                             aria-label={scene.translate(Text::ClipTitle)} data-testid="clip-progress"></progress>
                     </div>
                 }
-                if let Some(why) = &self.problem {
-                    <p class="bad" role="alert" data-testid="clip-problem">{ scene.fill(Text::ExportFailed, &[why]) }</p>
+                if let Some(error) = &self.problem {
+                    <p class="bad" role="alert" data-testid="clip-problem">{ scene.fill(Text::ExportFailed, &[error]) }</p>
                 }
             </>
         }
@@ -157,10 +156,10 @@ impl Clip {
             return Err(cx.props().scene.translate(Text::ClipBackwards).to_owned());
         }
         // A link cannot be followed in a video.
-        let order = ExportRequest { width: self.width, link: None, ..cx.props().order.clone() };
-        let name = format!("switchyard-{}-{}.{extension}", order.what, format_time(self.from).replace(':', "-"));
+        let request = ExportRequest { width: self.width, link: None, ..cx.props().request.clone() };
+        let name = format!("switchyard-{}-{}.{extension}", request.what, format_time(self.from).replace(':', "-"));
         let count = self.length_secs * FRAME_RATE;
-        let job = Job::Frames { order, moments: frame_times(self.from, self.to, count) };
+        let job = Job::Frames { order: request, moments: frame_times(self.from, self.to, count) };
         let background = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
         self.job = Some(ClipJob {
             extension,
@@ -175,48 +174,48 @@ impl Clip {
     }
 
     fn on_frame(&mut self, cx: &Context<Self>, frame: &str) {
-        let Some(making) = &mut self.job else { return };
-        if making.frames.push(&frame.into()) < making.count {
+        let Some(job) = &mut self.job else { return };
+        if job.frames.push(&frame.into()) < job.count {
             return;
         }
-        making.background = None;
-        let started = encode_clip(&making.frames, making.extension);
-        let name = making.name.clone();
-        let wanted = Rc::downgrade(&making.alive);
-        let tell = cx.link().callback(|msg| msg);
+        job.background = None;
+        let encoder = encode_clip(&job.frames, job.extension);
+        let name = job.name.clone();
+        let alive = Rc::downgrade(&job.alive);
+        let callback = cx.link().callback(|msg| msg);
         spawn_local(async move {
-            let outcome = save(started, &name, &wanted, &tell).await;
-            if wanted.strong_count() > 0 {
-                tell.emit(Msg::Ended(outcome.map_err(|error| error_message(&error))));
+            let outcome = save(encoder, &name, &alive, &callback).await;
+            if alive.strong_count() > 0 {
+                callback.emit(Msg::Ended(outcome.map_err(|error| error_message(&error))));
             }
         });
     }
 }
 
-/// `count` moments at equal distances, the first and the last included, in microseconds.
+/// Returns `count` evenly spaced times from `from` to `to` inclusive, in microseconds.
 fn frame_times(from: Time, to: Time, count: u32) -> Vec<u64> {
     let span = (to.0 - from.0) as f64;
-    (0..count).map(|place| from.0 + (span * f64::from(place) / f64::from(count - 1)).round() as u64).collect()
+    (0..count).map(|index| from.0 + (span * f64::from(index) / f64::from(count - 1)).round() as u64).collect()
 }
 
-/// Has one frame after the other encoded while the clip is wanted, and saves the file.
-async fn save(started: Option<Promise>, name: &str, wanted: &Weak<()>, tell: &Callback<Msg>) -> Result<(), JsValue> {
-    let started = started.ok_or_else(|| js_sys::Error::new("header.js is not loaded"))?;
-    let step: Function = JsFuture::from(started).await?.unchecked_into();
-    let ask = |order: &str| step.call2(&JsValue::UNDEFINED, &order.into(), &JsValue::UNDEFINED);
+/// Encodes the frames one by one and downloads the file. Stops early if the owner of `alive` is dropped.
+async fn save(encoder: Option<Promise>, name: &str, alive: &Weak<()>, callback: &Callback<Msg>) -> Result<(), JsValue> {
+    let encoder = encoder.ok_or_else(|| js_sys::Error::new("header.js is not loaded"))?;
+    let step: Function = JsFuture::from(encoder).await?.unchecked_into();
+    let call_encoder = |command: &str| step.call2(&JsValue::UNDEFINED, &command.into(), &JsValue::UNDEFINED);
     loop {
-        let answer = JsFuture::from(ask("next")?.unchecked_into::<Promise>()).await?;
-        if wanted.strong_count() == 0 {
-            return ask("return").map(drop);
+        let answer = JsFuture::from(call_encoder("next")?.unchecked_into::<Promise>()).await?;
+        if alive.strong_count() == 0 {
+            return call_encoder("return").map(drop);
         }
         match answer.as_f64() {
-            Some(count) => tell.emit(Msg::Encoded(count)),
+            Some(count) => callback.emit(Msg::Encoded(count)),
             None => return download(answer.unchecked_ref(), name),
         }
     }
 }
 
-/// A field for a moment of the run, in seconds. What is no such moment is not taken.
+/// Renders an input for a simulated time in seconds. Invalid values are ignored.
 fn time_field(scene: &Scene, label: Text, id: &'static str, at: Time, set: &Callback<Time>) -> Html {
     let onchange = filter_callback(set, |event: Event| {
         let secs = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
@@ -237,7 +236,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_frames_reach_from_the_start_to_the_end() {
+    fn frame_times_are_evenly_spaced_and_include_both_ends() {
         assert_eq!(frame_times(Time(1_000), Time(2_000), 4), [1_000, 1_333, 1_667, 2_000]);
     }
 }

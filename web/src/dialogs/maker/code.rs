@@ -1,6 +1,6 @@
-//! The part of the maker's form for a code exercise, and what follows from it.
+//! The exercise maker's form data for a code exercise, and its conversion to an exercise file.
 //!
-//! The script on the screen is the teacher's solution. It is tried against the tests, and left out of the exercise.
+//! The current run's script is the teacher's solution. It is run against the tests, and left out of the exercise.
 
 use super::words::bilingual;
 use serde::{Deserialize, Serialize};
@@ -11,37 +11,38 @@ use switchyard::script::Role;
 use switchyard_picture::script::rivals::{ScheduleAuthor, measures, rival_keys};
 use switchyard_picture::text::{Lang, Text};
 
-/// The most seeds that the form takes: every change runs them all.
+/// Maximum number of seeds in the form, which is limited because every change runs them all.
 pub const SEEDS_MAX: u32 = 10;
 
-/// A test as the form has it: an upper bound on one of the role's measures.
+/// A test in the form: an upper bound on one of the role's metrics.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Bound {
-    /// The place of the measure.
+    /// Index of the metric in `measures(role)`.
     pub measure: usize,
-    /// The place of the rival whose value `max` multiplies; `None` where it is the bound itself.
+    /// Index of the reference policy whose result `max` multiplies, or `None` if `max` is an absolute bound.
     pub rival: Option<usize>,
     pub max: f64,
 }
 
-/// What the student is to write.
+/// The specification of the script that the student must write.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CodeExercise {
     pub role: Role,
+    /// The source code that the student starts from.
     pub start: String,
     pub seeds: u32,
     pub bounds: Vec<Bound>,
 }
 
 impl CodeExercise {
-    /// The form of a role, with 1 test: as good as the rival that the editor compares with.
+    /// Creates the form for `role` with one test: the script must do as well as the built-in policy that the editor compares it with.
     pub fn new(role: Role) -> Self {
         let start = role.examples().next().map_or("", |example| example.source).to_owned();
         let rival = reference_policies(role).len().min(2).checked_sub(1);
         Self { role, start, seeds: 3, bounds: vec![Bound { measure: 0, rival, max: 1.0 }] }
     }
 
-    /// Writes its fields into a file.
+    /// Writes the code exercise into `file`, and removes the teacher's script from the file's scenario.
     pub fn fill(&self, file: &mut ExerciseFile, scenario: &Scenario) {
         if let Some(policies) = file.scenario.get_mut("policies").and_then(Value::as_object_mut) {
             policies.retain(|key, policy| key != self.role.key() || policy.get("script").is_none());
@@ -55,8 +56,8 @@ impl CodeExercise {
     fn test(&self, bound: &Bound, scenario: &Scenario) -> Option<Test> {
         let measure = measures(self.role).get(bound.measure)?;
         let max = bound.max.to_string();
-        let rival = bound.rival.and_then(|place| reference_policies(self.role).get(place).copied());
-        let say = |lang: Lang| match rival.map(|key| ScheduleAuthor::Builtin(key).name(self.role, lang)) {
+        let rival = bound.rival.and_then(|index| reference_policies(self.role).get(index).copied());
+        let describe = |lang: Lang| match rival.map(|key| ScheduleAuthor::Builtin(key).name(self.role, lang)) {
             Some(name) => lang.fill(Text::MakeFactorSaid, &[lang.translate(measure.label), &max, name]),
             None if measure.is_time => {
                 lang.fill(Text::MakeBoundSaid, &[lang.translate(measure.label), &format!("{max} s")])
@@ -67,12 +68,12 @@ impl CodeExercise {
         test.metric = measure.metric_in(scenario);
         test.max = Some(bound.max);
         test.reference = rival.map(Value::from);
-        test.say = bilingual(say);
+        test.say = bilingual(describe);
         Some(test)
     }
 }
 
-/// The keys of the built-in policies that a bound can refer to.
+/// Returns the keys of the built-in policies that a bound can refer to.
 pub fn reference_policies(role: Role) -> &'static [&'static str] {
     if role == Role::Autoscaler { &[] } else { rival_keys(role) }
 }

@@ -1,4 +1,4 @@
-//! The fields of a code exercise: the role, the source to begin with, the seeds and the tests.
+//! The form fields of a code exercise: the policy role, the starter code, the seeds and the tests.
 
 use super::ExerciseMaker;
 use super::code::{Bound, CodeExercise, SEEDS_MAX, reference_policies};
@@ -13,35 +13,35 @@ use switchyard_picture::script::role_texts;
 use switchyard_picture::text::Text;
 use yew::{Context, Html, html};
 
-/// A change of the code exercise, if the form still is one.
+/// Returns an edit of the draft that applies `edit` to its code exercise, if it still has one.
 fn edit_code<T>(edit: impl Fn(&mut CodeExercise, T) + Clone) -> impl Fn(&mut Draft, T) + Clone {
-    move |draft, given| {
+    move |draft, value| {
         if let Some(code) = &mut draft.code {
-            edit(code, given);
+            edit(code, value);
         }
     }
 }
 
-/// The same for the test at a place; a second click may come after it has gone.
-fn edit_bound<T>(place: usize, edit: fn(&mut Bound, T)) -> impl Fn(&mut Draft, T) + Clone {
-    edit_code(move |code, given| {
-        if let Some(bound) = code.bounds.get_mut(place) {
-            edit(bound, given);
+/// Returns an edit of the draft that applies `edit` to the test at `index`. The test may no longer exist, for example after a second click.
+fn edit_bound<T>(index: usize, edit: fn(&mut Bound, T)) -> impl Fn(&mut Draft, T) + Clone {
+    edit_code(move |code, value| {
+        if let Some(bound) = code.bounds.get_mut(index) {
+            edit(bound, value);
         }
     })
 }
 
-/// Names as the lines of a chooser, each with its place as its value.
+/// Returns `names` as `<select>` options whose values are their indices.
 fn numbered<'a>(names: impl Iterator<Item = &'a str>) -> Vec<(String, String)> {
-    names.enumerate().map(|(place, name)| (place.to_string(), name.to_owned())).collect()
+    names.enumerate().map(|(index, name)| (index.to_string(), name.to_owned())).collect()
 }
 
 pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) -> Html {
     let scene = cx.props();
-    let all = roles.to_vec();
+    let all_roles = roles.to_vec();
     let names: Vec<_> =
         roles.iter().map(|role| (role.key().to_owned(), scene.translate(role_texts(*role)[0]).to_owned())).collect();
-    let choose = edit_callback(cx, edit_code(move |code, place: usize| *code = CodeExercise::new(all[place])));
+    let choose = edit_callback(cx, edit_code(move |code, index: usize| *code = CodeExercise::new(all_roles[index])));
     let seeds = text_callback(
         cx,
         edit_code(|code, text: String| code.seeds = text.parse().unwrap_or(code.seeds).clamp(1, SEEDS_MAX)),
@@ -59,7 +59,7 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
                     onchange={text_callback(cx, edit_code(|code, text| code.start = text))} /></label>
             <fieldset>
                 <legend>{ scene.translate(Text::CodeTestsOnce) }</legend>
-                <ol class="maker-lines">{ for code.bounds.iter().enumerate().map(|(place, bound)| line(cx, code, place, bound)) }</ol>
+                <ol class="maker-lines">{ for code.bounds.iter().enumerate().map(|(index, bound)| line(cx, code, index, bound)) }</ol>
                 <div class="maker-offers">
                     <button class="plain boxed" id="make-test" data-testid="make-test" onclick={add}>{ scene.translate(Text::MakeAddTest) }</button>
                 </div>
@@ -68,35 +68,35 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
     }
 }
 
-fn line(cx: &Context<ExerciseMaker>, code: &CodeExercise, place: usize, bound: &Bound) -> Html {
+/*>>test_row*/ fn line(cx: &Context<ExerciseMaker>, code: &CodeExercise, index: usize, bound: &Bound) -> Html {
     let scene = cx.props();
     let role = code.role;
-    let figures = numbered(measures(role).iter().map(|measure| scene.translate(measure.label)));
+    let metric_options = numbered(measures(role).iter().map(|measure| scene.translate(measure.label)));
     let rivals = reference_policies(role).iter().map(|key| ScheduleAuthor::Builtin(key).name(role, scene.ui.lang));
     let rivals = numbered([scene.translate(Text::MakeNoReference)].into_iter().chain(rivals));
-    let measure = edit_callback(cx, edit_bound(place, |bound, chosen| bound.measure = chosen));
-    let rival = edit_callback(cx, edit_bound(place, |bound, chosen: usize| bound.rival = chosen.checked_sub(1)));
+    let measure = edit_callback(cx, edit_bound(index, |bound, chosen| bound.measure = chosen));
+    let rival = edit_callback(cx, edit_bound(index, |bound, chosen: usize| bound.rival = chosen.checked_sub(1)));
     let max = text_callback(
         cx,
-        edit_bound(place, |bound, text: String| {
+        edit_bound(index, |bound, text: String| {
             bound.max = text.parse().ok().filter(|max| (0.0..=1e9).contains(max)).unwrap_or(bound.max);
         }),
     );
     let remove = edit_callback(
         cx,
         edit_code(move |code, _| {
-            if place < code.bounds.len() {
-                code.bounds.remove(place);
+            if index < code.bounds.len() {
+                code.bounds.remove(index);
             }
             browser::focus("make-test");
         }),
     );
-    let name = scene.fill(Text::MakeRemove, &[figures.get(bound.measure).map_or("", |figure| &figure.1)]);
-    // A chooser that was used ignores `selected`: the key makes the lines anew when one comes or goes.
+    let name = scene.fill(Text::MakeRemove, &[metric_options.get(bound.measure).map_or("", |option| &option.1)]);
+    // A `<select>` ignores `selected` once the user has changed it, so the key recreates the rows when one is added or removed.
     html! {
-        <li key={format!("{}/{place}/{}", role.key(), code.bounds.len())} data-testid="make-line">
-            { chooser(scene, Text::MakeMetric, "make-metric", &figures, &bound.measure.to_string(), measure) }
-            { chooser(scene, Text::MakeReference, "make-reference", &rivals, &bound.rival.map_or(0, |it| it + 1).to_string(), rival) }
+        <li key={format!("{}/{index}/{}", role.key(), code.bounds.len())} data-testid="make-line">
+            { chooser(scene, Text::MakeMetric, "make-metric", &metric_options, &bound.measure.to_string(), measure) }
+            { chooser(scene, Text::MakeReference, "make-reference", &rivals, &bound.rival.map_or(0, |rival_index| rival_index + 1).to_string(), rival) }
             <label><span>{ scene.translate(if bound.rival.is_some() { Text::MakeFactor } else { Text::MakeBound }) }</span>
                 <input type="number" min="0" step="any" data-testid="make-max" value={bound.max.to_string()} onchange={max} /></label>
             <button class="plain square" title={name.clone()} aria-label={name} onclick={remove}>{ icon("close") }</button>

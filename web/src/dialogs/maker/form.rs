@@ -1,4 +1,4 @@
-//! The fields of the maker.
+//! The form fields of the exercise maker.
 
 use super::code::CodeExercise;
 use super::draft::{Draft, GoalKind, GoalRow};
@@ -20,39 +20,39 @@ const KINDS: [(GoalKind, &str, Text); 3] = [
     (GoalKind::End, "end", Text::MakeEnd),
 ];
 
-/// A callback that changes the form by what it is given.
+/// Returns a callback that applies `edit` to the draft, passing on the callback's argument.
 pub fn edit_callback<T: 'static>(
     cx: &Context<ExerciseMaker>,
     edit: impl Fn(&mut Draft, T) + Clone + 'static,
 ) -> Callback<T> {
-    cx.link().callback(move |given| {
+    cx.link().callback(move |value| {
         let edit = edit.clone();
-        Msg::Edit(Edit(Box::new(move |draft| edit(draft, given))))
+        Msg::Edit(Edit(Box::new(move |draft| edit(draft, value))))
     })
 }
 
-/// The same by the text of a field.
+/// Returns a change callback that applies `edit` to the draft, passing the text of the changed field.
 pub fn text_callback(
     cx: &Context<ExerciseMaker>,
     edit: impl Fn(&mut Draft, String) + Clone + 'static,
 ) -> Callback<Event> {
     edit_callback(cx, edit).reform(|event: Event| {
-        let line = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
-        line.or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value())).unwrap_or_default()
+        let input_value = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
+        input_value.or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|textarea| textarea.value())).unwrap_or_default()
     })
 }
 
-/// The same for the line at a place; a second click may come after the line has gone.
-fn edit_line<T>(place: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Draft, T) + Clone {
-    move |draft, given| {
-        if let Some(line) = draft.goal_rows_mut().get_mut(place) {
-            edit(line, given);
+/// Returns an edit of the draft that applies `edit` to the goal row at `index`. The row may no longer exist, for example after a second click.
+/*>>edit_row*/ fn edit_line<T>(index: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Draft, T) + Clone {
+    move |draft, value| {
+        if let Some(row) = draft.goal_rows_mut().get_mut(index) {
+            edit(row, value);
         }
     }
 }
 
 impl ExerciseMaker {
-    /// The form, with the fields of a code exercise in the place of actions and goals.
+    /// Renders the form. If `code` is given, those fields replace the allowed inputs and the goals.
     pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
@@ -64,7 +64,7 @@ impl ExerciseMaker {
             let pressed = (draft.is_prediction == is_prediction && draft.code.is_some() == role.is_some()).to_string();
             html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed} {onclick}>{ scene.translate(text) }</button> }
         };
-        let area = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
+        let textarea = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
             html! { <label class="field"><span>{ scene.translate(text) }</span><textarea rows="2" data-testid={id} value={value.to_owned()} {onchange} /></label> }
         };
         let task = if draft.is_prediction { Text::MakeQuestion } else { Text::MakeTask };
@@ -82,8 +82,8 @@ impl ExerciseMaker {
                 }
                 <label class="field"><span>{ scene.translate(Text::MakeName) }</span>
                     <input type="text" data-testid="make-title" value={draft.title.clone()} onchange={text_callback(cx, |draft, text| draft.title = text)} /></label>
-                { area(task, "make-task", &draft.task, text_callback(cx, |draft, text| draft.task = text)) }
-                if !draft.is_prediction { { area(Text::MakeHints, "make-hints", &draft.hints, text_callback(cx, |draft, text| draft.hints = text)) } }
+                { textarea(task, "make-task", &draft.task, text_callback(cx, |draft, text| draft.task = text)) }
+                if !draft.is_prediction { { textarea(Text::MakeHints, "make-hints", &draft.hints, text_callback(cx, |draft, text| draft.hints = text)) } }
             </>
         }
     }
@@ -92,7 +92,7 @@ impl ExerciseMaker {
         let scene = cx.props();
         let draft = &self.draft;
         let run = &draft.run;
-        let asked = draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
+        let prediction_title = draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
         let until = text_callback(cx, |draft, text| {
             if let Some(seconds) = text.parse::<f64>().ok().filter(|seconds| (0.001..=1e6).contains(seconds)) {
                 draft.run.until = Time((seconds * 1e6).round() as u64);
@@ -102,7 +102,7 @@ impl ExerciseMaker {
             <fieldset>
                 <legend>{ scene.translate(Text::MakeRun) }</legend>
                 <div class="verbs">
-                    <strong data-testid="make-run">{ asked.unwrap_or_else(|| run.title.clone()) }</strong>
+                    <strong data-testid="make-run">{ prediction_title.unwrap_or_else(|| run.title.clone()) }</strong>
                     <button class="plain boxed" data-testid="make-take" onclick={cx.link().callback(|_| Msg::CaptureRun)}>{ scene.translate(Text::MakeTake) }</button>
                     <button class="plain boxed" data-testid="make-clear" onclick={cx.link().callback(|_| Msg::Clear)}>{ scene.translate(Text::MakeClear) }</button>
                 </div>
@@ -124,67 +124,67 @@ impl ExerciseMaker {
         let scene = cx.props();
         let draft = &self.draft;
         let action = |name: &'static str| {
-            let set = edit_callback(cx, move |draft, may: bool| {
-                draft.may.retain(|known| known != name);
-                draft.may.extend(may.then(|| name.to_owned()));
+            let set = edit_callback(cx, move |draft, is_allowed: bool| {
+                draft.may.retain(|entry| entry != name);
+                draft.may.extend(is_allowed.then(|| name.to_owned()));
             });
-            Some(checkbox(scene, label(name)?, format!("may-{name}"), draft.may.iter().any(|known| known == name), set))
+            Some(checkbox(scene, label(name)?, format!("may-{name}"), draft.may.iter().any(|entry| entry == name), set))
         };
-        let times = text_callback(cx, |draft, text| draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1));
+        let on_inputs_max = text_callback(cx, |draft, text| draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1));
         html! {
             <fieldset data-testid="make-may">
                 <legend>{ scene.translate(Text::MakeMay) }</legend>
                 <div class="maker-actions">{ for self.actions.iter().copied().filter_map(action) }</div>
                 <label class="tick">{ scene.translate(Text::MakeTimes) }
-                    <input type="number" min="1" data-testid="make-times" value={draft.inputs_max.to_string()} onchange={times} /></label>
+                    <input type="number" min="1" data-testid="make-times" value={draft.inputs_max.to_string()} onchange={on_inputs_max} /></label>
             </fieldset>
         }
     }
 
-    fn lines(&self, cx: &Context<Self>) -> Html {
+    /*>>goal_list*/ fn lines(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
-        let offer = |line: &GoalRow, words: &str| {
-            let id = format!("offer-{}", line.goal.when.replace(' ', "-"));
-            let line = line.clone();
-            let onclick = edit_callback(cx, move |draft, _| draft.goal_rows_mut().push(line.clone()));
-            html! { <button class="plain boxed" data-testid={id} {onclick}>{ words }</button> }
+        let add_button = |row: &GoalRow, label: &str| {
+            let id = format!("offer-{}", row.goal.when.replace(' ', "-"));
+            let row = row.clone();
+            let onclick = edit_callback(cx, move |draft, _| draft.goal_rows_mut().push(row.clone()));
+            html! { <button class="plain boxed" data-testid={id} {onclick}>{ label }</button> }
         };
         html! {
             <fieldset>
                 <legend>{ scene.translate(if draft.is_prediction { Text::MakeChoices } else { Text::MakeGoals }) }</legend>
-                <ol class="maker-lines">{ for draft.goal_rows().iter().enumerate().map(|(place, line)| self.line(cx, place, line)) }</ol>
+                <ol class="maker-lines">{ for draft.goal_rows().iter().enumerate().map(|(index, row)| self.line(cx, index, row)) }</ol>
                 <div class="maker-offers">
                     <span class="soft" id="make-offers" tabindex="-1">{ scene.translate(Text::MakeAdd) }</span>
-                    { for self.conditions.iter().map(|line| offer(line, line.goal.said(scene.ui.lang.tag()))) }
-                    { offer(&GoalRow::default(), scene.translate(Text::MakeOwn)) }
+                    { for self.conditions.iter().map(|row| add_button(row, row.goal.said(scene.ui.lang.tag()))) }
+                    { add_button(&GoalRow::default(), scene.translate(Text::MakeOwn)) }
                 </div>
             </fieldset>
         }
     }
 
-    fn line(&self, cx: &Context<Self>, place: usize, line: &GoalRow) -> Html {
+    /*>>goal_row*/ fn line(&self, cx: &Context<Self>, index: usize, row: &GoalRow) -> Html {
         let scene = cx.props();
         let kinds = KINDS.map(|(_, key, text)| (key.to_owned(), scene.translate(text).to_owned()));
-        let kind = KINDS.iter().find(|(kind, ..)| *kind == line.kind).map_or("", |(_, key, _)| key);
-        let choose = edit_callback(cx, edit_line(place, |line, chosen: usize| line.kind = KINDS[chosen].0));
-        let when = text_callback(cx, edit_line(place, |line, text| line.goal.when = text));
-        let say = text_callback(cx, edit_line(place, |line, text: String| line.goal.say = text.trim().into()));
+        let kind = KINDS.iter().find(|(kind, ..)| *kind == row.kind).map_or("", |(_, key, _)| key);
+        let choose = edit_callback(cx, edit_line(index, |row, chosen: usize| row.kind = KINDS[chosen].0));
+        let on_condition = text_callback(cx, edit_line(index, |row, text| row.goal.when = text));
+        let on_description = text_callback(cx, edit_line(index, |row, text: String| row.goal.say = text.trim().into()));
         let remove = edit_callback(cx, move |draft, _| {
-            if place < draft.goal_rows().len() {
-                draft.goal_rows_mut().remove(place);
+            if index < draft.goal_rows().len() {
+                draft.goal_rows_mut().remove(index);
             }
             browser::focus("make-offers");
         });
-        let name = scene.fill(Text::MakeRemove, &[&line.goal.when]);
-        // A chooser that was used ignores `selected`: the key makes the lines anew when one comes or goes.
+        let name = scene.fill(Text::MakeRemove, &[&row.goal.when]);
+        // A `<select>` ignores `selected` once the user has changed it, so the key recreates the rows when one is added or removed.
         html! {
-            <li key={format!("{place}/{}", self.draft.goal_rows().len())} data-testid="make-line">
+            <li key={format!("{index}/{}", self.draft.goal_rows().len())} data-testid="make-line">
                 if !self.draft.is_prediction { { chooser(scene, Text::MakeWhen, "make-kind", &kinds, kind, choose) } }
                 <label><span>{ scene.translate(Text::MakeCondition) }</span>
-                    <input type="text" class="maker-when" spellcheck="false" autocapitalize="off" data-testid="make-when" value={line.goal.when.clone()} onchange={when} /></label>
+                    <input type="text" class="maker-when" spellcheck="false" autocapitalize="off" data-testid="make-when" value={row.goal.when.clone()} onchange={on_condition} /></label>
                 <label><span>{ scene.translate(Text::MakeWords) }</span>
-                    <input type="text" value={line.goal.say.say(scene.ui.lang.tag()).to_owned()} onchange={say} /></label>
+                    <input type="text" value={row.goal.say.say(scene.ui.lang.tag()).to_owned()} onchange={on_description} /></label>
                 <button class="plain square" title={name.clone()} aria-label={name} onclick={remove}>{ icon("close") }</button>
             </li>
         }

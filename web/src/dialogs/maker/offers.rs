@@ -6,50 +6,50 @@ use switchyard::exercise::{Goal, INPUTS};
 use switchyard::predicate::Names;
 use switchyard_picture::text::Text;
 
-/// The most control nodes that get a condition of their own.
+/// Maximum number of control nodes for which a "leads" condition is offered.
 const LEADERS_MAX: usize = 5;
 
-/// The inputs that can do something where these nodes are.
+/// Returns the kinds of input that have an effect in a scenario with the nodes in `names`.
 pub fn actions(names: &Names<'_>) -> Vec<&'static str> {
     let needs_control = |name: &str| ["timeout", "partition"].contains(&name);
     INPUTS.into_iter().filter(|name| !names.control.is_empty() || !needs_control(name)).collect()
 }
 
-/// Conditions about these nodes, with their words.
+/// Returns suggested conditions about the nodes in `names`, with their descriptions.
 pub fn conditions(names: &Names<'_>) -> Vec<GoalRow> {
-    let line = |kind, when: &str, text, name: &str| {
+    let row = |kind, when: &str, text, name: &str| {
         let mut goal = Goal::new(when, "");
         goal.say = fill_bilingual(text, name);
         GoalRow { kind, goal }
     };
-    let mut all = Vec::new();
+    let mut rows = Vec::new();
     if !names.control.is_empty() {
-        all.extend([
+        rows.extend([
             // Every run begins without a leader.
-            line(GoalKind::Reach, "no leader and control.offices >= 1", Text::OfferNoLeader, ""),
-            line(GoalKind::Reach, "exactly 1 leader", Text::OfferOneLeader, ""),
-            line(GoalKind::Reach, "two leaders", Text::OfferTwoLeaders, ""),
-            line(GoalKind::Reach, "two candidates", Text::OfferTwoCandidates, ""),
-            line(GoalKind::Never, "control.broken >= 1", Text::OfferViolation, ""),
+            row(GoalKind::Reach, "no leader and control.offices >= 1", Text::OfferNoLeader, ""),
+            row(GoalKind::Reach, "exactly 1 leader", Text::OfferOneLeader, ""),
+            row(GoalKind::Reach, "two leaders", Text::OfferTwoLeaders, ""),
+            row(GoalKind::Reach, "two candidates", Text::OfferTwoCandidates, ""),
+            row(GoalKind::Never, "control.broken >= 1", Text::OfferViolation, ""),
         ]);
     }
     for name in names.control.iter().take(LEADERS_MAX) {
-        all.push(line(GoalKind::Reach, &format!("{} leads", quoted(name)), Text::OfferLeads, name));
+        rows.push(row(GoalKind::Reach, &format!("{} leads", quoted(name)), Text::OfferLeads, name));
     }
     if let Some(name) = names.workers.first() {
-        all.extend([
-            line(GoalKind::Reach, &format!("queue of {} >= 10", quoted(name)), Text::OfferQueue, name),
-            line(GoalKind::Reach, &format!("{} is idle", quoted(name)), Text::OfferIdle, name),
-            line(GoalKind::Reach, "tally.requeued >= 1", Text::OfferRequeued, ""),
-            line(GoalKind::Reach, "tally.fenced >= 1", Text::OfferFenced, ""),
-            line(GoalKind::End, "tally.completed = tally.arrived", Text::OfferAllDone, ""),
-            line(GoalKind::End, "all.wait.mean < 1s", Text::OfferShortWait, ""),
+        rows.extend([
+            row(GoalKind::Reach, &format!("queue of {} >= 10", quoted(name)), Text::OfferQueue, name),
+            row(GoalKind::Reach, &format!("{} is idle", quoted(name)), Text::OfferIdle, name),
+            row(GoalKind::Reach, "tally.requeued >= 1", Text::OfferRequeued, ""),
+            row(GoalKind::Reach, "tally.fenced >= 1", Text::OfferFenced, ""),
+            row(GoalKind::End, "tally.completed = tally.arrived", Text::OfferAllDone, ""),
+            row(GoalKind::End, "all.wait.mean < 1s", Text::OfferShortWait, ""),
         ]);
     }
-    all
+    rows
 }
 
-/// A name as a condition spells it. One like `w1` cannot be a word of the language.
+/// Quotes `name` for use in a condition. A name such as `w1` needs no quotes, because it cannot be a keyword.
 fn quoted(name: &str) -> String {
     let number = name.strip_prefix(|first: char| first.is_ascii_alphabetic()).unwrap_or_default();
     if number.parse::<u32>().is_ok() { name.to_owned() } else { format!("\"{name}\"") }
@@ -62,12 +62,12 @@ mod tests {
     use switchyard::predicate::Predicate;
 
     #[test]
-    fn every_offer_can_be_asked_of_its_scenario() {
+    fn offered_conditions_are_valid_for_every_builtin_scenario() {
         for (key, _) in builtin::SCENARIOS {
             let scenario = builtin::scenario(key).unwrap();
             let names = scenario.names();
             for GoalRow { goal, .. } in conditions(&names) {
-                let checked = Predicate::parse(&goal.when).and_then(|read| read.check(&names));
+                let checked = Predicate::parse(&goal.when).and_then(|predicate| predicate.check(&names));
                 assert_eq!(checked, Ok(()), "{key}: {}", goal.when);
             }
         }

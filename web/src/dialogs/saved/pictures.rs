@@ -1,5 +1,4 @@
-//! Small pictures of kept runs: the stage at the moment that was looked at, drawn by the background worker, one after the
-//! other, newest first, while the sheet lies there. They are of the page's language and ground, so none is stored.
+//! Thumbnails of saved runs, each showing the stage at the saved time. The background worker draws them one by one, newest first, while the dialog is open. They depend on the page's language and theme, so they are not stored.
 
 use crate::background::{BackgroundWorker, Job, WorkerMessage};
 use crate::browser;
@@ -12,56 +11,56 @@ use switchyard_picture::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Callback, Html, html};
 
-/// The most pictures: a sheet of more runs shows those further down without.
+/// Maximum number of thumbnails. Runs further down the list have none.
 const PICTURES_MAX: usize = 30;
-/// How wide they are drawn; the sheet shows them smaller.
+/// Width at which thumbnails are drawn, in pixels. The dialog scales them down.
 const WIDTH: u32 = 960;
 
-/// What came of drawing.
+/// The result of a step in drawing a thumbnail.
 pub enum PictureMsg {
-    /// This is the link of the run whose turn it is; none when it is gone.
+    /// The encoded link of the run being drawn, or `None` if it could not be loaded.
     Link(Option<String>),
-    /// The worker says something.
+    /// A message from the background worker.
     FromWorker(WorkerMessage),
 }
 
-/// The pictures, as far as they are drawn.
+/// The finished thumbnails, and the queue of runs that still need one.
 #[derive(Default)]
 pub struct Pictures {
-    /// By the run's key; none for a run that cannot be drawn.
+    /// Thumbnail URLs by run ID. The value is `None` for a run that cannot be drawn.
     cache: BTreeMap<String, Option<AttrValue>>,
     waiting: VecDeque<String>,
-    /// The run whose turn it is.
+    /// ID of the run being drawn.
     current: Option<String>,
     background: Option<BackgroundWorker>,
 }
 
 impl Pictures {
-    /// Draws these, as far as they are not drawn yet.
-    pub fn enqueue(&mut self, entries: &[SavedRun], drawn: &Callback<PictureMsg>) {
-        let new = entries.iter().take(PICTURES_MAX).map(|entry| &entry.id).filter(|id| !self.cache.contains_key(*id));
-        self.waiting = new.cloned().collect();
+    /// Queues those of `entries` that have no thumbnail yet.
+    pub fn enqueue(&mut self, entries: &[SavedRun], callback: &Callback<PictureMsg>) {
+        let missing = entries.iter().take(PICTURES_MAX).map(|entry| &entry.id).filter(|id| !self.cache.contains_key(*id));
+        self.waiting = missing.cloned().collect();
         if self.current.is_none() {
-            self.next(drawn);
+            self.next(callback);
         }
     }
 
-    /// Goes on to the next run.
-    fn next(&mut self, drawn: &Callback<PictureMsg>) {
+    /// Starts drawing the next run in the queue.
+    fn next(&mut self, callback: &Callback<PictureMsg>) {
         self.current = self.waiting.pop_front();
         if let Some(id) = self.current.clone() {
-            let drawn = drawn.clone();
-            spawn_local(async move { drawn.emit(PictureMsg::Link(store::link(&id).await.ok())) });
+            let callback = callback.clone();
+            spawn_local(async move { callback.emit(PictureMsg::Link(store::link(&id).await.ok())) });
         }
     }
 
-    /// Hears what came of drawing. True when there is something new to show.
-    pub fn on_drawn(&mut self, what: PictureMsg, scene: &Scene, drawn: &Callback<PictureMsg>) -> bool {
-        let picture = match what {
-            PictureMsg::Link(Some(run)) if self.request(&run, scene, drawn) => return false,
+    /// Handles the result of a drawing step. Returns whether the dialog must be rendered again.
+    pub fn on_drawn(&mut self, message: PictureMsg, scene: &Scene, callback: &Callback<PictureMsg>) -> bool {
+        let picture = match message {
+            PictureMsg::Link(Some(run)) if self.request(&run, scene, callback) => return false,
             PictureMsg::FromWorker(WorkerMessage::Written(svg)) => Some(save::data_url(&svg).into()),
             PictureMsg::FromWorker(WorkerMessage::Failed(_)) => {
-                // A worker that failed may be gone: the next run has a new one.
+                // A failed worker may have terminated, so let the next run start a new one.
                 self.background = None;
                 None
             }
@@ -71,12 +70,12 @@ impl Pictures {
         if let Some(id) = self.current.take() {
             self.cache.insert(id, picture);
         }
-        self.next(drawn);
+        self.next(callback);
         true
     }
 
-    /// Asks the worker for a picture. False when there is none to be had.
-    fn request(&mut self, run: &str, scene: &Scene, drawn: &Callback<PictureMsg>) -> bool {
+    /// Asks the worker to draw `run`. Returns whether the request was sent.
+    fn request(&mut self, run: &str, scene: &Scene, callback: &Callback<PictureMsg>) -> bool {
         let dark = match scene.ui.theme {
             Theme::Auto => browser::is_dark(),
             theme => theme == Theme::Dark,
@@ -90,10 +89,10 @@ impl Pictures {
             caption: false,
             link: None,
         });
-        BackgroundWorker::start_or_send(&mut self.background, &job, &drawn.reform(PictureMsg::FromWorker)).is_ok()
+        BackgroundWorker::start_or_send(&mut self.background, &job, &callback.reform(PictureMsg::FromWorker)).is_ok()
     }
 
-    /// The picture of a run, or its place.
+    /// Renders the thumbnail of the run `id`, or an empty placeholder.
     pub fn show(&self, id: &str) -> Html {
         let picture = self.cache.get(id).cloned().flatten();
         html! { <span class="picture">if let Some(src) = picture { <img {src} alt="" /> }</span> }

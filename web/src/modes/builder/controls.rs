@@ -1,4 +1,4 @@
-//! The rows of the side panel: a label and a control that edits the scenario.
+//! The rows of the builder's side panel. Each has a label and a control that edits the scenario.
 
 use crate::browser;
 use crate::inspector::policies::{PolicyTable, control, with_param};
@@ -12,17 +12,17 @@ use switchyard_picture::text::{Text, param_name};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
-/// What the rows of a panel share.
+/// The shared context for rendering a panel's rows.
 #[derive(Clone, Copy)]
 pub(super) struct Form<'a> {
     pub(super) scene: &'a Scene,
     pub(super) system: &'a System,
 }
 
-/// The value, the name and the edit of a choice; the one without an edit is in force.
+/// An option of a `<select>`: its value, its label and the edit that it makes. The current option has no edit.
 pub(super) type Choice<'a> = (&'a str, &'a str, Option<Edit>);
 
-/// The edit for what was typed; `None` puts the field back.
+/// A function that converts typed text to an edit. Returning `None` reverts the field.
 type Parse = dyn Fn(&str) -> Option<Edit>;
 
 impl Form<'_> {
@@ -38,7 +38,7 @@ impl Form<'_> {
         row(self.scene.translate(label), control)
     }
 
-    /// A field. `hint` stands in it while it is empty, and is its name if no label is around it.
+    /// Renders a text field. `hint` is its placeholder, and also its accessible name if it has no label.
     pub(super) fn input(self, id: &str, value: String, hint: &str, edit: Box<Parse>) -> Html {
         let read = move |event: Event| edit(&event.target_dyn_into::<HtmlInputElement>()?.value());
         let onchange = filter_callback(&self.emit(), read);
@@ -49,7 +49,7 @@ impl Form<'_> {
         }
     }
 
-    /// The field for a path. Emptied, it sets `default`.
+    /// Renders a text field for the scenario value at `path`. Clearing the field sets the value to `default`.
     pub(super) fn path_input(self, path: &str, value: String, (default, hint): (&'static str, &str)) -> Html {
         let target = path.to_owned();
         let edit = move |text: &str| Some(Edit::typed(&target, if text.trim().is_empty() { default } else { text }));
@@ -61,7 +61,7 @@ impl Form<'_> {
         self.row(label, self.path_input(path, self.system.text(path), (default, hint)))
     }
 
-    /// A number between buttons for 1 less and 1 more.
+    /// Renders a number field between a decrement and an increment button.
     pub(super) fn stepper(
         self,
         label: &str,
@@ -69,39 +69,39 @@ impl Form<'_> {
         (value, min): (f64, f64),
         edit: impl Fn(f64) -> Edit + 'static,
     ) -> Html {
-        let button = |by: f64, name: Text, sign: &'static str, key: &str| {
-            let is_allowed = value + by >= min;
+        let button = |delta: f64, name: Text, sign: &'static str, key: &str| {
+            let is_allowed = value + delta >= min;
             html! {
                 <button data-testid={format!("{id}-{key}")} aria-label={self.scene.fill(name, &[label])} aria-disabled={(!is_allowed).to_string()}
-                    onclick={is_allowed.then(|| self.on(edit(value + by)))}>{ sign }</button>
+                    onclick={is_allowed.then(|| self.on(edit(value + delta)))}>{ sign }</button>
             }
         };
-        let less = button(-1.0, Text::BuildLess, "−", "less");
-        let more = button(1.0, Text::BuildPlus, "+", "more");
-        let typed = Box::new(move |text: &str| text.trim().parse().ok().filter(|it: &f64| it.is_finite()).map(&edit));
+        let decrement = button(-1.0, Text::BuildLess, "−", "less");
+        let increment = button(1.0, Text::BuildPlus, "+", "more");
+        let parse = Box::new(move |text: &str| text.trim().parse().ok().filter(|number: &f64| number.is_finite()).map(&edit));
         html! {
             <div class="builder-row">
                 <span aria-hidden="true">{ label }</span>
                 <div class="builder-stepper">
-                    { less }<label><span class="unseen">{ label }</span>{ self.input(id, value.to_string(), "", typed) }</label>{ more }
+                    { decrement }<label><span class="unseen">{ label }</span>{ self.input(id, value.to_string(), "", parse) }</label>{ increment }
                 </div>
             </div>
         }
     }
 
-    /// A list whose choices are edits.
+    /// Renders a `<select>` that applies the edit of the chosen option.
     pub(super) fn select(self, id: &str, choices: &[Choice]) -> Html {
         let edits: Vec<_> = choices.iter().map(|(value, _, edit)| ((*value).to_owned(), edit.clone())).collect();
         let onchange = filter_callback(&self.emit(), move |event: Event| {
             let chosen = browser::selected_value(&event)?;
             edits.iter().find(|(value, _)| *value == chosen)?.1.clone()
         });
-        // The browser keeps the option that was picked, so each run and each refusal gets new ones.
-        let edition = format!("{}{}", self.scene.frame.run_id, self.scene.ui.banner.is_some());
+        // The browser remembers the picked option, so new keys recreate the options after each rerun and each rejected edit.
+        let key_prefix = format!("{}{}", self.scene.frame.run_id, self.scene.ui.banner.is_some());
         html! {
             <select data-testid={id.to_owned()} {onchange}>
                 { for choices.iter().map(|(value, name, edit)| html! {
-                    <option key={format!("{edition}/{value}")} value={(*value).to_owned()} selected={edit.is_none()}>{ *name }</option>
+                    <option key={format!("{key_prefix}/{value}")} value={(*value).to_owned()} selected={edit.is_none()}>{ *name }</option>
                 }) }
             </select>
         }
@@ -119,7 +119,7 @@ impl Form<'_> {
         html! { <button class="plain boxed" data-testid={id} onclick={self.on(edit)}>{ self.scene.translate(label) }</button> }
     }
 
-    /// The choice of a distribution, and its parameters.
+    /// Renders the selector for a probability distribution, and its parameters.
     pub(super) fn shape(self, label: Text, id: &str, shape: Option<Shape>) -> Html {
         let (Some(shape), lang) = (shape, self.scene.ui.lang) else { return html! {} };
         let param = |(label, path, text): (&str, String, String)| row(label, self.path_input(&path, text, ("", "")));
@@ -131,12 +131,12 @@ fn row(label: &str, control: Html) -> Html {
     html! { <label class="builder-row"><span>{ label }</span>{ control }</label> }
 }
 
-/// The choice of a policy from its family's table, and its parameters, of which the first `shown` are not folded away.
+/// Renders the selector for a policy of the family `F`, and its parameters. All but the first `visible_count` parameters are collapsed.
 pub(super) fn policy_rows<F: Family>(
     form: Form,
     (label, id): (Text, &str),
     policy: &Policy<F>,
-    shown: usize,
+    visible_count: usize,
     set: fn(Policy<F>) -> Edit,
 ) -> Html {
     let lang = form.scene.ui.lang;
@@ -151,7 +151,7 @@ pub(super) fn policy_rows<F: Family>(
         row(&param_name(lang, view.key, param), control(id, param, value.clone(), &emit))
     };
     let mut params: Vec<_> = table.params.iter().zip(&view.params).map(param).collect();
-    let folded = params.split_off(shown.min(params.len()));
+    let folded = params.split_off(visible_count.min(params.len()));
     html! {
         <>
             { form.row(label, form.select(id, &table.choices.iter().map(choice).collect::<Vec<_>>())) }

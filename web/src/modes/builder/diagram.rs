@@ -1,4 +1,4 @@
-//! The diagram: the clients, a card for each tier with its queues and workers at this moment, and the calls between them.
+//! The builder's diagram: the clients, a card for each tier with its current queues and workers, and wires for the calls between them.
 
 use super::controls::Form;
 use crate::browser;
@@ -11,11 +11,13 @@ use switchyard_picture::numbers::{format_decimal, format_duration, format_percen
 use switchyard_picture::text::{Text, policy_name};
 use yew::{Callback, Html, MouseEvent, classes, html};
 
-/// The most replicas that a card has a row for, and the most workers and waiting tasks that a row draws.
+/// Maximum number of replica rows on a card.
 const ROWS_MAX: usize = 6;
+/// Maximum number of workers drawn as dots in a row.
 const DOTS_MAX: usize = 8;
+/// Maximum number of waiting tasks drawn in a row.
 const QUEUE_MAX: usize = 6;
-/// With more columns, only the selected tier has room for its rows.
+/// Maximum number of columns at which tiers are expanded to show replica rows. With more columns, only the selected tier is expanded.
 const WIDE_COLUMNS_MAX: usize = 2;
 
 #[derive(Clone, Copy)]
@@ -41,12 +43,12 @@ fn wire_width(weight: f64) -> String {
 }
 
 impl Diagram<'_> {
-    /// The button that selects a card, and covers it.
+    /// Renders a card's title as a button that covers the card and selects it.
     fn title(self, part: Part, id: String, name: &str) -> Html {
         let select = self.form.scene.on::<()>(Command::Build(BuildRequest::Select(part)));
         let onclick = Callback::from(move |event: MouseEvent| {
             select.emit(());
-            // A key was pressed: the controls are many stops away.
+            // A `detail` of 0 means keyboard activation. Move the focus to the controls, which are many tab stops away.
             if event.detail() == 0 {
                 browser::focus_soon("builder-side".to_owned());
             }
@@ -57,7 +59,7 @@ impl Diagram<'_> {
     fn clients(self) -> Html {
         let Form { scene, system } = self.form;
         let rate: f64 = system.entries().filter_map(|source| system.arrival_rate(source)).sum();
-        let shape = system.entries().find_map(|it| Shape::arrivals(system, it));
+        let shape = system.entries().find_map(|source| Shape::arrivals(system, source));
         let listed = system.listed.iter().sum::<usize>();
         html! {
             <div class="builder-card builder-clients">
@@ -76,38 +78,38 @@ impl Diagram<'_> {
                 { self.title(Part::Control, "build-control".to_owned(), scene.translate(Text::ControlPlane)) }
                 if let Some(policy) = policy {
                     <small>{ format!("{} × {}", policy_name::<Consensus>(scene.ui.lang, policy.entry()), scene.frame.view.control.len()) }</small>
-                    <small>{ scene.frame.leader().map_or("—".to_owned(), |it| scene.fill(Text::BuildLeader, &[&scene.frame.replica_name(it.id)])) }</small>
+                    <small>{ scene.frame.leader().map_or("—".to_owned(), |leader| scene.fill(Text::BuildLeader, &[&scene.frame.replica_name(leader.id)])) }</small>
                 }
             </div>
         }
     }
 
     fn column(self, column: &Column, is_wide: bool) -> Html {
-        let has_room = matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == Part::Tier(index));
+        let is_expanded = matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == Part::Tier(index));
         let path = |wire: &Wire| {
             let [from, to] = wire.ends.map(|end| format_decimal(end * 100.0, 1));
             html! { <path d={format!("M0 {from}C35 {from} 25 {to} 60 {to}H100")} ~style={wire_width(wire.weight)} /> }
         };
         let slot = |slot: &Slot| match *slot {
-            Slot::Tier(index) => self.tier(index, has_room),
+            Slot::Tier(index) => self.tier(index, is_expanded),
             Slot::Passing(weight) => html! { <div class="builder-passing" ~style={wire_width(weight)}></div> },
         };
-        // Wires into one card would have their labels in one place.
+        // Label only the first wire into each card, because the labels would overlap.
         let is_first =
-            |(index, wire): &(usize, &Wire)| column.wires[..*index].iter().all(|it| it.ends[1] != wire.ends[1]);
+            |(index, wire): &(usize, &Wire)| column.wires[..*index].iter().all(|earlier| earlier.ends[1] != wire.ends[1]);
         html! {
             <>
                 <div class="builder-wires">
                     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><g>{ for column.wires.iter().map(path) }</g></svg>
                     { for column.wires.iter().enumerate().filter(is_first).map(|(_, wire)| self.on_wire(wire)) }
                 </div>
-                <div class={classes!("builder-column", has_room.then_some("alone"))}>{ for column.slots.iter().map(slot) }</div>
+                <div class={classes!("builder-column", is_expanded.then_some("alone"))}>{ for column.slots.iter().map(slot) }</div>
             </>
         }
     }
 
-    /// The label of a call, or the button that puts a tier between the clients and theirs.
-    fn on_wire(self, wire: &Wire) -> Html {
+    /// Renders the label of a call, or the button that inserts a tier between the clients and the tier that they call.
+    /*>>wire_overlay*/ fn on_wire(self, wire: &Wire) -> Html {
         let Form { system, .. } = self.form;
         let label = wire.label.map(|(rate, probability)| {
             let share = (probability < 1.0).then(|| format!("{} %", format_percent(probability)));
@@ -128,53 +130,53 @@ impl Diagram<'_> {
         }
     }
 
-    /// With room, a row for each replica; else one for all.
-    fn tier(self, index: usize, has_room: bool) -> Html {
+    /// Renders the card of a tier, with a row per replica if `is_expanded` and a single summary row otherwise.
+    fn tier(self, index: usize, is_expanded: bool) -> Html {
         let Form { scene, system } = self.form;
         let tier = &system.tiers[index];
         let view = &scene.frame.view;
         let replicas = tier.replicas(view).collect::<Vec<_>>();
         let utilisation = self.load.utilisations[index];
         let is_bottleneck = self.load.bottleneck() == Some(index);
-        let first = tier.sources.first().copied();
-        let holds = first.is_some_and(|source| system.holds_worker(source));
+        let first_source = tier.sources.first().copied();
+        let holds_worker = first_source.is_some_and(|source| system.holds_worker(source));
         let service =
-            first.filter(|_| tier.sources.len() == 1).and_then(|it| system.scenario().workload[it].service.as_ref());
+            first_source.filter(|_| tier.sources.len() == 1).and_then(|source| system.scenario().workload[source].service.as_ref());
         let central = if tier.is_open { view.central.length } else { 0 };
         let waiting = central + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
         let is_off = |worker: &WorkerView| {
-            tier.autoscaler.is_some() && view.containers.iter().all(|it| it.node != Some(worker.id))
+            tier.autoscaler.is_some() && view.containers.iter().all(|container| container.node != Some(worker.id))
         };
         html! {
-            <div class={classes!("builder-slot", first.is_some_and(|it| !system.graph.stages[it].is_empty()).then_some("calling"))}>
+            <div class={classes!("builder-slot", first_source.is_some_and(|source| !system.graph.stages[source].is_empty()).then_some("calling"))}>
                 <div class={classes!("builder-card", is_bottleneck.then_some("limiting"))} data-testid={format!("tier-{}", tier.name)}>
                     <div class="builder-head">
                         { self.title(Part::Tier(index), format!("select-{}", tier.name), &tier.name) }
-                        if is_bottleneck && has_room { <em>{ scene.translate(Text::BuildBottleneck) }</em> }
+                        if is_bottleneck && is_expanded { <em>{ scene.translate(Text::BuildBottleneck) }</em> }
                         <span>{ scene.fill(Text::BuildBusy, &[&format_percent(utilisation)]) }</span>
                     </div>
                     <div class="builder-meter"><i ~style={format!("width:{}%", format_percent(utilisation.min(1.0)))}></i></div>
-                    if has_room {
-                        <div class="builder-replicas">{ for replicas.iter().take(ROWS_MAX).map(|worker| self.replica(worker, holds, is_off(worker))) }</div>
+                    if is_expanded {
+                        <div class="builder-replicas">{ for replicas.iter().take(ROWS_MAX).map(|worker| self.replica(worker, holds_worker, is_off(worker))) }</div>
                     }
                     <div class="builder-foot">
                         <small>{ scene.fill(Text::BuildWaiting, &[&waiting.to_string()]) }</small>
-                        if !has_room {
-                            { dots(&replicas, holds) }
+                        if !is_expanded {
+                            { dots(&replicas, holds_worker) }
                         } else if replicas.len() > ROWS_MAX {
                             <small>{ scene.fill(Text::BuildMore, &[&(replicas.len() - ROWS_MAX).to_string()]) }</small>
-                        } else if holds {
+                        } else if holds_worker {
                             <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildHeld) }</small>
                         }
                         if let Some(service) = service { <small class="builder-each">{ scene.fill(Text::BuildEach, &[&format_duration(service.mean())]) }</small> }
                     </div>
-                    { for first.map(|source| self.add_button(Text::BuildAddBehind, source, Edit::AddBehind(source))) }
+                    { for first_source.map(|source| self.add_button(Text::BuildAddBehind, source, Edit::AddBehind(source))) }
                 </div>
             </div>
         }
     }
 
-    fn replica(self, worker: &WorkerView, holds: bool, is_off: bool) -> Html {
+    fn replica(self, worker: &WorkerView, holds_worker: bool, is_off: bool) -> Html {
         let state = match worker.health {
             Health::Crashed => Some(Text::BuildDown),
             Health::Paused => Some(Text::BuildFrozen),
@@ -191,26 +193,26 @@ impl Diagram<'_> {
                     if waiting > QUEUE_MAX {
                         <small>{ waiting }</small><i class="taken"></i>
                     } else {
-                        { for (0..QUEUE_MAX).rev().map(|place| html! { <i class={(place < waiting).then_some("taken")}></i> }) }
+                        { for (0..QUEUE_MAX).rev().map(|i| html! { <i class={(i < waiting).then_some("taken")}></i> }) }
                     }
                 </span>
-                { dots(&[worker], holds) }
+                { dots(&[worker], holds_worker) }
                 if let Some(text) = state { <small>{ self.form.scene.translate(text) }</small> } else { <span>{ utilisation.map(|share| format_percent(share) + " %") }</span> }
             </div>
         }
     }
 }
 
-/// The workers of some replicas: at work, held by a call, or idle. Many are counted.
-fn dots(replicas: &[&WorkerView], holds: bool) -> Html {
+/// Renders a dot for each worker of `replicas`: working, blocked on a downstream call, or idle. More than `DOTS_MAX` workers are shown as a count.
+fn dots(replicas: &[&WorkerView], holds_worker: bool) -> Html {
     let running = || replicas.iter().flat_map(|worker| &worker.running);
-    let all = replicas.iter().map(|worker| worker.capacity[0].ceil() as usize).sum::<usize>();
+    let total = replicas.iter().map(|worker| worker.capacity[0].ceil() as usize).sum::<usize>();
     let busy = running().count();
-    let working = running().filter(|task| !holds || !task.remaining.is_zero()).count();
-    let class = |place: usize| (place < busy).then_some(if place < working { "taken" } else { "held" });
+    let working = running().filter(|task| !holds_worker || !task.remaining.is_zero()).count();
+    let class = |i: usize| (i < busy).then_some(if i < working { "taken" } else { "held" });
     html! {
         <span class="builder-dots">
-            if all > DOTS_MAX { <i class="taken"></i><small>{ format!("{busy}/{all}") }</small> } else { { for (0..all).map(|place| html! { <i class={class(place)}></i> }) } }
+            if total > DOTS_MAX { <i class="taken"></i><small>{ format!("{busy}/{total}") }</small> } else { { for (0..total).map(|i| html! { <i class={class(i)}></i> }) } }
         </span>
     }
 }

@@ -1,4 +1,4 @@
-//! Faults: new ones, their controls, and their bars on the timeline, which are dragged and stretched.
+//! Faults in the builder: creating them, their controls, and their bars on the timeline, which can be dragged and resized.
 
 use super::controls::{Choice, Form};
 use crate::browser;
@@ -15,19 +15,19 @@ use yew::{
     use_state_eq,
 };
 
-/// The font of a bar's name, with room for a wide face.
+/// The font used to estimate the width of a bar's label, with a margin for wide typefaces.
 const FONT: Font = Font { size: 12.5, bold: true };
-/// A press that moves less is a click, in CSS pixels.
+/// Pointer movement below which a press counts as a click instead of a drag, in CSS pixels.
 const CLICK_PX: i32 = 4;
-/// The most bars.
+/// Maximum number of fault bars drawn.
 const BARS_MAX: usize = 40;
 
-/// The step in which faults move: a power of 10 that is at most a 50th of the run.
-fn grid(end: Time) -> u64 {
+/// Returns the step to which fault times snap, in microseconds: a power of 10 that is at most a 50th of the run.
+/*>>snap_step*/ fn grid(end: Time) -> u64 {
     10_u64.pow((end.0 / 50).max(1).ilog10())
 }
 
-/// A new fault. A slow node is slow throughout; the others strike a quarter into the run, or after the last fault.
+/// Returns the edit that adds a fault. A slowdown lasts for the whole run. Other faults start a quarter into the run, or after the last fault.
 fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     let end = form.scene.frame.timeline_end;
     let step = grid(form.scene.frame.timeline_end);
@@ -40,18 +40,18 @@ fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     Edit::Fault(None, Some(Fault { kind, node, from, to }))
 }
 
-pub(super) fn of_tier(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
+/*>>tier_fault*/ pub(super) fn of_tier(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
     Some(new_fault(form, kind, form.system.tiers.get(tier)?.first_replica.clone()?))
 }
 
-/// The crash of the control node that leads at the end, and so after the last fault.
-pub(super) fn of_control(form: Form) -> Option<Edit> {
+/// Returns the edit that crashes the control node that leads at the end of the run, and therefore after the last fault.
+/*>>leader_crash*/ pub(super) fn of_control(form: Form) -> Option<Edit> {
     let frame = form.scene.frame.final_frame.as_ref().unwrap_or(&form.scene.frame);
     let leader = frame.leader().or(frame.view.control.first()).filter(|_| form.system.scenario().is_replicated())?;
     Some(new_fault(form, FaultKind::Crash, frame.replica_name(leader.id)))
 }
 
-/// The menu in the transport, for the selected tier or else the first.
+/// Renders the "add fault" menu among the playback controls. Faults apply to the selected tier, or else to the first.
 pub fn fault_menu(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
     let tier = if let Part::Tier(index) = state.selected { index } else { 0 };
@@ -95,7 +95,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     names.extend(controls.map(|node| scene.frame.replica_name(node.id)));
     names.extend((!names.contains(&fault.node)).then(|| fault.node.clone()));
     let moved_to = |node: &String| Edit::Fault(Some(index), Some(Fault { node: node.clone(), ..fault.clone() }));
-    let nodes: Vec<Choice> = names.iter().map(|it| (&**it, &**it, (*it != fault.node).then(|| moved_to(it)))).collect();
+    let nodes: Vec<Choice> = names.iter().map(|name| (&**name, &**name, (*name != fault.node).then(|| moved_to(name)))).collect();
     html! {
         <>
             <h4>{ fault.describe(scene.ui.lang) }</h4>
@@ -109,21 +109,22 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     }
 }
 
-/// A bar that is held.
+/// The state of a fault bar that is being dragged.
 #[derive(Clone, Copy, PartialEq)]
 struct Drag {
     index: usize,
     is_stretching: bool,
-    /// Where it was pressed and where the pointer is, in CSS pixels.
+    /// Horizontal position at which the drag started, in CSS pixels.
     from_px: i32,
+    /// Current horizontal position of the pointer, in CSS pixels.
     to_px: i32,
 }
 
-/// The bars. The scenario changes when a bar is let go, so that a drag is one step to undo.
+/// Renders the fault bars. The scenario only changes when a bar is released, so that a drag is a single undo step.
 #[component]
 pub fn FaultBars(scene: &Scene) -> Html {
     let drag = use_state(|| None::<Drag>);
-    // Measured only after a change: asking an element for its size makes the browser lay the page out.
+    // Measure the width only after a resize, because reading an element's size forces a layout.
     let node = use_node_ref();
     let width = use_state_eq(|| 0);
     use_effect_with((node.clone(), width.setter()), |(node, width)| {
@@ -140,66 +141,66 @@ pub fn FaultBars(scene: &Scene) -> Html {
     let end = scene.frame.timeline_end;
     let width = f64::from(*width).max(1.0);
     let step = grid(end) as i64;
-    let dragged = move |fault: &Fault, held: Drag| {
-        let by = (f64::from(held.to_px - held.from_px) / width * end.0 as f64 / step as f64).round() as i64 * step;
-        fault.moved(if held.is_stretching { [0, by] } else { [by, by] }, end)
+    let dragged = move |fault: &Fault, active_drag: Drag| {
+        let offset = (f64::from(active_drag.to_px - active_drag.from_px) / width * end.0 as f64 / step as f64).round() as i64 * step;
+        fault.moved(if active_drag.is_stretching { [0, offset] } else { [offset, offset] }, end)
     };
     let px = |at: Time| (at.0 as f64 / end.0.max(1) as f64).min(1.0) * width;
-    let bar = |(index, own): (usize, &Fault)| {
-        let held = drag.filter(|held| held.index == index);
-        let fault = held.map_or_else(|| own.clone(), |held| dragged(own, held));
+    let bar = |(index, stored): (usize, &Fault)| {
+        let active_drag = drag.filter(|active_drag| active_drag.index == index);
+        let fault = active_drag.map_or_else(|| stored.clone(), |active_drag| dragged(stored, active_drag));
         let left = px(fault.from);
         let right = px(fault.to.unwrap_or(end));
         let name = fault.describe(scene.ui.lang);
-        let next = faults.iter().map(|other| px(other.from)).filter(|x| *x > px(own.from)).fold(width, f64::min);
-        let taken = faults
+        let next = faults.iter().map(|other| px(other.from)).filter(|x| *x > px(stored.from)).fold(width, f64::min);
+        let earlier_label_ends = faults
             .iter()
-            .filter(|other| other.from < own.from)
+            .filter(|other| other.from < stored.from)
             .map(|other| px(other.to.unwrap_or(end)) + FONT.width(&other.describe(scene.ui.lang)) + 36.0);
-        let rooms = [
+        let label_slots = [
             (None, right.min(next) - left - 24.0),
             (Some("beside"), next - right.max(left + 24.0) - 12.0),
-            (Some("before"), left - taken.fold(0.0, f64::max)),
+            (Some("before"), left - earlier_label_ends.fold(0.0, f64::max)),
         ];
-        // Where the whole name has no room, that of the node may.
+        // If the full description does not fit, try the node's name alone.
         let label = [&name, &fault.node].into_iter().find_map(|text| {
-            let (side, _) = rooms.into_iter().find(|(_, room)| FONT.width(text) < *room)?;
+            let (side, _) = label_slots.into_iter().find(|(_, max_width)| FONT.width(text) < *max_width)?;
             Some(html! { <span class={side}>{ text }</span> })
         });
-        let state_of_drag = drag.clone();
-        let original = own.clone();
+        let drag_state = drag.clone();
+        let original = stored.clone();
         let emit = scene.emit.clone();
         let onpointer = Callback::from(move |event: PointerEvent| {
             let (x, Some(target)) = (event.client_x(), event.target_dyn_into::<Element>()) else { return };
-            match (event.type_().as_str(), held.map(|held| Drag { to_px: x, ..held })) {
+            match (event.type_().as_str(), active_drag.map(|active_drag| Drag { to_px: x, ..active_drag })) {
                 ("pointerdown", _) if event.button() == 0 => {
                     // Without the capture a drag still works above the bar.
                     let _ = target.set_pointer_capture(event.pointer_id());
-                    state_of_drag.set(Some(Drag {
+                    drag_state.set(Some(Drag {
                         index,
                         is_stretching: target.tag_name() == "I",
                         from_px: x,
                         to_px: x,
                     }));
                 }
-                ("pointermove", Some(held)) => state_of_drag.set(Some(held)),
-                ("pointerup", Some(held)) => {
-                    state_of_drag.set(None);
-                    let new = Some(dragged(&original, held)).filter(|new| *new != original);
-                    emit.emit(Command::Build(match new.filter(|_| (x - held.from_px).abs() >= CLICK_PX) {
+                ("pointermove", Some(active_drag)) => drag_state.set(Some(active_drag)),
+                ("pointerup", Some(active_drag)) => {
+                    drag_state.set(None);
+                    let new = Some(dragged(&original, active_drag)).filter(|new| *new != original);
+                    emit.emit(Command::Build(match new.filter(|_| (x - active_drag.from_px).abs() >= CLICK_PX) {
                         Some(new) => BuildRequest::Edit(Box::new(Edit::Fault(Some(index), Some(new)))),
                         None => BuildRequest::Select(Part::Fault(index)),
                     }));
                 }
-                ("pointercancel", _) => state_of_drag.set(None),
+                ("pointercancel", _) => drag_state.set(None),
                 _ => {}
             }
         });
-        let original = own.clone();
+        let original = stored.clone();
         let edit = form.emit();
         let select = scene.on(Command::Build(BuildRequest::Select(Part::Fault(index))));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            let moved = |by: i64| Some(original.moved(if event.shift_key() { [0, by] } else { [by, by] }, end));
+            let moved = |offset: i64| Some(original.moved(if event.shift_key() { [0, offset] } else { [offset, offset] }, end));
             match event.key().as_str() {
                 "ArrowLeft" => edit.emit(Edit::Fault(Some(index), moved(-step))),
                 "ArrowRight" => edit.emit(Edit::Fault(Some(index), moved(step))),
@@ -210,7 +211,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
             event.prevent_default();
         });
         let percent = |x: f64| format_decimal(x / width * 100.0, 2);
-        // A short bar lies over a long one.
+        // Stack shorter bars above longer ones.
         let style = format!(
             "left:{}%;width:{}%;z-index:{}",
             percent(left),

@@ -1,4 +1,4 @@
-//! The strip below the diagram: the goal with what the run makes of it, and the search for the fewest with its curve.
+//! The section below the builder's diagram: the latency goal and whether the run meets it, and the search for the minimum capacity that meets it.
 
 use super::controls::{Choice, Form};
 use crate::browser;
@@ -18,7 +18,7 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
     let search = state.search.as_ref().zip(state.system.goal.as_ref()).zip(variable);
     html! {
         <section class="builder-goal" aria-label={scene.translate(Text::BuildGoal)}>
-            <div>{ statement(Form { scene, system: &state.system }) }{ verdict(scene, state) }{ for variable.map(|it| finder(scene, state, it)) }</div>
+            <div>{ statement(Form { scene, system: &state.system }) }{ verdict(scene, state) }{ for variable.map(|variable| finder(scene, state, variable)) }</div>
             if let Some(((search, goal), variable)) = search {
                 { curve(scene, search, goal, variable) }
                 <div class="builder-answer" role="status" data-testid="build-answer">{ answer(scene, search, goal, variable) }</div>
@@ -29,7 +29,7 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
     }
 }
 
-fn statement(form: Form) -> Html {
+/*>>goal_inputs*/ fn statement(form: Form) -> Html {
     let Form { scene, system } = form;
     let statistic = system.goal.as_ref().map_or("p99", Goal::statistic).to_owned();
     let max = system.goal.as_ref().and_then(|goal| Duration::from_secs_f64(goal.max)).map(|max| max.to_string());
@@ -50,7 +50,7 @@ fn statement(form: Form) -> Html {
 fn verdict(scene: &Scene, state: &BuilderState) -> Html {
     let lang = scene.ui.lang;
     let outcome = state.outcome.as_deref();
-    let (class, said) = match (outcome.map(|it| it.latency), &state.system.goal) {
+    let (class, message) = match (outcome.map(|outcome| outcome.latency), &state.system.goal) {
         (None, _) if scene.frame.is_looking_ahead => ("soft", scene.translate(Text::BuildComputing).to_owned()),
         (None, _) => ("soft", scene.translate(Text::BuildTooLong).to_owned()),
         (Some(None), _) => ("soft", scene.translate(Text::BuildNotMeasured).to_owned()),
@@ -67,11 +67,11 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
             None => scene.fill(Text::BuildWholeRun, &[&median]),
         })
     });
-    html! { <p class="builder-verdict" role="status"><b {class} data-testid="build-verdict">{ said }</b><small>{ details }</small></p> }
+    html! { <p class="builder-verdict" role="status"><b {class} data-testid="build-verdict">{ message }</b><small>{ details }</small></p> }
 }
 
-/// The button that starts the search, and the choice of what it varies.
-fn finder(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
+/// Renders the button that starts or cancels the search, and the selector for the parameter to vary.
+/*>>search_controls*/ fn finder(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
     let vary = |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));
     let option = |variable: &Variable| {
         let label = variable.label(scene.ui.lang);
@@ -101,7 +101,7 @@ fn curve(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Ht
         format!("{}: {}", variable.amount(lang, *value), format_latency(lang, mean))
     });
     let label = [variable.label(lang)].into_iter().chain(points).collect::<Vec<_>>().join("; ");
-    drawing(Some(label), None, move |pen, area| draw_curve(pen, area, lang, (&goal, &variable), &findings))
+    drawing(Some(label), None, move |svg, area| draw_curve(svg, area, lang, (&goal, &variable), &findings))
 }
 
 fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Html {
@@ -111,11 +111,11 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
         html! { <progress max="1" value={share.to_string()} data-testid="build-progress" aria-label={scene.translate(Text::BuildSearching)}></progress> }
     });
     let Some((fewest, trials)) = findings.trials.iter().find(|(value, _)| Some(*value) == findings.fewest) else {
-        let most = variable.amount(lang, findings.trials.last().map_or(0, |(value, _)| *value));
+        let largest_tried = variable.amount(lang, findings.trials.last().map_or(0, |(value, _)| *value));
         return match progress {
             Some(progress) => html! { <><b>{ scene.translate(Text::BuildSearching) }</b>{ progress }</> },
             None => {
-                html! { <><b>{ scene.translate(Text::BuildNoneMeets) }</b><span>{ scene.fill(Text::BuildNoneMeetsWhy, &[&most]) }</span></> }
+                html! { <><b>{ scene.translate(Text::BuildNoneMeets) }</b><span>{ scene.fill(Text::BuildNoneMeetsWhy, &[&largest_tried]) }</span></> }
             }
         };
     };
@@ -123,10 +123,10 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
     let seeds = trials.values.len().to_string();
     let interval = trials.estimate().and_then(|estimate| {
         let [low, high] = estimate.interval?;
-        let [mean, low, high] = [estimate.mean, low.max(0.0), high].map(|it| format_seconds(it).replace(' ', "\u{a0}"));
+        let [mean, low, high] = [estimate.mean, low.max(0.0), high].map(|seconds| format_seconds(seconds).replace(' ', "\u{a0}"));
         Some(scene.fill(Text::BuildInterval, &[Goal::name(lang, goal.statistic()), &mean, &low, &high]))
     });
-    let doubt = findings.doubtful().next().map(|(value, trials)| {
+    let borderline_note = findings.doubtful().next().map(|(value, trials)| {
         scene.fill(
             Text::BuildDoubtful,
             &[&variable.amount(lang, *value), &trials.met.to_string(), &trials.values.len().to_string()],
@@ -135,7 +135,7 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
     html! {
         <>
             <b>{ scene.fill(Text::BuildFewest, &[&amount]) }</b>
-            <span>{ scene.fill(Text::BuildMetOn, &[&trials.met.to_string(), &seeds]) }{ " " }{ interval }{ " " }{ doubt }</span>
+            <span>{ scene.fill(Text::BuildMetOn, &[&trials.met.to_string(), &seeds]) }{ " " }{ interval }{ " " }{ borderline_note }</span>
             { for progress }
             if variable.value != *fewest {
                 <button class="plain main" data-testid="build-use" onclick={scene.on(Command::Build(BuildRequest::UseAnswer))}>{ scene.fill(Text::BuildUse, &[&amount]) }</button>

@@ -1,4 +1,4 @@
-//! The side panel, a sheet on a phone: the controls of the selected part.
+//! The builder's side panel, shown as a sheet on a phone. It holds the controls of the selected part.
 
 use super::controls::{Form, policy_rows};
 use super::{faults, tier};
@@ -13,8 +13,8 @@ use switchyard_picture::builder::{Edit, Shape};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The most paths without a control that are named.
-const KEPT_MAX: usize = 40;
+/// Maximum number of paths listed for scenario settings that the builder preserves but has no control for.
+/*>>PRESERVED_PATHS_MAX*/ const KEPT_MAX: usize = 40;
 
 pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
@@ -26,9 +26,9 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
         }
         Part::Fault(index) => (scene.translate(Text::BuildFault).to_owned(), faults::controls(form, index)),
     };
-    // A fault keeps its fields while an edit changes its index.
+    // All faults share one key, so that the fields are not recreated when an edit changes a fault's index.
     let key = if let Part::Fault(_) = state.selected { "fault".to_owned() } else { format!("{:?}", state.selected) };
-    let kept = &state.system.kept;
+    let preserved_paths = &state.system.kept;
     html! {
         <section class="builder-side" id="builder-side" tabindex="-1" data-testid="build-panel" aria-label={title.clone()}>
             <header>
@@ -37,8 +37,8 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
                     onclick={scene.on(Command::Build(BuildRequest::CloseSheet))}>{ icon("close") }</button>
             </header>
             <><div class="builder-form" {key}>{ body }</div></>
-            if !kept.is_empty() {
-                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildKept) }{ " " }<code>{ kept[..kept.len().min(KEPT_MAX)].join(", ") }{ (kept.len() > KEPT_MAX).then_some(", …") }</code></p>
+            if !preserved_paths.is_empty() {
+                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildKept) }{ " " }<code>{ preserved_paths[..preserved_paths.len().min(KEPT_MAX)].join(", ") }{ (preserved_paths.len() > KEPT_MAX).then_some(", …") }</code></p>
             }
         </section>
     }
@@ -55,7 +55,7 @@ fn clients(form: Form) -> Html {
             </>
         }
     };
-    let safeguards = ResilienceForm { lang: scene.ui.lang, prefix: "build-", emit: form.emit().reform(Edit::Policy) };
+    let resilience_form = ResilienceForm { lang: scene.ui.lang, prefix: "build-", emit: form.emit().reform(Edit::Policy) };
     let title = |text: &str| Some(Edit::Set("title".to_owned(), serde_json::to_string(text).ok()?));
     html! {
         <>
@@ -66,7 +66,7 @@ fn clients(form: Form) -> Html {
             { form.row(Text::BuildName, form.input("title", system.scenario().title.clone(), "", Box::new(title))) }
             <details class="builder-more">
                 <summary>{ scene.translate(Text::Resilience) }</summary>
-                { safeguards.all(&system.scenario().policies, system.scenario().redundancy.is_some()) }
+                { resilience_form.all(&system.scenario().policies, system.scenario().redundancy.is_some()) }
             </details>
         </>
     }
@@ -77,8 +77,8 @@ fn control_plane(form: Form) -> Html {
         let text = if policy.index() == 0 { "null".to_owned() } else { to_inline_yaml(&policy) };
         Edit::Set("control".to_owned(), text)
     };
-    let none = Policy::new(Consensus::TABLE[0].key);
-    let Some(policy) = form.system.scenario().control.as_ref().or(none.as_ref()) else { return html! {} };
+    let default_policy = Policy::new(Consensus::TABLE[0].key);
+    let Some(policy) = form.system.scenario().control.as_ref().or(default_policy.as_ref()) else { return html! {} };
     html! {
         <>
             { policy_rows(form, (Text::BuildProtocol, "control"), policy, 1, set) }

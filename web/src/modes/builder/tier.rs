@@ -1,4 +1,4 @@
-//! The controls of a tier.
+//! The builder's controls for one service tier.
 
 use super::controls::{Choice, Form, policy_rows};
 use super::faults;
@@ -13,13 +13,13 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     let Form { scene, system } = form;
     let tier = &system.tiers[index];
     let policies = &system.scenario().policies;
-    let only = if let [source] = tier.sources[..] { Some(source) } else { None };
+    let sole_source = if let [source] = tier.sources[..] { Some(source) } else { None };
     let fault =
         |kind: FaultKind, id| faults::of_tier(form, index, kind).map(|edit| form.button(kind.label(), id, edit));
     let service = |source: &usize| {
         html! {
             <>
-                if only.is_none() { <h4>{ &system.scenario().workload[*source].class }</h4> }
+                if sole_source.is_none() { <h4>{ &system.scenario().workload[*source].class }</h4> }
                 { form.shape(Text::BuildServiceTime, &format!("service-{source}"), Shape::service(system, *source)) }
             </>
         }
@@ -28,18 +28,18 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
         <>
             <>{ for tier.groups.iter().take(CONTROLS_MAX).map(|index| group(form, *index, tier.groups.len() > 1)) }</>
             <>{ for tier.sources.iter().take(CONTROLS_MAX).map(service) }</>
-            { policy_rows(form, (Text::Balancer, "balance"), &policies.balance, 0, |it| Edit::Policy(Input::SetBalance(it))) }
-            <>{ for only.map(|source| patience(form, source)) }</>
+            { policy_rows(form, (Text::Balancer, "balance"), &policies.balance, 0, |policy| Edit::Policy(Input::SetBalance(policy))) }
+            <>{ for sole_source.map(|source| patience(form, source)) }</>
             <div class="builder-verbs">{ for fault(FaultKind::Crash, "build-crash") }{ for fault(FaultKind::Slow(0.5), "build-slow") }</div>
             if let Some((title, lines)) = explain_load(system, index, scene.ui.lang) {
                 <p class="builder-note" data-testid="build-why">
                     <b>{ title }</b>{ for lines.into_iter().filter(|line| !line.is_empty()).map(|line| html! { <span>{ line }</span> }) }
                 </p>
             }
-            { policy_rows(form, (Text::BuildQueue, "queue"), &policies.queue, 0, |it| Edit::Policy(Input::SetQueue(it))) }
+            { policy_rows(form, (Text::BuildQueue, "queue"), &policies.queue, 0, |policy| Edit::Policy(Input::SetQueue(policy))) }
             { form.field(Text::BuildQueueLimit, "policies.queue_limit", "") }
             if system.tiers.len() > 1 { <small>{ scene.translate(Text::BuildForAll) }</small> }
-            if let Some(source) = only {
+            if let Some(source) = sole_source {
                 { autoscaling(form, index, tier) }
                 { calls(form, source) }
                 { form.row(Text::BuildName, form.input("tier-name", tier.name.clone(), "", Box::new(move |name| Some(Edit::Rename(source, name.to_owned()))))) }
@@ -53,8 +53,8 @@ fn group(form: Form, index: usize, is_named: bool) -> Html {
     let spec = &form.system.scenario().nodes[index];
     let stepper = |label: Text, key: &str, value: f64| {
         let path = format!("nodes.{index}.{key}");
-        form.stepper(form.scene.translate(label), &path.clone(), (value, 1.0), move |it| {
-            Edit::typed(&path, &it.to_string())
+        form.stepper(form.scene.translate(label), &path.clone(), (value, 1.0), move |new_value| {
+            Edit::typed(&path, &new_value.to_string())
         })
     };
     html! {
@@ -67,8 +67,8 @@ fn group(form: Form, index: usize, is_named: bool) -> Html {
     }
 }
 
-/// The timeout and the retries of requests to a source.
-fn patience(form: Form, source: usize) -> Html {
+/// Renders the controls for the timeout and the retries of requests to the workload source `source`.
+/*>>timeout_and_retries*/ fn patience(form: Form, source: usize) -> Html {
     let shared = form.system.text("policies.client.timeout");
     let hint = if shared.is_empty() { form.scene.translate(Text::BuildNoLimit) } else { &shared };
     let path = format!("workload.{source}.timeout");
@@ -76,7 +76,7 @@ fn patience(form: Form, source: usize) -> Html {
     html! {
         <>
             { form.row(Text::BuildTimeout, form.path_input(&path, form.system.text(&path), ("", hint))) }
-            { form.stepper(form.scene.translate(Text::BuildRetries), "retries", (retries, 0.0), move |it| Edit::Retries(source, it as u32)) }
+            { form.stepper(form.scene.translate(Text::BuildRetries), "retries", (retries, 0.0), move |count| Edit::Retries(source, count as u32)) }
         </>
     }
 }
@@ -98,15 +98,15 @@ fn autoscaling(form: Form, index: usize, tier: &Tier) -> Html {
 fn calls(form: Form, source: usize) -> Html {
     let Form { scene, system } = form;
     let calls = system.config.additions.calls(system.scenario(), source);
-    let with = |change: &dyn Fn(&mut Vec<Call>)| {
+    let edit_calls = |change: &dyn Fn(&mut Vec<Call>)| {
         let mut changed = calls.clone();
         change(&mut changed);
         Edit::Calls(source, changed)
     };
     let line = |(index, call): (usize, &Call)| {
-        let all = calls.clone();
-        let share = move |text: &str| {
-            let mut changed = all.clone();
+        let current_calls = calls.clone();
+        let parse_probability = move |text: &str| {
+            let mut changed = current_calls.clone();
             changed[index].probability = text.trim().trim_end_matches('%').trim().parse::<f64>().ok()? / 100.0;
             Some(Edit::Calls(source, changed))
         };
@@ -114,10 +114,10 @@ fn calls(form: Form, source: usize) -> Html {
         html! {
             <div class="builder-call">
                 <span>{ &call.class }</span>
-                <label><span class="unseen">{ scene.fill(Text::BuildCallShare, &[&call.class]) }</span>{ form.input(&format!("call-{index}"), value, "", Box::new(share)) }</label>
-                if calls.len() > 1 { { form.switch(Text::BuildParallel, &format!("parallel-{index}"), call.parallel, with(&|all| all[index].parallel ^= true)) } }
+                <label><span class="unseen">{ scene.fill(Text::BuildCallShare, &[&call.class]) }</span>{ form.input(&format!("call-{index}"), value, "", Box::new(parse_probability)) }</label>
+                if calls.len() > 1 { { form.switch(Text::BuildParallel, &format!("parallel-{index}"), call.parallel, edit_calls(&|current_calls| current_calls[index].parallel ^= true)) } }
                 <button class="plain square" data-testid={format!("drop-call-{index}")} aria-label={scene.fill(Text::BuildDropCall, &[&call.class])}
-                    onclick={form.on(with(&|all| _ = all.remove(index)))}>{ icon("close") }</button>
+                    onclick={form.on(edit_calls(&|current_calls| _ = current_calls.remove(index)))}>{ icon("close") }</button>
             </div>
         }
     };
@@ -125,14 +125,14 @@ fn calls(form: Form, source: usize) -> Html {
         *index != source && other.service.is_some() && calls.iter().all(|call| call.class != other.class)
     });
     let mut choices: Vec<Choice> = vec![("", scene.translate(Text::BuildCallAlso), None)];
-    choices.extend(others.map(|(_, it)| (&*it.class, &*it.class, Some(with(&|all| all.push(Call::to(&it.class)))))));
-    let holds = system.holds_worker(source);
-    let hold = Edit::Set(format!("workload.{source}.holds_worker"), (!holds).to_string());
+    choices.extend(others.map(|(_, callee)| (&*callee.class, &*callee.class, Some(edit_calls(&|edited| edited.push(Call::to(&callee.class)))))));
+    let holds_worker = system.holds_worker(source);
+    let toggle_hold = Edit::Set(format!("workload.{source}.holds_worker"), (!holds_worker).to_string());
     html! {
         <>
             if !calls.is_empty() { <h4>{ scene.translate(Text::BuildCalls) }</h4> }
             <>{ for calls.iter().enumerate().map(line) }</>
-            if !calls.is_empty() { { form.switch(Text::BuildHoldsWorker, "holds-worker", holds, hold) } }
+            if !calls.is_empty() { { form.switch(Text::BuildHoldsWorker, "holds-worker", holds_worker, toggle_hold) } }
             if choices.len() > 1 { { form.row(Text::BuildCalls, form.select("add-call", &choices)) } }
         </>
     }

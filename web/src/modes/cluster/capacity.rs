@@ -1,4 +1,4 @@
-//! Spare capacity: how many more of a pod fit, and what a repacking frees.
+//! Spare capacity of a Kubernetes cluster: how many more copies of a pod fit, and which nodes repacking would free.
 
 use super::choices::Choice;
 use super::parts::{ViewContext, host, option, percent, short_name};
@@ -9,107 +9,107 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlTextAreaElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
-pub fn controls(board: &ViewContext) -> Html {
-    let like = &board.choices.fit_workload;
+pub fn controls(cx: &ViewContext) -> Html {
+    let workload = &cx.choices.fit_workload;
     let options =
-        [option("", board.translate(Text::ClusterOwnPod), like)].into_iter().chain(board.workloads(like)).collect();
-    let mut all =
-        vec![board.chooser("cluster-like", Text::ClusterPod, options, |like| Some(Choice::FitWorkload(like)))];
-    if like.is_empty() {
-        let oninput = filter_callback(board.choose, |event: InputEvent| {
+        [option("", cx.translate(Text::ClusterOwnPod), workload)].into_iter().chain(cx.workloads(workload)).collect();
+    let mut controls =
+        vec![cx.chooser("cluster-like", Text::ClusterPod, options, |workload| Some(Choice::FitWorkload(workload)))];
+    if workload.is_empty() {
+        let oninput = filter_callback(cx.choose, |event: InputEvent| {
             Some(Choice::Manifest(event.target_dyn_into::<HtmlTextAreaElement>()?.value()))
         });
-        all.push(html! {
+        controls.push(html! {
             <textarea key="manifest" rows="7" maxlength="100000" spellcheck="false" autocapitalize="off" data-testid="cluster-manifest"
-                aria-label={board.translate(Text::ClusterOwnPod)} value={board.choices.manifest.clone()} {oninput} />
+                aria-label={cx.translate(Text::ClusterOwnPod)} value={cx.choices.manifest.clone()} {oninput} />
         });
     }
-    all.into_iter().collect()
+    controls.into_iter().collect()
 }
 
-pub fn fits(board: &ViewContext, fits: &Fits) -> Html {
-    let most = fits.nodes.first().map_or(0, |node| node.count);
-    let node = |node: &Group| meter(&node.name, node.count as f64, most as f64, node.count.to_string());
+pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
+    let max_count = fits.nodes.first().map_or(0, |node| node.count);
+    let node = |node: &Group| meter(&node.name, node.count as f64, max_count as f64, node.count.to_string());
     let stranded =
-        fits.stranded.iter().map(|it| board.card("", board.translated(&it.summary), String::new(), listed(&it.nodes)));
+        fits.stranded.iter().map(|group| cx.card("", cx.translated(&group.summary), String::new(), listed(&group.nodes)));
     html! {
         <div class="kube-columns">
             <div class="kube-stack">
                 if !fits.nodes.is_empty() {
                     <section>
-                        <h3>{ board.translate(Text::ClusterRoomFor) }</h3>
-                        <ul class="kube-meters">{ for fits.nodes.iter().take(board.choices.rows).map(node) }</ul>
-                        { board.show_more(fits.nodes.len()) }
+                        <h3>{ cx.translate(Text::ClusterRoomFor) }</h3>
+                        <ul class="kube-meters">{ for fits.nodes.iter().take(cx.choices.rows).map(node) }</ul>
+                        { cx.show_more(fits.nodes.len()) }
                     </section>
                 }
-                { usage(board) }
+                { usage(cx) }
             </div>
             <div class="kube-first kube-stack">
                 if let Some(limit) = &fits.limit {
-                    <section><h3>{ board.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ board.translated(limit) }</li></ul></section>
+                    <section><h3>{ cx.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ cx.translated(limit) }</li></ul></section>
                 }
                 if !fits.stranded.is_empty() {
-                    <section><h3>{ board.translate(Text::ClusterStranded) }</h3><ul class="kube-cards">{ for stranded }</ul></section>
+                    <section><h3>{ cx.translate(Text::ClusterStranded) }</h3><ul class="kube-cards">{ for stranded }</ul></section>
                 }
             </div>
         </div>
     }
 }
 
-pub fn repack(board: &ViewContext, repack: &Repack) -> Html {
-    let mut kept: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for it in &repack.kept {
+pub fn repack(cx: &ViewContext, repack: &Repack) -> Html {
+    let mut nodes_by_cause: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for retained in &repack.kept {
         let name =
-            it.pod.as_ref().map_or_else(|| it.node.clone(), |pod| format!("{} ({})", host(&it.node), short_name(pod)));
-        kept.entry(board.translated(&it.cause)).or_default().push(name);
+            retained.pod.as_ref().map_or_else(|| retained.node.clone(), |pod| format!("{} ({})", host(&retained.node), short_name(pod)));
+        nodes_by_cause.entry(cx.translated(&retained.cause)).or_default().push(name);
     }
     let card = |(cause, nodes): (&String, &Vec<String>)| {
-        board.card("", board.count(nodes.len(), Text::NodeCountOne, Text::NodeCount), cause.clone(), listed(nodes))
+        cx.card("", cx.count(nodes.len(), Text::NodeCountOne, Text::NodeCount), cause.clone(), listed(nodes))
     };
-    let rows = board.choices.rows;
+    let rows = cx.choices.rows;
     html! {
         <div class="kube-columns">
             <div class="kube-stack">
                 if !repack.freed.is_empty() {
                     <section>
-                        <h3>{ board.translate(Text::ClusterFreed) }</h3>
-                        <ul class="kube-chips">{ for repack.freed.iter().take(rows).map(|it| html! { <li title={it.node.clone()}>{ host(&it.node) }</li> }) }</ul>
-                        { board.show_more(repack.freed.len()) }
+                        <h3>{ cx.translate(Text::ClusterFreed) }</h3>
+                        <ul class="kube-chips">{ for repack.freed.iter().take(rows).map(|freed| html! { <li title={freed.node.clone()}>{ host(&freed.node) }</li> }) }</ul>
+                        { cx.show_more(repack.freed.len()) }
                     </section>
                 }
-                { board.moves(&repack.freed.iter().flat_map(|freed| &freed.moves).collect::<Vec<_>>()) }
-                { usage(board) }
+                { cx.moves(&repack.freed.iter().flat_map(|freed| &freed.moves).collect::<Vec<_>>()) }
+                { usage(cx) }
             </div>
-            if !kept.is_empty() {
+            if !nodes_by_cause.is_empty() {
                 <section>
-                    <h3>{ board.translate(Text::ClusterKept) }</h3>
-                    <ul class="kube-cards">{ for kept.iter().take(rows).map(card) }</ul>
-                    { board.show_more(kept.len()) }
+                    <h3>{ cx.translate(Text::ClusterKept) }</h3>
+                    <ul class="kube-cards">{ for nodes_by_cause.iter().take(rows).map(card) }</ul>
+                    { cx.show_more(nodes_by_cause.len()) }
                 </section>
             }
         </div>
     }
 }
 
-fn usage(board: &ViewContext) -> Html {
-    let one = |it: &Usage| {
-        let told = format!("{} / {}", amount(&it.resource, it.requested), amount(&it.resource, it.allocatable));
-        meter(&it.resource, it.requested as f64, it.allocatable as f64, told)
+fn usage(cx: &ViewContext) -> Html {
+    let usage_meter = |usage: &Usage| {
+        let label = format!("{} / {}", amount(&usage.resource, usage.requested), amount(&usage.resource, usage.allocatable));
+        meter(&usage.resource, usage.requested as f64, usage.allocatable as f64, label)
     };
-    let usage = &board.overview.usage;
+    let usage = &cx.overview.usage;
     html! {
         if !usage.is_empty() {
-            <section><h3>{ board.translate(Text::ClusterUsage) }</h3><ul class="kube-meters">{ for usage.iter().map(one) }</ul></section>
+            <section><h3>{ cx.translate(Text::ClusterUsage) }</h3><ul class="kube-meters">{ for usage.iter().map(usage_meter) }</ul></section>
         }
     }
 }
 
-fn meter(name: &str, part: f64, whole: f64, told: String) -> Html {
+fn meter(name: &str, part: f64, total: f64, label: String) -> Html {
     html! {
         <li>
             <span>{ name }</span>
-            <span class="kube-track" aria-hidden="true"><i ~style={format!("width:{}", percent(part.min(whole), whole))} /></span>
-            <b>{ told }</b>
+            <span class="kube-track" aria-hidden="true"><i ~style={format!("width:{}", percent(part.min(total), total))} /></span>
+            <b>{ label }</b>
         </li>
     }
 }

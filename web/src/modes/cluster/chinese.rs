@@ -2,7 +2,7 @@
 
 use switchyard::cluster::{Detail, Phrase, Sentence, fill};
 
-/// The phrases that name a topology, each with the place of that value.
+/// The phrases that mention a topology, each with the index of the topology among its values.
 const TOPOLOGIES: [(Phrase, usize); 8] = [
     (Phrase::WrongDomain, 1),
     (Phrase::Skewed, 1),
@@ -14,16 +14,16 @@ const TOPOLOGIES: [(Phrase, usize); 8] = [
     (Phrase::LessEven, 0),
 ];
 
-/// A sentence. The topologies of Kubernetes have Chinese names; a label of the cluster's own stands between blanks.
+/// Translates `sentence` to Chinese. The standard Kubernetes topologies have Chinese names, and a custom label is surrounded by spaces.
 pub fn translated(sentence: &Sentence) -> String {
     let mut values = sentence.values.clone();
-    let place = TOPOLOGIES.iter().find(|(phrase, _)| *phrase == sentence.phrase).map(|(_, place)| *place);
-    if let Some(topology) = place.and_then(|place| values.get_mut(place)) {
+    let index = TOPOLOGIES.iter().find(|(phrase, _)| *phrase == sentence.phrase).map(|(_, index)| *index);
+    if let Some(topology) = index.and_then(|index| values.get_mut(index)) {
         *topology = match topology.as_str() {
             "node" => "节点".to_owned(),
             "zone" => "可用区".to_owned(),
             "region" => "地域".to_owned(),
-            own => format!(" {own} "),
+            label => format!(" {label} "),
         };
     }
     sentence.detailed(fill(template(sentence.phrase), &values), detail)
@@ -200,7 +200,7 @@ fn detail(detail: Detail) -> &'static str {
         Detail::Settled => "最后一步在 {1} 后结束。",
         Detail::Outages => "{0}有 {1} 个工作负载会中断服务。",
         Detail::Returns => "{0}排空的节点并没有空：{1} 又回来了。",
-        newer => newer.english(),
+        untranslated => untranslated.english(),
     }
 }
 
@@ -209,18 +209,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_languages_say_the_same_values() {
-        // The second value of these is a hint in English.
+    fn translations_use_the_same_placeholders_as_english() {
+        // The second value of these phrases is an English hint, which the translation omits.
         let hinted = [Phrase::NoPod, Phrase::NoWorkload, Phrase::NoNode];
         for phrase in Phrase::ALL.iter().filter(|phrase| !hinted.contains(phrase)) {
-            for hole in (0..8).map(|place| format!("{{{place}}}")) {
-                assert_eq!(template(*phrase).contains(&hole), phrase.english().contains(&hole), "{phrase:?} {hole}");
+            for placeholder in (0..8).map(|index| format!("{{{index}}}")) {
+                assert_eq!(template(*phrase).contains(&placeholder), phrase.english().contains(&placeholder), "{phrase:?} {placeholder}");
             }
         }
-        for own in Detail::ALL {
-            assert_ne!(detail(*own), own.english());
-            for hole in (0..8).map(|place| format!("{{{place}}}")) {
-                assert_eq!(detail(*own).contains(&hole), own.english().contains(&hole), "{own:?} {hole}");
+        for variant in Detail::ALL {
+            assert_ne!(detail(*variant), variant.english());
+            for placeholder in (0..8).map(|index| format!("{{{index}}}")) {
+                assert_eq!(detail(*variant).contains(&placeholder), variant.english().contains(&placeholder), "{variant:?} {placeholder}");
             }
         }
     }

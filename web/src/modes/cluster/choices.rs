@@ -1,15 +1,15 @@
-//! The user's choices in the cluster view, and the query that they make.
+//! The user's selections in the cluster view, and the query built from them.
 
 use crate::background::cluster::Question;
 use switchyard::cluster::{Change, Names, Overview};
 use switchyard_picture::text::Text;
 
-/// How many rows a long list shows at first.
+/// Number of rows that a long list shows initially.
 pub const ROWS: usize = 20;
-/// The most rows that it shows: the command line prints all.
+/// Maximum number of rows that a list shows. The command-line tool prints all rows.
 pub const ROWS_MAX: usize = 1_280;
 
-/// What stands in the field for a pod of the reader's own.
+/// Initial text of the field for a custom pod manifest.
 const MANIFEST: &str = "\
 kind: Pod
 metadata: {name: new}
@@ -55,15 +55,15 @@ pub struct Choices {
     pub tab: Tab,
     /// A pending pod or a workload; empty in a cluster that has neither.
     pub pod: String,
-    /// The remedy whose node is marked.
+    /// Index of the remedy whose node is highlighted.
     pub remedy: usize,
     pub change_kind: ChangeKind,
     /// A node, `zone=NAME` or `pool=NAME`.
     pub nodes: String,
     pub workload: String,
-    /// `None` for twice as many.
+    /// The replica count to scale to. `None` doubles the current count.
     pub replicas: Option<u32>,
-    /// The workload of which more are to fit; empty for the pod of the manifest.
+    /// The workload whose additional pods are counted. Empty selects the pod in `manifest`.
     pub fit_workload: String,
     pub manifest: String,
     pub names: Names,
@@ -86,10 +86,10 @@ pub enum Choice {
 }
 
 impl Choices {
-    /// The first pending pod, the node with the most pods, the workload with the most replicas.
+    /// Returns the default selections: the first pending pod, the node with the most pods, and the workload with the most replicas.
     pub fn initial(overview: &Overview) -> Self {
         let [nodes, workload] = [&overview.nodes, &overview.workloads]
-            .map(|all| all.iter().rev().max_by_key(|it| it.count).map(|it| it.name.clone()).unwrap_or_default());
+            .map(|groups| groups.iter().rev().max_by_key(|group| group.count).map(|group| group.name.clone()).unwrap_or_default());
         Self {
             tab: if overview.pending.is_empty() { Tab::WhatIf } else { Tab::Why },
             pod: overview.pending.first().map_or(&workload, |pending| &pending.pod).clone(),
@@ -113,22 +113,22 @@ impl Choices {
         match choice {
             Choice::Tab(tab) => self.tab = tab,
             Choice::Pod(pod) => self.pod = pod,
-            Choice::Remedy(place) => self.remedy = place,
-            Choice::ChangeKind(verb) => self.change_kind = verb,
+            Choice::Remedy(index) => self.remedy = index,
+            Choice::ChangeKind(kind) => self.change_kind = kind,
             Choice::Nodes(nodes) => self.nodes = nodes,
             Choice::Workload(workload) => {
                 self.workload = workload;
                 self.replicas = None;
             }
             Choice::Replicas(replicas) => self.replicas = replicas,
-            Choice::FitWorkload(like) => self.fit_workload = like,
+            Choice::FitWorkload(workload) => self.fit_workload = workload,
             Choice::Manifest(text) => self.manifest = text,
             Choice::Names(names) => self.names = names,
             Choice::MoreRows => self.rows = (self.rows * 4).min(ROWS_MAX),
         }
     }
 
-    /// What the tab asks; `None` when there is nothing to ask about.
+    /// Returns the query for the current tab, or `None` if there is no pod to explain.
     pub fn question(&self) -> Option<Question> {
         Some(match self.tab {
             Tab::Why if self.pod.is_empty() => return None,

@@ -1,4 +1,4 @@
-//! The header of the cluster view: the tabs, the ways to another cluster and back to the run, the notes on the files.
+//! The header and footer of the cluster view: the tabs, the buttons for opening another cluster or returning to the run, and the notes on the files.
 
 use super::choices::{Choice, TABS};
 use super::parts::ViewContext;
@@ -11,18 +11,18 @@ use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
 
-/// What prints all that is read.
+/// The command that dumps all the resources that the analysis reads.
 const KUBECTL: &str =
     "kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc,runtimeclass -A -o yaml > dump.yaml";
 
-pub fn tabs(board: &ViewContext) -> Html {
-    let tab = |place: usize| {
-        let (tab, id, label) = TABS[place];
-        let is_current = tab == board.choices.tab;
-        let onkeydown = filter_callback(board.choose, move |event: KeyboardEvent| {
+pub fn tabs(cx: &ViewContext) -> Html {
+    let tab = |index: usize| {
+        let (tab, id, label) = TABS[index];
+        let is_current = tab == cx.choices.tab;
+        let onkeydown = filter_callback(cx.choose, move |event: KeyboardEvent| {
             let to = match FocusMove::of_key(&event.key())? {
-                FocusMove::Left => place + TABS.len() - 1,
-                FocusMove::Right => place + 1,
+                FocusMove::Left => index + TABS.len() - 1,
+                FocusMove::Right => index + 1,
                 FocusMove::First => 0,
                 FocusMove::Last => TABS.len() - 1,
                 FocusMove::Up | FocusMove::Down => return None,
@@ -35,19 +35,19 @@ pub fn tabs(board: &ViewContext) -> Html {
         html! {
             <button class={classes!("kube-tab", is_current.then_some("current"))} role="tab" {id} data-testid={id} aria-controls="cluster-panel"
                 aria-selected={is_current.to_string()} tabindex={if is_current { "0" } else { "-1" }}
-                onclick={board.choose.reform(move |_| Choice::Tab(tab))} {onkeydown}>{ board.translate(label) }</button>
+                onclick={cx.choose.reform(move |_| Choice::Tab(tab))} {onkeydown}>{ cx.translate(label) }</button>
         }
     };
-    html! { <div class="kube-tabs" role="tablist" aria-label={board.translate(Text::ClusterTitle)}>{ for (0..TABS.len()).map(tab) }</div> }
+    html! { <div class="kube-tabs" role="tablist" aria-label={cx.translate(Text::ClusterTitle)}>{ for (0..TABS.len()).map(tab) }</div> }
 }
 
-/// The size of the cluster.
-pub fn size(board: &ViewContext) -> String {
-    let overview = board.overview;
-    let pending: usize = overview.pending.iter().map(|it| 1 + it.alike.len()).sum();
-    let nodes = board.count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
-    let pods = board.count(overview.pods, Text::ClusterOnePod, Text::ClusterPods);
-    board.scene.fill(Text::ClusterSize, &[&nodes, &pods, &pending.to_string()])
+/// Returns a summary of the cluster's size: its numbers of nodes, pods and pending pods.
+pub fn size(cx: &ViewContext) -> String {
+    let overview = cx.overview;
+    let pending: usize = overview.pending.iter().map(|group| 1 + group.alike.len()).sum();
+    let nodes = cx.count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
+    let pods = cx.count(overview.pods, Text::ClusterOnePod, Text::ClusterPods);
+    cx.scene.fill(Text::ClusterSize, &[&nodes, &pods, &pending.to_string()])
 }
 
 pub fn buttons(scene: &Scene, dump: &ClusterDump) -> Html {
@@ -72,7 +72,7 @@ pub fn buttons(scene: &Scene, dump: &ClusterDump) -> Html {
     }
 }
 
-/// Where the cluster comes from, and that it stays here.
+/// Returns a note on where the cluster came from. For the user's files, the note states that they stay in the browser.
 pub fn origin(scene: &Scene, dump: &ClusterDump) -> &'static str {
     scene.translate(match *dump.0 {
         Source::Example => Text::ClusterExample,
@@ -81,7 +81,7 @@ pub fn origin(scene: &Scene, dump: &ClusterDump) -> &'static str {
     })
 }
 
-/// `notes` say what the files lack.
+/// Renders `notes` about data missing from the files, and instructions for dumping a cluster.
 pub fn footer(scene: &Scene, notes: Vec<String>) -> Html {
     html! {
         <div class="kube-foot">

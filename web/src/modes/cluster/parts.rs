@@ -8,7 +8,7 @@ use switchyard::cluster::{Move, Overview, Refusal, Sentence, span};
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::{Callback, Event, Html, html};
 
-/// What every part of the view is a function of, and where choices go.
+/// The data from which every part of the cluster view is rendered, and the callback for the user's selections.
 pub struct ViewContext<'a> {
     pub scene: &'a Scene,
     pub overview: &'a Overview,
@@ -30,26 +30,26 @@ pub fn format_refusal(lang: Lang, refusal: &Refusal) -> String {
     }
 }
 
-/// A pod without its namespace.
+/// Returns a pod's name without its namespace.
 pub fn short_name(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or(name)
 }
 
-/// A node's name without its domain. An address is left whole.
+/// Returns a node's name without its domain. An IP address is returned unchanged.
 pub fn host(name: &str) -> &str {
     name.split('.').next().filter(|host| !host.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(name)
 }
 
-/// A share as a length in a style.
-pub fn percent(part: f64, whole: f64) -> String {
-    format!("{:.2}%", 100.0 * part / whole.max(1.0))
+/// Formats `part / total` as a CSS percentage.
+pub fn percent(part: f64, total: f64) -> String {
+    format!("{:.2}%", 100.0 * part / total.max(1.0))
 }
 
 pub fn option(value: &str, label: &str, chosen: &str) -> Html {
     html! { <option value={value.to_owned()} selected={value == chosen}>{ label }</option> }
 }
 
-/// Options under a heading; nothing without options.
+/// Renders an `<optgroup>`, or nothing if `options` is empty.
 pub fn group(label: &'static str, options: Vec<Html>) -> Html {
     html! { if !options.is_empty() { <optgroup {label}>{ for options.into_iter() }</optgroup> } }
 }
@@ -64,36 +64,36 @@ impl ViewContext<'_> {
     }
 
     pub fn paragraph(&self, sentences: &[Sentence]) -> String {
-        let between = if self.scene.ui.lang == Lang::Zh { "" } else { " " };
-        sentences.iter().map(|sentence| self.translated(sentence)).collect::<Vec<_>>().join(between)
+        let separator = if self.scene.ui.lang == Lang::Zh { "" } else { " " };
+        sentences.iter().map(|sentence| self.translated(sentence)).collect::<Vec<_>>().join(separator)
     }
 
-    pub fn count(&self, count: usize, one: Text, many: Text) -> String {
-        self.scene.ui.lang.count(count as u64, one, many)
+    pub fn count(&self, count: usize, singular: Text, plural: Text) -> String {
+        self.scene.ui.lang.count(count as u64, singular, plural)
     }
 
-    /// A labelled chooser. Its key makes it anew where another stood, whose selection the browser would keep.
+    /// Renders a labelled `<select>`. Its key prevents reuse of another selector's element, whose selection the browser would keep.
     pub fn chooser(&self, id: &'static str, label: Text, options: Html, choice: fn(String) -> Option<Choice>) -> Html {
         let onchange = filter_callback(self.choose, move |event: Event| choice(browser::selected_value(&event)?));
         html! { <label key={id}><span>{ self.translate(label) }</span><select data-testid={id} {onchange}>{ options }</select></label> }
     }
 
     pub fn workloads(&self, chosen: &str) -> Vec<Html> {
-        self.overview.workloads.iter().map(|it| option(&it.name, &it.name, chosen)).collect()
+        self.overview.workloads.iter().map(|workload| option(&workload.name, &workload.name, chosen)).collect()
     }
 
-    /// What stands under a list of `all` rows of which not all are shown.
-    pub fn show_more(&self, all: usize) -> Html {
-        self.show_more_after(self.choices.rows, all)
+    /// Renders the row count and the "show more" button below a list of `total` rows, unless all are shown.
+    pub fn show_more(&self, total: usize) -> Html {
+        self.show_more_after(self.choices.rows, total)
     }
 
-    pub fn show_more_after(&self, shown: usize, all: usize) -> Html {
-        if all <= shown {
+    pub fn show_more_after(&self, shown: usize, total: usize) -> Html {
+        if total <= shown {
             return html! {};
         }
-        let told = self.scene.fill(Text::ClusterShown, &[&shown.to_string(), &all.to_string()]);
+        let summary = self.scene.fill(Text::ClusterShown, &[&shown.to_string(), &total.to_string()]);
         html! {
-            <p class="kube-more">{ told }
+            <p class="kube-more">{ summary }
                 if self.choices.rows < ROWS_MAX {
                     <button class="plain boxed" onclick={self.choose.reform(|_| Choice::MoreRows)}>{ self.translate(Text::ClusterMore) }</button>
                 }
@@ -101,31 +101,31 @@ impl ViewContext<'_> {
         }
     }
 
-    /// Moves on a common axis of time: hollow while a pod has no node, filled while it starts.
+    /// Renders pod moves on a shared time axis. A bar is hollow while the pod has no node, and filled while it starts.
     pub fn moves(&self, moves: &[&Move]) -> Html {
         let shown = &moves[..moves.len().min(self.choices.rows)];
-        let Some(end) = shown.iter().map(|it| it.ready).max() else { return html! {} };
-        let part = |from: u64, to: u64| {
+        let Some(end) = shown.iter().map(|pod_move| pod_move.ready).max() else { return html! {} };
+        let bar_style = |from: u64, to: u64| {
             let [left, width] = [from, to.saturating_sub(from)].map(|seconds| percent(seconds as f64, end as f64));
             format!("left:{left};width:{width}")
         };
-        let row = |it: &&Move| {
+        let row = |pod_move: &&Move| {
             html! {
                 <tr>
-                    <th scope="row">{ &it.pod }if let Some(note) = &it.note { <small>{ self.translated(note) }</small> }</th>
-                    <td title={it.from.clone()}>{ it.from.as_deref().map_or(self.translate(Text::ClusterNew), host) }</td>
-                    <td title={it.to.clone()}>{ host(&it.to) }</td>
+                    <th scope="row">{ &pod_move.pod }if let Some(note) = &pod_move.note { <small>{ self.translated(note) }</small> }</th>
+                    <td title={pod_move.from.clone()}>{ pod_move.from.as_deref().map_or(self.translate(Text::ClusterNew), host) }</td>
+                    <td title={pod_move.to.clone()}>{ host(&pod_move.to) }</td>
                     <td class="kube-time">
                         <span class="kube-track" aria-hidden="true">
-                            if it.bound > it.down { <i class="kube-waits" ~style={part(it.down, it.bound)} /> }
-                            <i ~style={part(it.bound, it.ready)} />
+                            if pod_move.bound > pod_move.down { <i class="kube-waits" ~style={bar_style(pod_move.down, pod_move.bound)} /> }
+                            <i ~style={bar_style(pod_move.bound, pod_move.ready)} />
                         </span>
-                        <span>{ span(it.ready) }</span>
+                        <span>{ span(pod_move.ready) }</span>
                     </td>
                 </tr>
             }
         };
-        let heads = [Text::ClusterPod, Text::ClusterFrom, Text::ClusterTo, Text::ClusterReadyAfter];
+        let headings = [Text::ClusterPod, Text::ClusterFrom, Text::ClusterTo, Text::ClusterReadyAfter];
         html! {
             <section>
                 <h3>{ self.translate(Text::ClusterMoves) }
@@ -134,7 +134,7 @@ impl ViewContext<'_> {
                     </small>
                 </h3>
                 <table class="kube-moves" data-testid="cluster-moves">
-                    <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ self.translate(head) }</th> }) }</tr></thead>
+                    <thead><tr>{ for headings.map(|heading| html! { <th scope="col">{ self.translate(heading) }</th> }) }</tr></thead>
                     <tbody>{ for shown.iter().map(row) }</tbody>
                 </table>
                 { self.show_more(moves.len()) }
@@ -142,7 +142,7 @@ impl ViewContext<'_> {
         }
     }
 
-    /// A cause, and what it concerns.
+    /// Renders a card with a `cause` and the `names` of the affected objects.
     pub fn card(&self, class: &'static str, title: String, cause: String, names: String) -> Html {
         html! { <li {class}><strong>{ title }</strong><span>{ cause }</span><small>{ names }</small></li> }
     }

@@ -1,6 +1,6 @@
-//! The component of a cluster: it owns the worker and the reader's choices, and asks what has no answer yet.
+//! The cluster view's component. It owns the background worker and the user's selections, and sends the queries whose answers are not cached.
 //!
-//! One question is under way at a time. Choices made meanwhile are not queued: the next question is that of the latest.
+//! Only one query is in flight at a time. Selections made in the meantime are not queued: the next query uses the latest ones.
 
 use super::choices::{Choice, Choices, TABS, Tab};
 use super::parts::{ViewContext, format_refusal, short_name};
@@ -19,9 +19,9 @@ use switchyard::cluster::{Overview, Phrase, Refusal, Sentence};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, Properties, html};
 
-/// How many answers are remembered.
+/// Maximum number of cached answers.
 const ANSWERS_MAX: usize = 16;
-/// What a shared cluster is saved as.
+/// File name under which a shared cluster is downloaded.
 const FILE_NAME: &str = "cluster.json";
 
 #[derive(PartialEq, Properties)]
@@ -37,11 +37,14 @@ pub enum Msg {
     FromWorker(WorkerMessage),
 }
 
+/// A cluster that the worker has read, with the user's selections in it.
+struct LoadedCluster { overview: Overview, choices: Choices }
+
 enum State {
     Reading,
-    Read(Box<(Overview, Choices)>),
+    Read(Box<LoadedCluster>),
     Refused(Refusal),
-    /// The worker did not start or has ended, in the browser's words.
+    /// The worker failed to start or has terminated. Holds the browser's error message.
     Failed(String),
 }
 
@@ -49,10 +52,10 @@ pub struct View {
     state: State,
     worker: Option<BackgroundWorker>,
     pending_question: Option<Question>,
-    /// The latest last.
+    /// The cached answers, oldest first.
     answers: VecDeque<(Question, Answer)>,
     wants_file: bool,
-    /// What became of the last request on the sheet.
+    /// The outcome of the last request in the share dialog.
     status: String,
 }
 
@@ -87,8 +90,8 @@ impl Component for View {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let scene = &cx.props().scene;
         match (msg, &mut self.state) {
-            (Msg::Choose(choice), State::Read(read)) => {
-                read.1.change(choice);
+            (Msg::Choose(choice), State::Read(cluster)) => {
+                cluster.choices.change(choice);
                 self.status.clear();
             }
             (Msg::Choose(_), _) => return false,
@@ -107,9 +110,9 @@ impl Component for View {
                 Ok(answer) => self.on_answer(cx, answer),
                 Err(error) => self.state = State::Failed(error.to_string()),
             },
-            // A panic is followed by the browser's own error, which says less.
+            // Keep the first error: a panic message is followed by a less informative error from the browser.
             (Msg::FromWorker(WorkerMessage::Failed(_)), State::Failed(_)) => return false,
-            (Msg::FromWorker(WorkerMessage::Failed(why)), _) => self.state = State::Failed(why),
+            (Msg::FromWorker(WorkerMessage::Failed(error)), _) => self.state = State::Failed(error),
             (Msg::FromWorker(_), _) => return false,
         }
         self.ask_next(cx);
@@ -119,11 +122,11 @@ impl Component for View {
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { scene, dump } = cx.props();
         let choose = cx.link().callback(Msg::Choose);
-        let board = match &self.state {
-            State::Read(read) => Some(ViewContext { scene, overview: &read.0, choices: &read.1, choose: &choose }),
+        let view_cx = match &self.state {
+            State::Read(cluster) => Some(ViewContext { scene, overview: &cluster.overview, choices: &cluster.choices, choose: &choose }),
             _ => None,
         };
-        let notes = board.iter().flat_map(|board| board.overview.notes.iter().map(|note| board.translated(note)));
+        let notes = view_cx.iter().flat_map(|view_cx| view_cx.overview.notes.iter().map(|note| view_cx.translated(note)));
         let failed = |detail: String| {
             html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.translate(Text::ClusterUnread) }</h2><p class="bad">{ detail }</p></div> }
         };
@@ -132,15 +135,15 @@ impl Component for View {
                 <Stylesheet text={include_str!("style.css")} />
                 <div class="kube-head" id="cluster">
                     <p data-testid="cluster-origin">
-                        if let Some(board) = &board { <strong>{ head::size(board) }</strong> }
+                        if let Some(view_cx) = &view_cx { <strong>{ head::size(view_cx) }</strong> }
                         <span>{ head::origin(scene, dump) }</span>
                     </p>
                     { head::buttons(scene, dump) }
                 </div>
-                { match (&self.state, &board) {
-                    (_, Some(board)) => self.answers(cx, board),
+                { match (&self.state, &view_cx) {
+                    (_, Some(view_cx)) => self.answers(cx, view_cx),
                     (State::Refused(refusal), _) => failed(format_refusal(scene.ui.lang, refusal)),
-                    (State::Failed(why), _) => failed(why.clone()),
+                    (State::Failed(error), _) => failed(error.clone()),
                     _ => html! { <div class="kube-lead" role="status"><h2 class="soft">{ scene.translate(Text::ClusterReading) }</h2></div> },
                 } }
                 { head::footer(scene, notes.collect()) }
@@ -158,24 +161,24 @@ impl View {
             &cx.link().callback(Msg::FromWorker),
         ) {
             Ok(()) => self.pending_question = Some(question),
-            Err(why) => self.state = State::Failed(why),
+            Err(error) => self.state = State::Failed(error),
         }
     }
 
     fn ask_next(&mut self, cx: &Context<Self>) {
-        let (State::Read(read), None) = (&self.state, &self.pending_question) else { return };
-        let choices = &read.1;
+        let (State::Read(cluster), None) = (&self.state, &self.pending_question) else { return };
+        let choices = &cluster.choices;
         let is_sharing = cx.props().scene.ui.dialog == Dialog::Cluster;
         let list = std::mem::take(&mut self.wants_file).then_some(Question::List(choices.names));
-        let mut wanted =
+        let mut needed =
             [list, is_sharing.then_some(Question::Link(choices.names)), choices.question()].into_iter().flatten();
-        if let Some(question) = wanted.find(|question| self.answer(question).is_none()) {
+        if let Some(question) = needed.find(|question| self.answer(question).is_none()) {
             self.ask(cx, question, &[]);
         }
     }
 
     fn answer(&self, question: &Question) -> Option<&Answer> {
-        self.answers.iter().find(|(known, _)| known == question).map(|(_, answer)| answer)
+        self.answers.iter().find(|(cached, _)| cached == question).map(|(_, answer)| answer)
     }
 
     fn on_answer(&mut self, cx: &Context<Self>, answer: Answer) {
@@ -188,13 +191,13 @@ impl View {
         match answer {
             Answer::Read(overview) => {
                 let choices = Choices::initial(&overview);
-                self.state = State::Read(Box::new((overview, choices)));
+                self.state = State::Read(Box::new(LoadedCluster { overview, choices }));
             }
             Answer::Refused(refusal) if matches!(self.state, State::Reading) => self.state = State::Refused(refusal),
             Answer::List(text) => {
                 self.status = match save::text(&text, FILE_NAME) {
                     Ok(()) => scene.fill(Text::FileSaved, &[FILE_NAME]),
-                    Err(why) => scene.fill(Text::ExportFailed, &[&why]),
+                    Err(error) => scene.fill(Text::ExportFailed, &[&error]),
                 }
             }
             answer => {
@@ -206,65 +209,65 @@ impl View {
         }
     }
 
-    fn answers(&self, cx: &Context<Self>, board: &ViewContext) -> Html {
-        let tab = board.choices.tab;
-        let question = board.choices.question();
+    fn answers(&self, cx: &Context<Self>, view_cx: &ViewContext) -> Html {
+        let tab = view_cx.choices.tab;
+        let question = view_cx.choices.question();
         let answer = question.as_ref().and_then(|question| self.answer(question));
         let controls = match tab {
-            Tab::Why => why::controls(board),
-            Tab::WhatIf => what_if::controls(board),
-            Tab::Fits => capacity::controls(board),
+            Tab::Why => why::controls(view_cx),
+            Tab::WhatIf => what_if::controls(view_cx),
+            Tab::Fits => capacity::controls(view_cx),
             Tab::Repack => html! {},
         };
-        let (above, headline, body): (Html, Html, Html) = match answer {
-            Some(Answer::Why(it)) => {
-                (about(&it.pod, board.paragraph(&it.about)), board.translated(&it.cause).into(), why::body(board, it))
+        let (subject, headline, body): (Html, Html, Html) = match answer {
+            Some(Answer::Why(explanation)) => {
+                (about(&explanation.pod, view_cx.paragraph(&explanation.about)), view_cx.translated(&explanation.cause).into(), why::body(view_cx, explanation))
             }
-            Some(Answer::WhatIf(it)) => (html! {}, lines(board, &it.summary), what_if::body(board, it)),
-            Some(Answer::Fits(it)) => (
-                about(&it.pod, it.requests.join(", ")),
-                board.translated(&it.summary).into(),
-                capacity::fits(board, it),
+            Some(Answer::WhatIf(what_if)) => (html! {}, lines(view_cx, &what_if.summary), what_if::body(view_cx, what_if)),
+            Some(Answer::Fits(fits)) => (
+                about(&fits.pod, fits.requests.join(", ")),
+                view_cx.translated(&fits.summary).into(),
+                capacity::fits(view_cx, fits),
             ),
-            Some(Answer::Repack(it)) => (
-                board.translate(Text::ClusterRepackHow).into(),
-                board.translated(&it.summary).into(),
-                capacity::repack(board, it),
+            Some(Answer::Repack(repack)) => (
+                view_cx.translate(Text::ClusterRepackHow).into(),
+                view_cx.translated(&repack.summary).into(),
+                capacity::repack(view_cx, repack),
             ),
-            Some(Answer::Refused(it)) => {
-                let problem = html! { <p class="bad" role="alert">{ format_refusal(board.scene.ui.lang, it) }</p> };
-                (html! {}, board.translate(Text::ClusterNoAnswer).into(), problem)
+            Some(Answer::Refused(refusal)) => {
+                let problem = html! { <p class="bad" role="alert">{ format_refusal(view_cx.scene.ui.lang, refusal) }</p> };
+                (html! {}, view_cx.translate(Text::ClusterNoAnswer).into(), problem)
             }
-            _ if question.is_none() => (html! {}, board.translate(Text::ClusterNonePending).into(), html! {}),
-            _ => (html! {}, board.translate(Text::ClusterWorking).into(), html! {}),
+            _ if question.is_none() => (html! {}, view_cx.translate(Text::ClusterNonePending).into(), html! {}),
+            _ => (html! {}, view_cx.translate(Text::ClusterWorking).into(), html! {}),
         };
-        let id = TABS.iter().find(|(own, ..)| *own == tab).map(|(_, id, _)| *id);
+        let id = TABS.iter().find(|(candidate, ..)| *candidate == tab).map(|(_, id, _)| *id);
         html! {
             <>
-                { head::tabs(board) }
+                { head::tabs(view_cx) }
                 <div class="kube-panel" id="cluster-panel" role="tabpanel" aria-labelledby={id} data-waiting={(answer.is_none() && question.is_some()).then_some("")}>
                     <div class="kube-controls">{ controls }</div>
-                    <div class="kube-lead" role="status"><p>{ above }</p><h2 data-testid="cluster-answer">{ headline }</h2></div>
+                    <div class="kube-lead" role="status"><p>{ subject }</p><h2 data-testid="cluster-answer">{ headline }</h2></div>
                     { body }
                 </div>
-                if board.scene.ui.dialog == Dialog::Cluster {
-                    { share::dialog(board, self.answer(&Question::Link(board.choices.names)), &self.status, &cx.link().callback(Msg::Share)) }
+                if view_cx.scene.ui.dialog == Dialog::Cluster {
+                    { share::dialog(view_cx, self.answer(&Question::Link(view_cx.choices.names)), &self.status, &cx.link().callback(Msg::Share)) }
                 }
             </>
         }
     }
 }
 
-fn about(pod: &str, status: String) -> Html {
+/*>>pod_summary*/ fn about(pod: &str, status: String) -> Html {
     html! { <><strong>{ short_name(pod) }</strong>if !status.is_empty() { { " · " }{ status } }</> }
 }
 
-/// Sentences between which a line breaks rather than within one.
-fn lines(board: &ViewContext, sentences: &[Sentence]) -> Html {
-    sentences.iter().map(|it| html! { <><span>{ board.translated(it) }</span>{ " " }</> }).collect()
+/// Renders `sentences` so that lines break between them rather than within them.
+fn lines(view_cx: &ViewContext, sentences: &[Sentence]) -> Html {
+    sentences.iter().map(|sentence| html! { <><span>{ view_cx.translated(sentence) }</span>{ " " }</> }).collect()
 }
 
-/// True for what was read of a file without nodes, or with workloads that have no pods yet. Such a file is to be run.
+/// Returns whether `answer` describes a file without nodes, or with workloads that have no pods yet. Such a file is simulated instead of analysed.
 fn is_manifest(answer: &Answer) -> bool {
     match answer {
         Answer::Read(overview) => overview.pods == 0 && overview.pending.is_empty() && !overview.workloads.is_empty(),

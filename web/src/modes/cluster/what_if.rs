@@ -8,114 +8,114 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 
-/// The most corners of the curve: more would be finer than its pixels.
+/// Approximate limit on the number of points in the curve. More would exceed its pixel resolution.
 const POINTS_MAX: usize = 2_000;
 
-pub fn controls(board: &ViewContext) -> Html {
-    let choices = board.choices;
-    let overview = board.overview;
-    let chosen = CHANGE_KINDS.iter().find(|(verb, ..)| *verb == choices.change_kind).map_or("", |(_, key, _)| key);
+pub fn controls(cx: &ViewContext) -> Html {
+    let choices = cx.choices;
+    let overview = cx.overview;
+    let chosen = CHANGE_KINDS.iter().find(|(kind, ..)| *kind == choices.change_kind).map_or("", |(_, key, _)| key);
     let possible =
-        CHANGE_KINDS.iter().filter(|(verb, ..)| *verb != ChangeKind::Scale || !overview.workloads.is_empty());
-    let verbs = possible.map(|(_, key, label)| option(key, board.translate(*label), chosen)).collect();
-    let mut all = vec![board.chooser("cluster-change", Text::ClusterChange, verbs, |chosen| {
-        CHANGE_KINDS.iter().find(|(_, key, _)| *key == chosen).map(|(verb, ..)| Choice::ChangeKind(*verb))
+        CHANGE_KINDS.iter().filter(|(kind, ..)| *kind != ChangeKind::Scale || !overview.workloads.is_empty());
+    let kind_options = possible.map(|(_, key, label)| option(key, cx.translate(*label), chosen)).collect();
+    let mut controls = vec![cx.chooser("cluster-change", Text::ClusterChange, kind_options, |chosen| {
+        CHANGE_KINDS.iter().find(|(_, key, _)| *key == chosen).map(|(kind, ..)| Choice::ChangeKind(*kind))
     })];
     if choices.change_kind == ChangeKind::Scale {
-        let workloads = board.workloads(&choices.workload).into_iter().collect();
-        all.push(board.chooser("cluster-workload", Text::ClusterWorkload, workloads, |it| Some(Choice::Workload(it))));
-        all.push(replicas(board));
+        let workloads = cx.workloads(&choices.workload).into_iter().collect();
+        controls.push(cx.chooser("cluster-workload", Text::ClusterWorkload, workloads, |workload| Some(Choice::Workload(workload))));
+        controls.push(replicas(cx));
     } else {
-        all.push(board.chooser("cluster-nodes", Text::ClusterWhich, targets(board), |it| Some(Choice::Nodes(it))));
+        controls.push(cx.chooser("cluster-nodes", Text::ClusterWhich, targets(cx), |nodes| Some(Choice::Nodes(nodes))));
     }
-    all.into_iter().collect()
+    controls.into_iter().collect()
 }
 
-fn targets(board: &ViewContext) -> Html {
-    let options = |prefix: &str, groups: &[Group], (one, many)| {
-        let line = |it: &Group| {
-            let value = format!("{prefix}{}", it.name);
-            option(&value, &format!("{value} · {}", board.count(it.count, one, many)), &board.choices.nodes)
+fn targets(cx: &ViewContext) -> Html {
+    let options = |prefix: &str, groups: &[Group], (singular, plural)| {
+        let line = |group: &Group| {
+            let value = format!("{prefix}{}", group.name);
+            option(&value, &format!("{value} · {}", cx.count(group.count, singular, plural)), &cx.choices.nodes)
         };
         groups.iter().map(line).collect()
     };
-    let overview = board.overview;
+    let overview = cx.overview;
     let nodes = (Text::NodeCountOne, Text::NodeCount);
     html! {
         <>
-            { group(board.translate(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }
-            { group(board.translate(Text::ClusterPools), options("pool=", &overview.pools, nodes)) }
-            { group(board.translate(Text::ClusterWhich), options("", &overview.nodes, (Text::ClusterOnePod, Text::ClusterPods))) }
+            { group(cx.translate(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }
+            { group(cx.translate(Text::ClusterPools), options("pool=", &overview.pools, nodes)) }
+            { group(cx.translate(Text::ClusterWhich), options("", &overview.nodes, (Text::ClusterOnePod, Text::ClusterPods))) }
         </>
     }
 }
 
-fn replicas(board: &ViewContext) -> Html {
-    let own = board.overview.workloads.iter().find(|it| it.name == board.choices.workload).map_or(0, |it| it.count);
-    let value = board.choices.replicas.map_or(own.saturating_mul(2), |replicas| replicas as usize);
-    let onchange = filter_callback(board.choose, |event: Event| {
+fn replicas(cx: &ViewContext) -> Html {
+    let current = cx.overview.workloads.iter().find(|workload| workload.name == cx.choices.workload).map_or(0, |workload| workload.count);
+    let value = cx.choices.replicas.map_or(current.saturating_mul(2), |replicas| replicas as usize);
+    let onchange = filter_callback(cx.choose, |event: Event| {
         Some(Choice::Replicas(event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()))
     });
     html! {
         <label key="replicas">
-            <span>{ board.scene.fill(Text::ClusterReplicasNow, &[&own.to_string()]) }</span>
+            <span>{ cx.scene.fill(Text::ClusterReplicasNow, &[&current.to_string()]) }</span>
             <input type="number" min="0" value={value.to_string()} data-testid="cluster-replicas" {onchange} />
         </label>
     }
 }
 
-pub fn body(board: &ViewContext, result: &WhatIf) -> Html {
-    // A few of each kind: hundreds of blocked evictions would hide the pending pods that block them.
-    let few = board.choices.rows / 5;
-    let of_kind = |kind| result.setbacks.iter().filter(move |it| it.kind == kind).take(few);
+pub fn body(cx: &ViewContext, result: &WhatIf) -> Html {
+    // Limit each kind separately, or hundreds of blocked evictions would hide the pending pods that block them.
+    let limit_per_kind = cx.choices.rows / 5;
+    let of_kind = |kind| result.setbacks.iter().filter(move |setback| setback.kind == kind).take(limit_per_kind);
     let setbacks = [SetbackKind::Blocked, SetbackKind::Pending, SetbackKind::Lost].into_iter().flat_map(of_kind);
-    let outages = result.outages.iter().take(few).map(|it| html! { <li>{ board.translated(it) }</li> });
-    let cards: Vec<Html> = setbacks.map(|it| setback(board, it)).chain(outages).collect();
-    let more = board.show_more_after(cards.len(), result.setbacks.len() + result.outages.len());
+    let outages = result.outages.iter().take(limit_per_kind).map(|outage| html! { <li>{ cx.translated(outage) }</li> });
+    let cards: Vec<Html> = setbacks.map(|entry| setback(cx, entry)).chain(outages).collect();
+    let show_more = cx.show_more_after(cards.len(), result.setbacks.len() + result.outages.len());
     html! {
         <div class="kube-columns">
-            <div class="kube-stack">{ curve(board, result) }{ board.moves(&result.moves.iter().collect::<Vec<_>>()) }</div>
+            <div class="kube-stack">{ curve(cx, result) }{ cx.moves(&result.moves.iter().collect::<Vec<_>>()) }</div>
             if !cards.is_empty() {
                 <section class="kube-first" data-testid="cluster-setbacks">
-                    <h3>{ board.translate(Text::ClusterSetbacks) }</h3>
+                    <h3>{ cx.translate(Text::ClusterSetbacks) }</h3>
                     <ul class="kube-cards">{ for cards.into_iter() }</ul>
-                    { more }
+                    { show_more }
                 </section>
             }
         </div>
     }
 }
 
-fn setback(board: &ViewContext, setback: &Setback) -> Html {
+fn setback(cx: &ViewContext, setback: &Setback) -> Html {
     let title = match setback.kind {
         SetbackKind::Blocked => Text::ClusterBlocked,
         SetbackKind::Pending => Text::ClusterStaysPending,
         SetbackKind::Lost => Text::ClusterLost,
     };
-    board.card(
+    cx.card(
         "kube-setback",
-        board.translate(title).to_owned(),
-        board.translated(&setback.cause),
+        cx.translate(title).to_owned(),
+        cx.translated(&setback.cause),
         listed(&setback.pods),
     )
 }
 
-/// The ready pods as steps, between their least and their most, with a dashed line where they were.
-fn curve(board: &ViewContext, result: &WhatIf) -> Html {
+/// Renders the number of ready pods as a step chart between its minimum and maximum, with a dashed line at the initial value.
+fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
     let [(_, first), .., (settled, last)] = result.ready[..] else { return html! {} };
-    let (least, most) = result.ready.iter().fold((first, first), |(low, high), (_, it)| (low.min(*it), high.max(*it)));
+    let (min, max) = result.ready.iter().fold((first, first), |(low, high), (_, ready)| (low.min(*ready), high.max(*ready)));
     let end = result.seconds.max(settled).max(1);
-    let y = |ready: usize| 100.0 * (most - ready) as f64 / (most - least).max(1) as f64;
-    let corners = result.ready.iter().step_by(result.ready.len().div_ceil(POINTS_MAX)).chain(result.ready.last());
+    let y = |ready: usize| 100.0 * (max - ready) as f64 / (max - min).max(1) as f64;
+    let points = result.ready.iter().step_by(result.ready.len().div_ceil(POINTS_MAX)).chain(result.ready.last());
     let steps: String =
-        corners.map(|(at, it)| format!("H{:.1}V{:.1}", 1_000.0 * *at as f64 / end as f64, y(*it))).collect();
+        points.map(|(at, ready)| format!("H{:.1}V{:.1}", 1_000.0 * *at as f64 / end as f64, y(*ready))).collect();
     let line = format!("M-20 {:.1}{steps}H1020", y(first));
-    let told = board.scene.fill(Text::ClusterReadyTold, &[&first.to_string(), &least.to_string(), &last.to_string()]);
+    let summary = cx.scene.fill(Text::ClusterReadyTold, &[&first.to_string(), &min.to_string(), &last.to_string()]);
     html! {
         <section>
-            <h3>{ board.translate(Text::ClusterReady) }<small>{ told }</small></h3>
+            <h3>{ cx.translate(Text::ClusterReady) }<small>{ summary }</small></h3>
             <div class="kube-curve" aria-hidden="true">
-                <p><span>{ most }</span><span>{ least }</span></p>
+                <p><span>{ max }</span><span>{ min }</span></p>
                 <svg viewBox="-20 0 1040 100" preserveAspectRatio="none">
                     <path class="kube-gap" d={format!("{line}V{:.1}Z", y(first))} />
                     <path class="kube-before" d={format!("M-20 {:.1}H1020", y(first))} />

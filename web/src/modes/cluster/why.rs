@@ -1,6 +1,6 @@
-//! Why a pod is pending: a row for each filter, a bar for nodes that fail alike, and the remedies.
+//! The explanation of why a pod is pending: a row for each scheduler filter, a bar for each group of nodes that fail in the same way, and the remedies.
 //!
-//! The rows say in words what the bars show. Narrow pages and screen readers get the words in the place of the bars.
+//! The rows describe in text what the bars show. Narrow pages and screen readers get the text instead of the bars.
 
 use super::choices::Choice;
 use super::parts::{ViewContext, group, host, option, percent};
@@ -8,132 +8,134 @@ use switchyard::cluster::{Bar, Explanation, Remedy, Row, Zone, listed};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-/// More bars than these are too thin for their labels.
+/// Maximum number of bars. With more, they would be too thin for their labels, so none are drawn.
 const BARS_MAX: usize = 18;
-/// Up to so many replicas on a bar's nodes are a mark each.
+/// Maximum number of replicas on a bar's nodes that are drawn as individual marks.
 const MARKS_MAX: usize = 3;
+/// Maximum length of a node name that is never abbreviated, in bytes.
+const SHORT_NAME_MAX: usize = 6;
 
-pub fn controls(board: &ViewContext) -> Html {
-    let chosen = &board.choices.pod;
-    let pending = board.overview.pending.iter().map(|it| match it.alike.len() {
-        0 => option(&it.pod, &it.pod, chosen),
-        more => option(&it.pod, &board.scene.fill(Text::ClusterAlike, &[&it.pod, &more.to_string()]), chosen),
+pub fn controls(cx: &ViewContext) -> Html {
+    let chosen = &cx.choices.pod;
+    let pending = cx.overview.pending.iter().map(|pending| match pending.alike.len() {
+        0 => option(&pending.pod, &pending.pod, chosen),
+        similar_count => option(&pending.pod, &cx.scene.fill(Text::ClusterAlike, &[&pending.pod, &similar_count.to_string()]), chosen),
     });
     let options = html! {
         <>
-            { group(board.translate(Text::ClusterPending), pending.collect()) }
-            { group(board.translate(Text::ClusterNextPod), board.workloads(chosen)) }
+            { group(cx.translate(Text::ClusterPending), pending.collect()) }
+            { group(cx.translate(Text::ClusterNextPod), cx.workloads(chosen)) }
         </>
     };
     if chosen.is_empty() {
         html! {}
     } else {
-        board.chooser("cluster-pod", Text::ClusterPod, options, |pod| Some(Choice::Pod(pod)))
+        cx.chooser("cluster-pod", Text::ClusterPod, options, |pod| Some(Choice::Pod(pod)))
     }
 }
 
-pub fn body(board: &ViewContext, why: &Explanation) -> Html {
-    let remedies = why.remedies.iter().enumerate().map(|(place, it)| remedy(board, place, it));
+pub fn body(cx: &ViewContext, explanation: &Explanation) -> Html {
+    let remedies = explanation.remedies.iter().enumerate().map(|(index, entry)| remedy(cx, index, entry));
     html! {
         <>
             <div class="kube-columns">
-                if !why.rows.is_empty() { { funnel(board, why) } }
-                if !why.remedies.is_empty() {
+                if !explanation.rows.is_empty() { { funnel(cx, explanation) } }
+                if !explanation.remedies.is_empty() {
                     <section>
-                        <h3>{ board.translate(Text::ClusterRemedies) }</h3>
+                        <h3>{ cx.translate(Text::ClusterRemedies) }</h3>
                         <ol class="kube-cards" data-testid="cluster-remedies">{ for remedies }</ol>
                     </section>
                 }
             </div>
-            if let Some(message) = &why.message {
-                <p class="kube-describe"><strong>{ board.translate(Text::ClusterDescribe) }</strong>{ " " }<code lang="en">{ message }</code></p>
+            if let Some(message) = &explanation.message {
+                <p class="kube-describe"><strong>{ cx.translate(Text::ClusterDescribe) }</strong>{ " " }<code lang="en">{ message }</code></p>
             }
         </>
     }
 }
 
-fn remedy(board: &ViewContext, place: usize, remedy: &Remedy) -> Html {
-    let onpointerenter = board.choose.reform(move |_| Choice::Remedy(place));
-    let node = remedy.node.as_deref().map_or(board.translate(Text::ClusterNewNode), host);
+fn remedy(cx: &ViewContext, index: usize, remedy: &Remedy) -> Html {
+    let onpointerenter = cx.choose.reform(move |_| Choice::Remedy(index));
+    let node = remedy.node.as_deref().map_or(cx.translate(Text::ClusterNewNode), host);
     html! {
-        <li class={classes!("kube-remedy", (place == board.choices.remedy).then_some("kube-marked"))} {onpointerenter}>
-            <strong>{ board.translated(&remedy.change) }</strong>
-            <span>{ board.translated(&remedy.effect) }</span>
+        <li class={classes!("kube-remedy", (index == cx.choices.remedy).then_some("kube-marked"))} {onpointerenter}>
+            <strong>{ cx.translated(&remedy.change) }</strong>
+            <span>{ cx.translated(&remedy.effect) }</span>
             <b title={remedy.node.clone()}>{ format!("→\u{a0}{node}") }</b>
         </li>
     }
 }
 
-fn funnel(board: &ViewContext, why: &Explanation) -> Html {
-    let is_drawn = why.zones.iter().map(|zone| zone.bars.len()).sum::<usize>() <= BARS_MAX;
+fn funnel(cx: &ViewContext, explanation: &Explanation) -> Html {
+    let is_drawn = explanation.zones.iter().map(|zone| zone.bars.len()).sum::<usize>() <= BARS_MAX;
     html! {
         <section class={classes!("kube-funnel", is_drawn.then_some("kube-drawn"))} data-testid="cluster-funnel">
-            <h3><span>{ board.count(why.nodes, Text::NodeCountOne, Text::NodeCount) }</span><b aria-hidden="true">{ why.nodes }</b></h3>
-            <ol>{ for why.rows.iter().enumerate().map(|(place, it)| row(board, why, place, it)) }</ol>
+            <h3><span>{ cx.count(explanation.nodes, Text::NodeCountOne, Text::NodeCount) }</span><b aria-hidden="true">{ explanation.nodes }</b></h3>
+            <ol>{ for explanation.rows.iter().enumerate().map(|(index, entry)| row(cx, explanation, index, entry)) }</ol>
             if is_drawn {
-                <div class="kube-zones" aria-hidden="true">{ for why.zones.iter().map(|it| zone(board, why, it)) }</div>
+                <div class="kube-zones" aria-hidden="true">{ for explanation.zones.iter().map(|entry| zone(cx, explanation, entry)) }</div>
             }
         </section>
     }
 }
 
-fn row(board: &ViewContext, why: &Explanation, place: usize, row: &Row) -> Html {
-    let bars = why.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
-    let out = bars.filter(|(_, bar)| bar.passed == place).map(|(zone, bar)| {
+fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> Html {
+    let bars = explanation.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
+    let ruled_out = bars.filter(|(_, bar)| bar.passed == index).map(|(zone, bar)| {
         let nodes = match &bar.nodes[..] {
-            [one] => host(one).to_owned(),
-            many if zone.name.is_empty() => board.count(many.len(), Text::NodeCountOne, Text::NodeCount),
-            many => board.scene.fill(Text::ClusterInZone, &[&many.len().to_string(), &zone.name]),
+            [node] => host(node).to_owned(),
+            nodes if zone.name.is_empty() => cx.count(nodes.len(), Text::NodeCountOne, Text::NodeCount),
+            nodes => cx.scene.fill(Text::ClusterInZone, &[&nodes.len().to_string(), &zone.name]),
         };
         if bar.found.is_empty() { nodes } else { format!("{nodes}\u{a0}({})", bar.found) }
     });
-    let out = out.collect::<Vec<_>>().join(board.translate(Text::ListComma));
-    let before = place.checked_sub(1).map_or(why.nodes, |above| why.rows[above].left);
-    let width = |nodes: usize| format!("width:{}", percent(nodes as f64, why.nodes as f64));
+    let ruled_out = ruled_out.collect::<Vec<_>>().join(cx.translate(Text::ListComma));
+    let before = index.checked_sub(1).map_or(explanation.nodes, |above| explanation.rows[above].left);
+    let width = |nodes: usize| format!("width:{}", percent(nodes as f64, explanation.nodes as f64));
     html! {
         <li>
-            <p><strong>{ board.translated(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ board.translated(detail) }</small> }</p>
-            <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ board.translate(Text::ClusterLeft) }</span>{ row.left }</b>
+            <p><strong>{ cx.translated(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ cx.translated(detail) }</small> }</p>
+            <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ cx.translate(Text::ClusterLeft) }</span>{ row.left }</b>
             <span class="kube-track" aria-hidden="true"><i class="kube-waits" ~style={width(before)} /><i ~style={width(row.left)} /></span>
-            if !out.is_empty() { <small class="kube-out">{ board.scene.fill(Text::ClusterRuledOut, &[&out]) }</small> }
+            if !ruled_out.is_empty() { <small class="kube-out">{ cx.scene.fill(Text::ClusterRuledOut, &[&ruled_out]) }</small> }
         </li>
     }
 }
 
-/// A bar is wider with more nodes, and never thinner than its label needs.
-fn weight(why: &Explanation, bar: &Bar) -> f64 {
-    1.0 + 4.0 * (bar.nodes.len() - 1) as f64 / why.nodes as f64
+/// Returns the flex weight of `bar`. The weight grows with the number of nodes, from a minimum that fits the label.
+fn weight(explanation: &Explanation, bar: &Bar) -> f64 {
+    1.0 + 4.0 * (bar.nodes.len() - 1) as f64 / explanation.nodes as f64
 }
 
-fn zone(board: &ViewContext, why: &Explanation, zone: &Zone) -> Html {
+fn zone(cx: &ViewContext, explanation: &Explanation, zone: &Zone) -> Html {
     let replicas: usize = zone.bars.iter().map(|bar| bar.replicas).sum();
-    let has_replicas = why.zones.iter().flat_map(|zone| &zone.bars).any(|bar| bar.replicas > 0);
+    let has_replicas = explanation.zones.iter().flat_map(|zone| &zone.bars).any(|bar| bar.replicas > 0);
     html! {
-        <div class="kube-zone" ~style={format!("flex:{:.2}", zone.bars.iter().map(|bar| weight(why, bar)).sum::<f64>())}>
+        <div class="kube-zone" ~style={format!("flex:{:.2}", zone.bars.iter().map(|bar| weight(explanation, bar)).sum::<f64>())}>
             <p>
-                <strong>if !zone.name.is_empty() { { board.scene.fill(Text::ClusterZone, &[&zone.name]) } }</strong>
-                if has_replicas { <span>{ board.count(replicas, Text::ReplicaCountOne, Text::ReplicaCount) }</span> }
+                <strong>if !zone.name.is_empty() { { cx.scene.fill(Text::ClusterZone, &[&zone.name]) } }</strong>
+                if has_replicas { <span>{ cx.count(replicas, Text::ReplicaCountOne, Text::ReplicaCount) }</span> }
             </p>
-            { for zone.bars.iter().map(|it| bar(board, why, it)) }
+            { for zone.bars.iter().map(|entry| bar(cx, explanation, entry)) }
         </div>
     }
 }
 
-fn bar(board: &ViewContext, why: &Explanation, bar: &Bar) -> Html {
-    let rows = why.rows.len();
-    let fits = bar.passed >= why.rows.len();
-    let is_farthest = why.zones.iter().flat_map(|zone| &zone.bars).all(|other| other.passed <= bar.passed);
-    let marked = why.remedies.get(board.choices.remedy).map_or(&why.node, |remedy| &remedy.node);
+fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
+    let rows = explanation.rows.len();
+    let fits = bar.passed >= explanation.rows.len();
+    let is_farthest = explanation.zones.iter().flat_map(|zone| &zone.bars).all(|other| other.passed <= bar.passed);
+    let marked = explanation.remedies.get(cx.choices.remedy).map_or(&explanation.node, |remedy| &remedy.node);
     let is_marked = marked.as_ref().is_some_and(|node| bar.nodes.contains(node));
     let name = match &bar.nodes[..] {
-        [one] => tail(host(one)),
-        many => format!("×{}", many.len()),
+        [node] => tail(host(node)),
+        nodes => format!("×{}", nodes.len()),
     };
-    // It ends in the upper half of the row that rules it out.
+    // The bar ends in the upper half of the row whose filter rejects its nodes.
     let height = percent(if fits { rows as f64 - 0.3 } else { bar.passed as f64 + 0.36 }, rows as f64);
     let class = classes!("kube-bar", is_farthest.then_some("kube-far"), is_marked.then_some("kube-marked"));
     html! {
-        <div {class} ~style={format!("flex:{:.2}", weight(why, bar))} title={listed(&bar.nodes)}>
+        <div {class} ~style={format!("flex:{:.2}", weight(explanation, bar))} title={listed(&bar.nodes)}>
             <b>{ name }</b>
             <span>{ if bar.replicas > MARKS_MAX { format!("■ {}", bar.replicas) } else { "■".repeat(bar.replicas) } }</span>
             <div>
@@ -144,9 +146,9 @@ fn bar(board: &ViewContext, why: &Explanation, bar: &Bar) -> Html {
     }
 }
 
-/// Long names of nodes differ at their ends. The ellipsis keeps a number from reading as a count.
-fn tail(name: &str) -> String {
-    let end = name.rsplit_once(['-', '.']).filter(|_| name.len() > 6);
+/// Abbreviates a long node name to its last segment, where such names differ. The ellipsis keeps a number from reading as a count.
+/*>>abbreviate*/ fn tail(name: &str) -> String {
+    let end = name.rsplit_once(['-', '.']).filter(|_| name.len() > SHORT_NAME_MAX);
     end.map_or_else(|| name.to_owned(), |(_, end)| format!("…{end}"))
 }
 
@@ -155,7 +157,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_bar_is_named_by_what_tells_its_node_apart() {
+    fn abbreviation_keeps_the_distinguishing_suffix() {
         let names = ["a1", "node-3", "ip-10-0-3-17.ec2.internal", "gke-main-pool-1f2e-x7kq", "10.0.3.17"];
         assert_eq!(names.map(|name| tail(host(name))), ["a1", "node-3", "…17", "…x7kq", "…17"]);
     }

@@ -1,5 +1,4 @@
-//! The actions that an exercise allows, as buttons and choosers: a node is selected in the figure, and what may be done to it
-//! is pressed here. Nothing has to be typed, and a rule with its values counts as one action.
+//! Buttons and selectors for the inputs that an exercise allows. The student selects a node and then presses the button of an action on it. Nothing has to be typed, and setting a policy with all its parameters counts as one action.
 
 use crate::browser;
 use crate::inspector::policies::{Chooser, input_policy_view};
@@ -15,10 +14,10 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::exercise::label;
 use yew::{Callback, Component, Context, Event, Html, Properties, html};
 
-/// The most nodes of the chooser.
+/// Maximum number of nodes in the node selector.
 const NODES_MAX: usize = 200;
 
-/// What is done to the selected node.
+/// Returns the constructor of the input kind `name`, if that input acts on a node.
 fn node_input(name: &str) -> Option<fn(String) -> Input> {
     Some(match name {
         "crash" => Input::Crash,
@@ -32,7 +31,7 @@ fn node_input(name: &str) -> Option<fn(String) -> Input> {
     })
 }
 
-/// The family whose policy is chosen.
+/// Returns the policy family that the input kind `name` sets, if any.
 fn family(name: &str) -> Option<PolicyFamily> {
     Some(match name {
         "set_queue" => PolicyFamily::Queue,
@@ -42,47 +41,47 @@ fn family(name: &str) -> Option<PolicyFamily> {
     })
 }
 
-/// What may be done, and how much of it is left.
-pub fn input_controls(scene: &Scene, task: &ActiveExercise) -> Html {
-    let exercise = task.assignment.exercise();
-    let done = task.inputs.len();
-    let has_begun = done > 0 || scene.frame.view.now > task.assignment.file().at;
-    let starts_over = has_begun && task.starts_over_for_policy(scene.frame.at_end());
-    let left = exercise.inputs_max.saturating_sub(done);
+/// Renders the controls for the allowed inputs, and the number of inputs that remain.
+pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
+    let exercise = active.assignment.exercise();
+    let used_count = active.inputs.len();
+    let has_begun = used_count > 0 || scene.frame.view.now > active.assignment.file().at;
+    let starts_over = has_begun && active.starts_over_for_policy(scene.frame.at_end());
+    let remaining = exercise.inputs_max.saturating_sub(used_count);
     let node = match selected(scene) {
         Selected::Worker(id) => scene.frame.worker(id).map(|worker| worker.name.clone()),
         Selected::Replica(id) => scene.frame.replica(id).map(|node| node.name.clone()),
         _ => None,
     };
-    let may = exercise.may.iter().map(String::as_str);
-    let wants_node = may.clone().any(|name| node_input(name).is_some());
-    let buttons = may.clone().filter(|name| family(name).is_none()).filter_map(|name| {
+    let allowed = exercise.may.iter().map(String::as_str);
+    let wants_node = allowed.clone().any(|name| node_input(name).is_some());
+    let buttons = allowed.clone().filter(|name| family(name).is_none()).filter_map(|name| {
         // In Paxos no leader is elected: a node whose timer runs out proposes.
         let is_proposal = name == "timeout" && scene.frame.picture_kind == PictureKind::Paxos;
         let text = scene.translate(if is_proposal { Text::TaskPropose } else { label(name)? });
-        let wished = if left == 0 { Err(scene.translate(Text::TaskNoneLeft).to_owned()) } else { request(scene, name, node.as_ref()) };
-        let disabled = wished.is_err();
-        let title = wished.as_ref().err().cloned();
-        let onclick = wished.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+        let availability = if remaining == 0 { Err(scene.translate(Text::TaskNoneLeft).to_owned()) } else { request(scene, name, node.as_ref()) };
+        let disabled = availability.is_err();
+        let title = availability.as_ref().err().cloned();
+        let onclick = availability.map_or_else(|_| Callback::noop(), |command| scene.on(command));
         Some(html! {
             <button key={name.to_owned()} class="plain boxed" data-testid={format!("do-{name}")} {title} aria-disabled={disabled.to_string()} {onclick}>{ text }</button>
         })
     });
     html! {
         <div class="deeds">
-            { for may.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", task.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
+            { for allowed.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
             <div class="verbs">if wants_node { { nodes(scene) } }{ for buttons }</div>
             if wants_node || exercise.inputs_max > 1 {
-                <h3>{ scene.fill(Text::TaskLeft, &[&left.to_string(), &exercise.inputs_max.to_string()]) }</h3>
+                <h3>{ scene.fill(Text::TaskLeft, &[&remaining.to_string(), &exercise.inputs_max.to_string()]) }</h3>
             }
-            if let Some(until) = exercise.scenario.until.filter(|_| done > 0 && !scene.frame.at_end()) {
+            if let Some(until) = exercise.scenario.until.filter(|_| used_count > 0 && !scene.frame.at_end()) {
                 <button class="plain boxed" data-testid="task-finish" onclick={scene.on(Command::Seek(until))}>{ scene.translate(Text::TaskFinish) }</button>
             }
         </div>
     }
 }
 
-/// What is selected; a lone worker needs no choosing.
+/// Returns the current selection. If the only node is a single worker, it is selected implicitly.
 fn selected(scene: &Scene) -> Selected {
     match (&scene.frame.view.workers[..], scene.frame.view.control.is_empty()) {
         ([worker], true) => Selected::Worker(worker.id),
@@ -90,22 +89,22 @@ fn selected(scene: &Scene) -> Selected {
     }
 }
 
-/// The chooser of the node that is acted on; a click in the figure does the same, where that draws the node.
+/// Renders the selector for the node to act on. Clicking a node in the drawing has the same effect.
 fn nodes(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let selected = selected(scene);
     let replicas = view.control.iter().map(|node| (Selected::Replica(node.id), node.name.clone()));
     let workers = view.workers.iter().map(|worker| (Selected::Worker(worker.id), worker.name.clone()));
-    let all: Vec<_> = replicas.chain(workers).take(NODES_MAX).collect();
-    // An option that was picked by hand ignores its attribute `selected`, so the key replaces it.
-    let options: Html = all
+    let candidates: Vec<_> = replicas.chain(workers).take(NODES_MAX).collect();
+    // An option that the user picked ignores its `selected` attribute, so the key forces it to be recreated.
+    let options: Html = candidates
         .iter()
         .map(|(node, name)| html! { <option key={format!("{name} {}", *node == selected)} value={name.clone()} selected={*node == selected}>{ name }</option> })
         .collect();
-    let is_chosen = all.iter().any(|(node, _)| *node == selected);
+    let is_chosen = candidates.iter().any(|(node, _)| *node == selected);
     let onchange = filter_callback(&scene.emit, move |event: Event| {
         let chosen = browser::selected_value(&event)?;
-        all.iter().find(|(_, name)| *name == chosen).map(|(node, _)| Command::Select(*node))
+        candidates.iter().find(|(_, name)| *name == chosen).map(|(node, _)| Command::Select(*node))
     });
     html! {
         <select data-testid="task-node" aria-label={scene.translate(Text::TaskNode)} {onchange}>
@@ -114,7 +113,7 @@ fn nodes(scene: &Scene) -> Html {
     }
 }
 
-/// The command of a button, or why there is none.
+/// Returns the command for the input kind `name`, or the reason why it is unavailable.
 fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, String> {
     let input = match (node_input(name), node) {
         (Some(make), Some(node)) => make(node.clone()),
@@ -129,11 +128,11 @@ fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, 
     input_command(&scene.frame, scene.ui.lang, input)
 }
 
-/// A rule that is put together first and then put in force: one action, whatever values it has.
+/// A form in which a policy is configured first and then applied, so that it counts as one action regardless of its parameters.
 struct PolicyForm {
-    /// What is chosen so far, as the input that puts it in force.
+    /// The policy chosen so far, and the input that applies it.
     chosen: Option<(PolicyView, Input)>,
-    /// The parameters that the exercise sets, which are in sight from the start.
+    /// Keys of the parameters that the exercise sets, which are visible from the start.
     pinned: Vec<&'static str>,
 }
 
@@ -141,7 +140,7 @@ struct PolicyForm {
 struct Props {
     scene: Scene,
     family: PolicyFamily,
-    /// Whether applying it begins the exercise again.
+    /// Whether applying the policy restarts the exercise.
     starts_over: bool,
 }
 
@@ -157,8 +156,8 @@ impl Component for PolicyForm {
             PolicyFamily::Balance => policies.balance.params().collect(),
             _ => policies.place.params().collect(),
         };
-        let set = params.into_iter().filter(|(param, value)| !param.is_default(value));
-        Self { chosen: None, pinned: set.map(|(param, _)| param.key).collect() }
+        let non_default = params.into_iter().filter(|(param, value)| !param.is_default(value));
+        Self { chosen: None, pinned: non_default.map(|(param, _)| param.key).collect() }
     }
 
     fn update(&mut self, _: &Context<Self>, input: Input) -> bool {
@@ -169,16 +168,16 @@ impl Component for PolicyForm {
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { scene, family, starts_over } = cx.props();
         let view = &scene.frame.view;
-        let in_force = match family {
+        let active_policy = match family {
             PolicyFamily::Queue => &view.queue_policy,
             PolicyFamily::Balance => &view.balance_policy,
             _ => &view.place_policy,
         };
-        let policy = self.chosen.as_ref().map_or(in_force, |(view, _)| view).clone();
-        let wished =
-            self.chosen.as_ref().filter(|(view, _)| *starts_over || view != in_force).map(|(_, input)| input.clone());
-        let disabled = wished.is_none();
-        let onclick = wished.map_or_else(Callback::noop, |input| scene.on(Command::TryPolicy(input)));
+        let policy = self.chosen.as_ref().map_or(active_policy, |(view, _)| view).clone();
+        let pending_input =
+            self.chosen.as_ref().filter(|(view, _)| *starts_over || view != active_policy).map(|(_, input)| input.clone());
+        let disabled = pending_input.is_none();
+        let onclick = pending_input.map_or_else(Callback::noop, |input| scene.on(Command::TryPolicy(input)));
         html! {
             <div class="rule">
                 <Chooser family={*family} {policy} lang={scene.ui.lang} prefix="task-" uses_pickers=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />
@@ -194,10 +193,10 @@ mod tests {
     use switchyard::exercise::INPUTS;
 
     #[test]
-    fn everything_that_an_exercise_may_allow_can_be_done_here() {
+    fn every_allowed_input_has_a_control_and_a_label() {
         for name in INPUTS {
-            let there = node_input(name).is_some() || family(name).is_some() || ["heal", "partition"].contains(&name);
-            assert!(there, "{name}");
+            let has_control = node_input(name).is_some() || family(name).is_some() || ["heal", "partition"].contains(&name);
+            assert!(has_control, "{name}");
             assert!(label(name).is_some(), "{name}");
         }
     }

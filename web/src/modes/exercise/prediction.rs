@@ -1,4 +1,4 @@
-//! A prediction beside its figure: the student chooses, the run plays, and it stops where it gives the answer.
+//! The sidebar of a prediction question. The student picks a choice, and the run plays until the answer is revealed.
 
 use crate::state::{Command, Scene};
 use switchyard::clock::Time;
@@ -8,20 +8,20 @@ use yew::{Component, Context, Html, classes, html};
 
 /// The question, its choices, and the answer once the run has shown it.
 pub struct Prediction {
-    /// The right choice, and when it comes true.
+    /// The index of the correct choice, and the time at which it comes true.
     answer: Option<(usize, Time)>,
     guess: Option<usize>,
-    /// Whether the run has been at the answer; going back does not make it unknown.
-    is_seen: bool,
+    /// Whether the run has reached the time of the answer. Rewinding does not reset the flag.
+    /*>>is_revealed*/ is_seen: bool,
 }
 
 impl Component for Prediction {
-    /// The choice that was made.
+    /// The index of the student's choice.
     type Message = usize;
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let answer = cx.props().ui.exercise.as_ref().and_then(|task| task.assignment.answer());
+        let answer = cx.props().ui.exercise.as_ref().and_then(|exercise| exercise.assignment.answer());
         Self { answer, guess: None, is_seen: false }
     }
 
@@ -53,21 +53,21 @@ impl Component for Prediction {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let (Some(task), Some((right, at))) = (&scene.ui.exercise, self.answer) else { return html! {} };
-        let file = task.assignment.file();
+        let (Some(exercise), Some((correct, at))) = (&scene.ui.exercise, self.answer) else { return html! {} };
+        let file = exercise.assignment.file();
         let tag = scene.ui.lang.tag();
-        let choices = file.choices.iter().enumerate().map(|(place, choice)| {
-            let is_chosen = self.guess == Some(place);
+        let choices = file.choices.iter().enumerate().map(|(index, choice)| {
+            let is_chosen = self.guess == Some(index);
             let is_closed = !is_chosen && (self.guess.is_some() || self.is_seen);
             html! {
-                <button class={classes!("plain", if is_chosen { "main" } else { "boxed" })} data-testid={format!("guess-{place}")}
-                    aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| place)}>{ choice.said(tag) }</button>
+                <button class={classes!("plain", if is_chosen { "main" } else { "boxed" })} data-testid={format!("guess-{index}")}
+                    aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| index)}>{ choice.said(tag) }</button>
             }
         });
         let verdict =
-            self.guess.map(|guess| scene.translate(if guess == right { Text::GuessRight } else { Text::GuessWrong }));
+            self.guess.map(|guess| scene.translate(if guess == correct { Text::GuessRight } else { Text::GuessWrong }));
         let answer =
-            file.choices.get(right).map(|choice| scene.fill(Text::GuessAnswer, &[&format_time(at), choice.said(tag)]));
+            file.choices.get(correct).map(|choice| scene.fill(Text::GuessAnswer, &[&format_time(at), choice.said(tag)]));
         html! {
             <section class="task" data-testid="prediction" aria-label={scene.translate(Text::GuessTitle)}>
                 <header>
@@ -80,7 +80,7 @@ impl Component for Prediction {
                     <div role="status">
                         if self.is_seen {
                             <p data-testid="guess-answer"><strong>{ verdict.unwrap_or_default() }</strong>{ " " }{ answer.unwrap_or_default() }</p>
-                        } else if !task.inputs.is_empty() {
+                        } else if !exercise.inputs.is_empty() {
                             <p class="bad">{ scene.translate(Text::GuessChanged) }</p>
                         }
                     </div>

@@ -1,4 +1,4 @@
-//! The Gantt chart of typed jobs: a row for each job with its waiting times, and all jobs in one strip.
+//! Gantt charts for the job table: one with a row for each job and its waiting times, and one with all jobs in a single strip.
 
 use super::{format_time, names, rule_of};
 use crate::state::Scene;
@@ -15,14 +15,14 @@ use switchyard_picture::parts::{centred_label, small_style};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-/// The axis that all charts share.
+/// The time axis that all charts share.
 #[derive(Clone, Copy)]
 pub(super) struct Axis {
     end: Time,
 }
 
 impl Axis {
-    pub fn to(end: Time) -> Self {
+    /*>>ending_at*/ pub fn to(end: Time) -> Self {
         Self { end: end.max(Time(1)) }
     }
 
@@ -34,20 +34,20 @@ impl Axis {
         switchyard_picture::ticks::time_ticks(Time::ZERO, self.end, (area.width / 40.0).clamp(2.0, 8.0) as u64)
     }
 
-    /// The times above the charts.
+    /// Renders the tick labels above the charts.
     fn labels(self) -> Html {
-        drawing(None, Some(18.0), move |pen, area| {
+        drawing(None, Some(18.0), move |svg, area| {
             for (at, _) in self.ticks(area) {
-                pen.text(self.scale(area).x(at), 13.0, small_style().middle(), &number(at.0));
+                svg.text(self.scale(area).x(at), 13.0, small_style().middle(), &number(at.0));
             }
         })
     }
 }
 
-/// The heads of the columns that both tables have. With a schedule the axis stands above the charts.
+/// Renders the column headings shared by the Gantt table and the comparison table. If `axis` is given, its labels appear above the charts.
 pub(super) fn head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
-    // The formula stands below the names of the upper table; the lower one has it where the name is pointed at.
-    let figure = |name: Text, formula: Text| {
+    // The Gantt table shows each formula below its heading. The comparison table only has it in the heading's tooltip.
+    let metric_heading = |name: Text, formula: Text| {
         html! {
             <th scope="col" class="figure">{ term(scene, name) }if axis.is_some() { <small>{ scene.translate(formula) }</small> }</th>
         }
@@ -59,9 +59,9 @@ pub(super) fn head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
             <th scope="col"><span class="unseen">{ scene.translate(Text::JobsJob) }</span></th>
             <td class="jobs-axis">{ for axis.map(|axis| axis.labels()) }</td>
             <th scope="col" class="figure">{ scene.translate(Text::JobsEnd) }</th>
-            { figure(Text::JobsWaiting, waiting_formula(set)) }
-            { figure(Text::JobsTurnaround, Text::JobsTurnaroundIs) }
-            { figure(Text::JobsResponse, Text::JobsResponseIs) }
+            { metric_heading(Text::JobsWaiting, waiting_formula(set)) }
+            { metric_heading(Text::JobsTurnaround, Text::JobsTurnaroundIs) }
+            { metric_heading(Text::JobsResponse, Text::JobsResponseIs) }
         </tr></thead>
         </>
     }
@@ -71,36 +71,36 @@ fn waiting_formula(set: &JobSet) -> Text {
     if set.has_io() { Text::JobsWaitingIoIs } else { Text::JobsWaitingIs }
 }
 
-/// The formulas, where there is no room for them in the heads of the columns.
+/// Renders the formulas separately, for layouts in which they do not fit into the column headings.
 pub(super) fn formulas(scene: &Scene, set: &JobSet) -> Html {
-    let all = [
+    let formulas = [
         (Text::JobsWaiting, waiting_formula(set)),
         (Text::JobsTurnaround, Text::JobsTurnaroundIs),
         (Text::JobsResponse, Text::JobsResponseIs),
     ];
-    html! { <p class="jobs-formulas">{ for all.map(|(name, is)| html! { <span>{ format!("{} = {}", scene.translate(name), scene.translate(is)) }</span> }) }</p> }
+    html! { <p class="jobs-formulas">{ for formulas.map(|(name, formula)| html! { <span>{ format!("{} = {}", scene.translate(name), scene.translate(formula)) }</span> }) }</p> }
 }
 
-/// The chart of one discipline, with each job's times and their averages.
+/// Renders the Gantt chart of one discipline, with each job's times and their averages.
 pub(super) fn chart(
     scene: &Scene,
     set: &JobSet,
     method: Method,
-    places: &[usize],
+    row_indices: &[usize],
     solution: &Solution,
     axis: &Axis,
 ) -> Html {
-    let [name, long] = names(method);
+    let [name, full_name] = names(method);
     let schedule = &solution.schedule;
     let rule = rule_of(scene.ui.lang, method, &set.settings);
-    let row = |(place, times): (usize, &Times)| {
-        let job = &set.jobs[place];
+    let row = |(index, times): (usize, &Times)| {
+        let job = &set.jobs[index];
         let late = job.deadline.is_some_and(|deadline| times.end > deadline);
         html! {
-            <tr key={place} data-testid={format!("job-row-{place}")}>
+            <tr key={index} data-testid={format!("job-row-{index}")}>
                 <th scope="row" title={job.name.clone()}>{ &job.name }</th>
-                <td class="jobs-bars">{ bars(scene, set, places, solution, axis, place) }</td>
-                <td data-testid={format!("job-end-{place}")} data-label={scene.translate(Text::JobsEnd)}>{ number(times.end.0) }</td>
+                <td class="jobs-bars">{ bars(scene, set, row_indices, solution, axis, index) }</td>
+                <td data-testid={format!("job-end-{index}")} data-label={scene.translate(Text::JobsEnd)}>{ number(times.end.0) }</td>
                 <td class="main" data-label={scene.translate(Text::JobsWaiting)}>{ format_time(times.waiting) }</td>
                 <td data-label={scene.translate(Text::JobsTurnaround)}>{ format_time(times.turnaround) }
                     if late { <small class="bad">{ scene.translate(Text::JobsLate) }</small> }</td>
@@ -108,11 +108,11 @@ pub(super) fn chart(
             </tr>
         }
     };
-    let mean = |of: fn(&Times) -> Duration| format_trimmed(schedule.mean(of), 2);
+    let mean = |metric: fn(&Times) -> Duration| format_trimmed(schedule.mean(metric), 2);
     html! {
         <table class="jobs-table jobs-chart" data-testid="jobs-chart">
             <caption><strong>{ scene.translate(name) }</strong>
-                <span class="soft">{ scene.translate(long) }{ if rule.is_empty() { String::new() } else { format!(" · {rule}") } }</span></caption>
+                <span class="soft">{ scene.translate(full_name) }{ if rule.is_empty() { String::new() } else { format!(" · {rule}") } }</span></caption>
             { head(scene, set, Some(axis)) }
             <tbody>{ for schedule.times.iter().enumerate().map(row) }</tbody>
             <tfoot><tr>
@@ -126,7 +126,7 @@ pub(super) fn chart(
     }
 }
 
-/// How the average waiting time comes about, as long as it can be read at a glance.
+/// Returns the calculation of the average waiting time. With more than a few jobs, shows the total instead of each term.
 fn sum(schedule: &Schedule) -> String {
     const TERMS_MAX: usize = 8;
     let count = schedule.times.len();
@@ -138,60 +138,60 @@ fn sum(schedule: &Schedule) -> String {
     format!("({}) ÷ {count} =", parts.join(" + "))
 }
 
-/// When one job arrived, waited, ran and did I/O.
-fn bars(scene: &Scene, set: &JobSet, places: &[usize], solution: &Solution, axis: &Axis, index: usize) -> Html {
+/// Draws the arrival and the waiting, running and I/O intervals of the job at `index`.
+fn bars(scene: &Scene, set: &JobSet, row_indices: &[usize], solution: &Solution, axis: &Axis, index: usize) -> Html {
     let arrival = set.jobs[index].arrival;
-    let colour = Colour::class(places[index] as u16);
+    let colour = Colour::class(row_indices[index] as u16);
     let axis = *axis;
     let lang = scene.ui.lang;
-    let all = solution.schedule.bars.iter().map(|bar| (bar, false)).chain(solution.io.iter().map(|bar| (bar, true)));
+    let all_bars = solution.schedule.bars.iter().map(|bar| (bar, false)).chain(solution.io.iter().map(|bar| (bar, true)));
     let mut runs: Vec<_> =
-        all.filter(|(bar, _)| bar.job == index).map(|(bar, is_io)| (bar.start, bar.end, is_io)).collect();
+        all_bars.filter(|(bar, _)| bar.job == index).map(|(bar, is_io)| (bar.start, bar.end, is_io)).collect();
     switchyard::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
-    drawing(None, Some(40.0), move |pen, area| {
+    drawing(None, Some(40.0), move |svg, area| {
         let scale = axis.scale(area);
         let mut bars = Bars::default();
         let mut idle_from = arrival;
-        axis.ticks(area).into_iter().for_each(|(at, _)| scale.draw_rule(pen, at, Style::line(Colour::Line, 1.0)));
+        axis.ticks(area).into_iter().for_each(|(at, _)| scale.draw_rule(svg, at, Style::line(Colour::Line, 1.0)));
         for &(start, end, is_io) in &runs {
             let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
             if wait.width > 0.0 {
                 let text = lang.fill(Text::JobsWaits, &[&number(start.since(idle_from).0)]);
-                pen.rect(wait, 0.0, Style::fill(colour).fill_opacity(0.28));
-                centred_label(pen, Area { y: 2.0, height: 14.0, ..wait }, TextStyle::new(11.0, Colour::Text), &[&text]);
+                svg.rect(wait, 0.0, Style::fill(colour).fill_opacity(0.28));
+                centred_label(svg, Area { y: 2.0, height: 14.0, ..wait }, TextStyle::new(11.0, Colour::Text), &[&text]);
             }
             let run = bar_area(scale, area.inset(0.0, 6.0), (start, end));
             let length = number(end.since(start).0);
             if is_io {
-                pen.rect(run.inset(1.0, 3.0), 4.0, Style::line(colour, 1.5));
-                centred_label(pen, run, small_style(), &[&format!("I/O {length}"), "I/O"]);
+                svg.rect(run.inset(1.0, 3.0), 4.0, Style::line(colour, 1.5));
+                centred_label(svg, run, small_style(), &[&format!("I/O {length}"), "I/O"]);
             } else {
-                bars.add(pen, run, Style::fill(colour));
-                caption_bar(pen, run, Colour::OnClass, &[&length]);
+                bars.add(svg, run, Style::fill(colour));
+                caption_bar(svg, run, Colour::OnClass, &[&length]);
             }
             idle_from = end;
         }
-        bars.finish(pen);
-        axis.scale(area.inset(0.0, 8.0)).draw_rule(pen, arrival, Style::line(Colour::Text, 2.0));
+        bars.finish(svg);
+        axis.scale(area.inset(0.0, 8.0)).draw_rule(svg, arrival, Style::line(Colour::Text, 2.0));
     })
 }
 
-/// All jobs in one strip, with the times at which bars begin and end.
-pub(super) fn strip(set: &JobSet, places: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
-    let run = |bar: &Bar| ((bar.start, bar.end), Colour::class(places[bar.job] as u16), set.jobs[bar.job].name.clone());
+/// Draws all jobs in one strip, labelled with the times at which bars begin and end.
+pub(super) fn strip(set: &JobSet, row_indices: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
+    let run = |bar: &Bar| ((bar.start, bar.end), Colour::class(row_indices[bar.job] as u16), set.jobs[bar.job].name.clone());
     let runs = schedule.bars.iter().map(run).collect::<Vec<_>>();
     let axis = *axis;
-    drawing(None, Some(46.0), move |pen, area| {
+    drawing(None, Some(46.0), move |svg, area| {
         let scale = axis.scale(Area { height: 26.0, ..area });
         let mut bars = Bars::default();
         for (times, colour, name) in &runs {
             let run = bar_area(scale, scale.area, *times);
-            bars.add(pen, run, Style::fill(*colour));
-            caption_bar(pen, run, Colour::OnClass, &[name]);
+            bars.add(svg, run, Style::fill(*colour));
+            caption_bar(svg, run, Colour::OnClass, &[name]);
         }
-        bars.finish(pen);
+        bars.finish(svg);
         let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();
-        times.dedup_by(|next, kept| scale.x(*next) - scale.x(*kept) < 4.0);
-        scale.draw_axis(pen, &times.into_iter().map(|at| (at, number(at.0))).collect::<Vec<_>>());
+        times.dedup_by(|next, previous| scale.x(*next) - scale.x(*previous) < 4.0);
+        scale.draw_axis(svg, &times.into_iter().map(|at| (at, number(at.0))).collect::<Vec<_>>());
     })
 }

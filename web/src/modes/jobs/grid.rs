@@ -21,51 +21,51 @@ pub(super) fn label(column: Column) -> Text {
     }
 }
 
-fn id(place: usize, column: Column) -> String {
-    format!("job-{place}-{}", column.place())
+fn id(row_index: usize, column: Column) -> String {
+    format!("job-{row_index}-{}", column.place())
 }
 
-/// The table, with an empty row at its end for the next job.
+/// Renders the editable table, with an empty row at its end for the next job.
 pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     let faults = table::read_with_io(&jobs.rows).0.faults;
     let rows = jobs.rows.len() + usize::from(jobs.rows.len() < JOBS_MAX);
     let empty = Row::default();
-    let cell = |place: usize, column: Column, text: &str| {
-        let wrong = faults.iter().find(|(row, other, _)| (*row, *other) == (place, column)).map(|(.., fault)| *fault);
-        let said = wrong.map(|wrong| fault(scene.ui.lang, wrong));
-        let name = scene.fill(Text::JobsCell, &[scene.translate(label(column)), &(place + 1).to_string()]);
-        let placeholder = (column == Column::Name).then(|| format!("P{}", place + 1));
+    let cell = |row_index: usize, column: Column, text: &str| {
+        let error = faults.iter().find(|(row, other, _)| (*row, *other) == (row_index, column)).map(|(.., fault)| *fault);
+        let error_message = error.map(|error| fault(scene.ui.lang, error));
+        let name = scene.fill(Text::JobsCell, &[scene.translate(label(column)), &(row_index + 1).to_string()]);
+        let placeholder = (column == Column::Name).then(|| format!("P{}", row_index + 1));
         let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
             let text = event.target_dyn_into::<HtmlInputElement>()?.value();
-            Some(Command::Jobs(JobsRequest::Type(place, column, text)))
+            Some(Command::Jobs(JobsRequest::Type(row_index, column, text)))
         });
         html! {
-            <td key={column.place()} class={classes!(said.map(|_| "bad"))}>
-                <input type="text" id={id(place, column)} data-testid={id(place, column)} autocomplete="off" spellcheck="false"
+            <td key={column.place()} class={classes!(error_message.map(|_| "bad"))}>
+                <input type="text" id={id(row_index, column)} data-testid={id(row_index, column)} autocomplete="off" spellcheck="false"
                     inputmode={if [Column::Name, Column::Burst].contains(&column) { "text" } else { "decimal" }} {placeholder} aria-label={name}
-                    aria-invalid={said.is_some().to_string()} title={said} value={text.to_owned()} {oninput}
-                    onpaste={paste(scene, place)} onkeydown={column_keys(place, column, rows)} />
+                    aria-invalid={error_message.is_some().to_string()} title={error_message} value={text.to_owned()} {oninput}
+                    onpaste={paste(scene, row_index)} onkeydown={column_keys(row_index, column, rows)} />
             </td>
         }
     };
-    let row = |place: usize| {
-        let row = jobs.rows.get(place).unwrap_or(&empty);
-        let remove = scene.fill(Text::JobsRemove, &[&(place + 1).to_string()]);
+    let row = |row_index: usize| {
+        let row = jobs.rows.get(row_index).unwrap_or(&empty);
+        let remove = scene.fill(Text::JobsRemove, &[&(row_index + 1).to_string()]);
         html! {
-            <tr key={place}>
-                { for Column::ALL.map(|column| cell(place, column, &row[column.place()])) }
+            <tr key={row_index}>
+                { for Column::ALL.map(|column| cell(row_index, column, &row[column.place()])) }
                 <td class="jobs-go">
-                    if place < jobs.rows.len() {
-                        <button class="plain square" title={remove.clone()} aria-label={remove} data-testid={format!("job-{place}-remove")}
-                            onclick={scene.on(Command::Jobs(JobsRequest::Remove(place)))}>{ icon("close") }</button>
+                    if row_index < jobs.rows.len() {
+                        <button class="plain square" title={remove.clone()} aria-label={remove} data-testid={format!("job-{row_index}-remove")}
+                            onclick={scene.on(Command::Jobs(JobsRequest::Remove(row_index)))}>{ icon("close") }</button>
                     }
                 </td>
             </tr>
         }
     };
-    let first = faults.first().map(|(place, column, wrong)| {
-        let place = scene.fill(Text::JobsCell, &[scene.translate(label(*column)), &(place + 1).to_string()]);
-        format!("{place}: {}", fault(scene.ui.lang, *wrong))
+    let first_error = faults.first().map(|(row_index, column, error)| {
+        let cell_name = scene.fill(Text::JobsCell, &[scene.translate(label(*column)), &(row_index + 1).to_string()]);
+        format!("{cell_name}: {}", fault(scene.ui.lang, *error))
     });
     html! {
         <>
@@ -76,8 +76,8 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
                 </tr></thead>
                 <tbody>{ for (0..rows).map(row) }</tbody>
             </table>
-            <p class={classes!("jobs-hint", first.as_ref().map(|_| "bad"))} role="status" data-testid="jobs-hint">
-                { first.unwrap_or_else(|| scene.translate(Text::JobsPasteHint).to_owned()) }
+            <p class={classes!("jobs-hint", first_error.as_ref().map(|_| "bad"))} role="status" data-testid="jobs-hint">
+                { first_error.unwrap_or_else(|| scene.translate(Text::JobsPasteHint).to_owned()) }
                 if !jobs.rows.is_empty() {
                     <button class="link" data-testid="jobs-clear" onclick={scene.on(Command::Jobs(JobsRequest::Clear))}>{ scene.translate(Text::JobsClear) }</button>
                 }
@@ -86,8 +86,8 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     }
 }
 
-/// Rows that are pasted fill the table from here on; one value, or one list of bursts, is the browser's own business.
-fn paste(scene: &Scene, place: usize) -> Callback<Event> {
+/// Returns a paste handler that fills the table from `row_index` on. A single value or a single list of bursts is left to the browser's default handling.
+fn paste(scene: &Scene, row_index: usize) -> Callback<Event> {
     let emit = scene.emit.clone();
     Callback::from(move |event: Event| {
         let text = event.dyn_ref_clipboard().unwrap_or_default();
@@ -96,12 +96,12 @@ fn paste(scene: &Scene, place: usize) -> Callback<Event> {
             && text.contains(')');
         if !is_list && text.trim().contains(['\n', '\t', ' ', ';', '|']) && !table::pasted(&text).is_empty() {
             event.prevent_default();
-            emit.emit(Command::Jobs(JobsRequest::Paste(place, text)));
+            emit.emit(Command::Jobs(JobsRequest::Paste(row_index, text)));
         }
     })
 }
 
-/// Reads what is pasted out of its event.
+/// Access to the clipboard text of a paste event.
 trait PasteEventExt {
     fn dyn_ref_clipboard(&self) -> Option<String>;
 }
@@ -113,12 +113,12 @@ impl PasteEventExt for Event {
     }
 }
 
-/// Enter and the arrows lead up and down the column, as in a spreadsheet.
-fn column_keys(place: usize, column: Column, rows: usize) -> Callback<KeyboardEvent> {
+/// Returns a key handler that moves the focus up and down a column with Enter and the arrow keys, as in a spreadsheet.
+fn column_keys(row_index: usize, column: Column, rows: usize) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let to = match event.key().as_str() {
-            "Enter" | "ArrowDown" => (place + 1).min(rows - 1),
-            "ArrowUp" => place.saturating_sub(1),
+            "Enter" | "ArrowDown" => (row_index + 1).min(rows - 1),
+            "ArrowUp" => row_index.saturating_sub(1),
             _ => return,
         };
         event.prevent_default();

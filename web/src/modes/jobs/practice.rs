@@ -1,4 +1,4 @@
-//! Practice: the student fills in the Gantt chart of a seed's table, and is told what decides the first slot that is wrong.
+//! Practice mode. The student fills in the Gantt chart for a job table generated from a seed, and gets an explanation of the first incorrect time slot.
 
 use super::{grid, names, settings};
 use crate::browser;
@@ -54,10 +54,10 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
     }
 }
 
-/// The table, without its empty columns.
+/// Renders the job table, without its empty columns.
 fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
-    let is_read = |column: &Column| jobs.rows.iter().any(|row| !row[column.place()].is_empty());
-    let columns = || Column::ALL.into_iter().filter(is_read);
+    let is_used = |column: &Column| jobs.rows.iter().any(|row| !row[column.place()].is_empty());
+    let columns = || Column::ALL.into_iter().filter(is_used);
     html! {
         <table class="practice-table" data-testid="practice-table">
             <caption>{ scene.fill(Text::PracticeTable, &[&seed.to_string()]) }</caption>
@@ -69,12 +69,12 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
     }
 }
 
-fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slots: &Slots) -> Html {
+/*>>answer_form*/ fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slots: &Slots) -> Html {
     let method = jobs.method;
     let last = slots.jobs.len() - 1;
     let cursor = practice.cursor;
-    let given = |slot: usize| practice.answer.get(slot).copied().flatten();
-    let wrong = slots.first_wrong(&practice.answer);
+    let answer_at = |slot: usize| practice.answer.get(slot).copied().flatten();
+    let first_mistake = slots.first_wrong(&practice.answer);
     let is_solved = practice.is_checked && practice.first_unsolved_slot().is_none();
     let fill = PracticeRequest::Fill;
     let erase = PracticeRequest::Erase;
@@ -97,18 +97,18 @@ fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slot
     let name = |job: Option<usize>| job.map_or(scene.translate(Text::PracticeIdle), |job| set.jobs[job].name.as_str());
     let colour = |job: Option<usize>| job.map_or("idle".to_owned(), |job| format!("c-{job}"));
     let cell = |slot: usize| {
-        let is_wrong = practice.is_checked && wrong == Some(slot);
+        let is_wrong = practice.is_checked && first_mistake == Some(slot);
         html! {
             <div key={slot} id={format!("slot-{slot}")} role="option" aria-selected={(slot == cursor).to_string()}
-                class={classes!(given(slot).map(colour), is_wrong.then_some("wrong"))} onclick={scene.on(command(PracticeRequest::MoveTo(slot)))}>
-                <small>{ number(slots.start(slot).0) }</small><b>{ given(slot).map(name) }</b>
+                class={classes!(answer_at(slot).map(colour), is_wrong.then_some("wrong"))} onclick={scene.on(command(PracticeRequest::MoveTo(slot)))}>
+                <small>{ number(slots.start(slot).0) }</small><b>{ answer_at(slot).map(name) }</b>
             </div>
         }
     };
     let button = |id: &'static str, class: &'static str, label: Text, request| {
         html! { <button {class} data-testid={id} onclick={scene.on(command(request))}>{ scene.translate(label) }</button> }
     };
-    let [first, second] = if is_solved { ["plain boxed", "plain main"] } else { ["plain main", "plain boxed"] };
+    let [check_class, next_class] = if is_solved { ["plain boxed", "plain main"] } else { ["plain main", "plain boxed"] };
     html! {
         <div class="jobs-found practice">
             <p><strong>{ scene.translate(names(method)[0]) }</strong>{ " · " }{ scene.translate(Text::PracticeTask) }</p>
@@ -124,15 +124,15 @@ fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slot
                 <small>{ scene.translate(Text::PracticeKeys) }</small>
             </div>
             <div class="jobs-files">
-                { button("practice-check", first, Text::PracticeCheck, check) }
-                { button("practice-next", second, Text::PracticeNext, PracticeRequest::Begin(practice.seed.wrapping_add(1), practice.has_io)) }
+                { button("practice-check", check_class, Text::PracticeCheck, check) }
+                { button("practice-next", next_class, Text::PracticeNext, PracticeRequest::Begin(practice.seed.wrapping_add(1), practice.has_io)) }
                 { button("practice-end", "plain", Text::PracticeSolution, PracticeRequest::End) }
                 { super::restore_button(scene, jobs) }
             </div>
-            <div class={classes!("practice-verdict", wrong.map(|_| "wrong"))} role="status" data-testid="practice-verdict">
+            <div class={classes!("practice-verdict", first_mistake.map(|_| "wrong"))} role="status" data-testid="practice-verdict">
                 if practice.is_checked {
-                    if let Some(slot) = wrong {
-                        { explanation(scene, set, method, slots.start(slot), [slots.jobs[slot], given(slot).flatten()]) }
+                    if let Some(slot) = first_mistake {
+                        { explanation(scene, set, method, slots.start(slot), slots.jobs[slot], answer_at(slot).flatten()) }
                     } else {
                         <p><strong>{ scene.translate(if is_solved { Text::PracticeRight } else { Text::PracticeSoFar }) }</strong></p>
                     }
@@ -142,8 +142,8 @@ fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slot
     }
 }
 
-/// What runs at a moment, why the student's job does not, the ready queue, and the rule.
-fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, [right, given]: [Option<usize>; 2]) -> Html {
+/// Explains the slot at time `at`: which job runs, why the student's job does not, the ready queue, and the scheduling rule.
+fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, correct: Option<usize>, answered: Option<usize>) -> Html {
     let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::of(set, method, at) else { return html! {} };
     let name = |job: usize| set.jobs[job].name.as_str();
     let time = number(at.0);
@@ -154,20 +154,20 @@ fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, [right, gi
         }
         None => name(*job).to_owned(),
     };
-    let truth = match (right, &running) {
+    let correct_text = match (correct, &running) {
         (Some(_), Some(running)) => scene.fill(Text::PracticeRuns, &[&time, &ranked(running)]),
         (None, Some((job, _))) => scene.fill(Text::PracticeSwitches, &[&time, name(*job)]),
         (_, None) => scene.fill(Text::PracticeNoneRuns, &[&time]),
     };
-    let absent = given.filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job)).map(|job| {
-        let why = if set.jobs[job].arrival > at {
+    let not_ready_text = answered.filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job)).map(|job| {
+        let reason = if set.jobs[job].arrival > at {
             Text::PracticeNotArrived
         } else if in_io.contains(&job) {
             Text::PracticeInIo
         } else {
             Text::PracticeDone
         };
-        scene.fill(why, &[name(job)])
+        scene.fill(reason, &[name(job)])
     });
     let queue = if ready.is_empty() {
         scene.translate(Text::QueueEmpty).to_owned()
@@ -176,16 +176,16 @@ fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, [right, gi
     };
     html! {
         <>
-            <p><strong>{ truth }</strong>{ " " }{ absent }</p>
+            <p><strong>{ correct_text }</strong>{ " " }{ not_ready_text }</p>
             <p>{ scene.fill(Text::PracticeQueue, &[&queue]) }</p>
             <p>{ scene.translate(rule) }if !set.settings.context_switch.is_zero() { { " " }{ scene.translate(Text::PracticeRuleSwitch) } }</p>
         </>
     }
 }
 
-/// What a method compares, and its rule.
+/// Returns the name of the value by which `method` ranks jobs, followed by the description of its rule.
 fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
-    let by_burst = |whole| if set.settings.next_burst && set.has_io() { Text::PracticeNextBurst } else { whole };
+    let by_burst = |whole_job_label| if set.settings.next_burst && set.has_io() { Text::PracticeNextBurst } else { whole_job_label };
     match method.discipline() {
         _ if method == Method::Hrrn => [Text::MeasureResponseRatio, Text::PracticeRuleHrrn],
         _ if method == Method::Feedback && set.settings.preempted_to_back => {

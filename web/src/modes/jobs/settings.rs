@@ -1,4 +1,4 @@
-//! The controls for what textbooks settle differently.
+//! Controls for the scheduling conventions on which textbooks differ, such as tie-breaking.
 
 use crate::browser;
 use crate::state::jobs::{Field, JobTable, JobsRequest};
@@ -8,7 +8,7 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, InputEvent, TargetCast, html};
 
-/// Those that change anything for these jobs under any of `methods`.
+/// Renders the settings that affect the jobs in `set` under any of `methods`.
 pub(super) fn settings(scene: &Scene, jobs: &JobTable, set: &JobSet, methods: &[Method]) -> Html {
     let has = |discipline| methods.contains(&Method::Of(discipline)) && discipline.suits(&set.jobs);
     let settings = &jobs.settings;
@@ -49,22 +49,22 @@ fn field(scene: &Scene, jobs: &JobTable, field: Field) -> Html {
         Some(Command::Jobs(JobsRequest::Set(field, event.target_dyn_into::<HtmlInputElement>()?.value())))
     });
     let text = &jobs.setting_texts[field as usize];
-    let is_wrong = field.parse_into(text, &mut jobs.settings.clone()).is_none();
+    let is_invalid = field.parse_into(text, &mut jobs.settings.clone()).is_none();
     html! {
         <label class="jobs-rule">
             <span>{ scene.translate(label) }</span>
             <input type="text" inputmode={if field == Field::Levels { "text" } else { "decimal" }} autocomplete="off" data-testid={id}
-                aria-invalid={is_wrong.to_string()} value={text.clone()} {oninput} />
-            if is_wrong { <small class="bad">{ scene.translate(expected) }</small> }
+                aria-invalid={is_invalid.to_string()} value={text.clone()} {oninput} />
+            if is_invalid { <small class="bad">{ scene.translate(expected) }</small> }
         </label>
     }
 }
 
-/// A label and 2 options.
+/// Renders a labelled `<select>` with two options.
 fn chooser(
     scene: &Scene,
     id: &'static str,
-    texts: [Text; 3],
+    [label, first_option, second_option]: [Text; 3],
     is_second: bool,
     request: fn(bool) -> JobsRequest,
 ) -> Html {
@@ -73,10 +73,10 @@ fn chooser(
     });
     html! {
         <label class="jobs-rule">
-            <span>{ scene.translate(texts[0]) }</span>
+            <span>{ scene.translate(label) }</span>
             <select data-testid={id} {onchange}>
-                <option value="0" selected={!is_second}>{ scene.translate(texts[1]) }</option>
-                <option value="1" selected={is_second}>{ scene.translate(texts[2]) }</option>
+                <option value="0" selected={!is_second}>{ scene.translate(first_option) }</option>
+                <option value="1" selected={is_second}>{ scene.translate(second_option) }</option>
             </select>
         </label>
     }

@@ -1,4 +1,4 @@
-//! The sheet on which protocols are chosen, and a rule of each can be broken.
+//! The dialog for choosing consensus protocols, and optionally one rule of each to break deliberately.
 
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
@@ -10,16 +10,16 @@ use switchyard_picture::race::LANES_MAX;
 use switchyard_picture::text::{Lang, Text, phrase, policy_name, policy_summary};
 use yew::{Component, Context, Html, html};
 
-/// The sheet.
+/// The protocol selection dialog.
 pub struct Chooser {
     chosen: Vec<ControlPolicy>,
 }
 
-/// A switch of the sheet.
+/// A change to one of the dialog's checkboxes.
 pub enum Toggle {
-    /// A protocol, by its key.
+    /// Adds or removes the protocol with this key.
     Protocol(&'static str),
-    /// One of its mistakes, counted from 1; 0 for none.
+    /// Selects a deliberate mistake for the protocol with this key. Mistakes are numbered from 1, and 0 means none.
     Mistake(&'static str, usize),
 }
 
@@ -31,7 +31,7 @@ impl Component for Chooser {
         let session = cx.props().frame.session();
         let mut chosen: Vec<ControlPolicy> = Vec::new();
         for control in session.scenario().control.clone().into_iter().chain(session.scenario().compared()) {
-            if profile(control.key()).is_some() && chosen.iter().all(|known| known.key() != control.key()) {
+            if profile(control.key()).is_some() && chosen.iter().all(|existing| existing.key() != control.key()) {
                 chosen.push(control);
             }
         }
@@ -40,12 +40,12 @@ impl Component for Chooser {
 
     fn update(&mut self, _cx: &Context<Self>, toggle: Toggle) -> bool {
         let (Toggle::Protocol(key) | Toggle::Mistake(key, _)) = toggle;
-        let broken = |control: ControlPolicy, rule| control.with(MISTAKE, Value::Choice(rule));
+        let with_mistake = |control: ControlPolicy, rule| control.with(MISTAKE, Value::Choice(rule));
         match (toggle, self.chosen.iter().position(|control| control.key() == key)) {
-            (Toggle::Protocol(_), Some(place)) => drop(self.chosen.remove(place)),
+            (Toggle::Protocol(_), Some(index)) => drop(self.chosen.remove(index)),
             (Toggle::Protocol(_), None) => self.chosen.extend(ControlPolicy::new(key)),
-            (Toggle::Mistake(_, rule), Some(place)) => self.chosen[place] = broken(self.chosen[place].clone(), rule),
-            (Toggle::Mistake(_, rule), None) => self.chosen.extend(ControlPolicy::new(key).map(|it| broken(it, rule))),
+            (Toggle::Mistake(_, rule), Some(index)) => self.chosen[index] = with_mistake(self.chosen[index].clone(), rule),
+            (Toggle::Mistake(_, rule), None) => self.chosen.extend(ControlPolicy::new(key).map(|control| with_mistake(control, rule))),
         }
         true
     }
@@ -76,13 +76,13 @@ impl Component for Chooser {
 }
 
 impl Chooser {
-    fn line(&self, cx: &Context<Self>, entry: &'static Entry<Plan>) -> Option<Html> {
+    /*>>protocol_row*/ fn line(&self, cx: &Context<Self>, entry: &'static Entry<Plan>) -> Option<Html> {
         let scene = cx.props();
         let key = entry.key;
         let rules = profile(entry.key)?.mistakes;
         let lang = scene.ui.lang;
-        let own = self.chosen.iter().find(|control| control.key() == key);
-        let mistake = own.and_then(ControlPolicy::mistake);
+        let selected = self.chosen.iter().find(|control| control.key() == key);
+        let mistake = selected.and_then(ControlPolicy::mistake);
         let rule = |(number, rule): (usize, &'static BrokenRule)| {
             let checked = mistake == Some(rule.key);
             let onchange = cx.link().callback(move |_| Toggle::Mistake(key, if checked { 0 } else { number }));
@@ -97,7 +97,7 @@ impl Chooser {
         Some(html! {
             <li>
                 <label>
-                    <input type="checkbox" data-testid={format!("choose-{key}")} checked={own.is_some()} onchange={cx.link().callback(move |_| Toggle::Protocol(key))} />
+                    <input type="checkbox" data-testid={format!("choose-{key}")} checked={selected.is_some()} onchange={cx.link().callback(move |_| Toggle::Protocol(key))} />
                     <span><b>{ policy_name::<Consensus>(lang, entry) }</b>{ " " }{ policy_summary::<Consensus>(lang, entry) }</span>
                 </label>
                 if !rules.is_empty() {

@@ -1,4 +1,4 @@
-//! One protocol among others: its ring, its way to a new leader, and the end of its log.
+//! One protocol's lane in the comparison: its ring of replicas, its failover phases, and the tail of its log.
 
 use crate::stage::ring::ring;
 use crate::state::{Command, Scene};
@@ -11,7 +11,7 @@ use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::vocabulary::{Vocabulary, mistake_question};
 use yew::{Html, classes, html};
 
-pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> Html {
+pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> Html {
     let lang = scene.ui.lang;
     let status = protocols::status(lane, lang);
     let open = {
@@ -20,8 +20,8 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
         scene.emit.reform(move |_| open_lane(&lane, &name))
     };
     html! {
-        <article class={classes!("protocol", status.is_bad.then_some("bad"))} data-testid={format!("protocol-{place}")}
-            data-lane={place.to_string()}>
+        <article class={classes!("protocol", status.is_bad.then_some("bad"))} data-testid={format!("protocol-{index}")}
+            data-lane={index.to_string()}>
             <header>
                 <h2>if scene.ui.embed.is_some() { { &name } } else {
                     <button class="link" title={scene.fill(Text::LaneAlone, &[&name])} onclick={open}>{ &name }</button>
@@ -41,7 +41,7 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
     }
 }
 
-/// Opens the lane by itself, at its moment. The probe stays, so it is the same run.
+/// Returns the command that opens `lane` alone at its current time. The comparison's probe requests are kept, so the run is identical.
 pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     let mut config = lane.session().to_config();
     let scenario = &mut config.scenario;
@@ -52,34 +52,34 @@ pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     Command::Begin(Box::new(config), Some(lane.view.now))
 }
 
-/// From the leader's fault to the next answer, on a scale that all lanes share.
+/// Renders the phases from the leader's failure to the next reply, on a scale that all lanes share.
 fn failover(scene: &Scene, lane: &Frame) -> Html {
-    let stretches = protocols::failover(lane, scene.ui.lang);
+    let intervals = protocols::failover(lane, scene.ui.lang);
     let scale = protocols::failover_axis_length(&scene.frame.protocol_frames);
-    let bar = |stretch: &Interval| {
-        let style = format!("width:{}%", format_decimal(stretch.length.0 as f64 / scale.0 as f64 * 100.0, 2));
-        html! { <i class={format!("phase-{}", stretch.phase)} ~style={style}></i> }
+    let bar = |interval: &Interval| {
+        let style = format!("width:{}%", format_decimal(interval.length.0 as f64 / scale.0 as f64 * 100.0, 2));
+        html! { <i class={format!("phase-{}", interval.phase)} ~style={style}></i> }
     };
-    let said = |stretch: &Interval| {
-        html! { <li><i class={format!("phase-{}", stretch.phase)}></i>{ stretch.name }{ " " }{ protocols::format_short_time(stretch.length.as_secs_f64()) }</li> }
+    let legend_item = |interval: &Interval| {
+        html! { <li><i class={format!("phase-{}", interval.phase)}></i>{ interval.name }{ " " }{ protocols::format_short_time(interval.length.as_secs_f64()) }</li> }
     };
     html! {
         <div class="failover" data-testid="failover">
-            <div>{ for stretches.iter().map(bar) }</div>
-            <ol>{ for stretches.iter().map(said) }</ol>
+            <div>{ for intervals.iter().map(bar) }</div>
+            <ol>{ for intervals.iter().map(legend_item) }</ol>
         </div>
     }
 }
 
-/// The last entries of a node's log, as a cell of the table.
+/// Renders the last entries of a node's log as a table cell.
 pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html {
     let Some(node) = node else { return html! { <td></td> } };
-    let words = Vocabulary::of(&lane.view, lang);
+    let vocabulary = Vocabulary::of(&lane.view, lang);
     let entry = |entry: &EntryView| {
-        let open = (entry.index > node.replica.commit_index).then_some("open");
+        let uncommitted_class = (entry.index > node.replica.commit_index).then_some("open");
         html! {
-            <li class={classes!(term_class(words.ordinal(entry.term)), open)}>
-                if let Some(sign) = protocols::entry_letter(entry) { <b>{ sign }</b>{ " " } }{ words.term_label(entry.term) }
+            <li class={classes!(term_class(vocabulary.ordinal(entry.term)), uncommitted_class)}>
+                if let Some(sign) = protocols::entry_letter(entry) { <b>{ sign }</b>{ " " } }{ vocabulary.term_label(entry.term) }
             </li>
         }
     };

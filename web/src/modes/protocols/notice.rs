@@ -1,4 +1,4 @@
-//! The line above every view of a run that breaks a rule on purpose. It cannot be dismissed.
+//! The notice above every view of a run whose consensus protocol deliberately breaks a rule. It cannot be dismissed.
 
 use crate::state::{Command, Scene};
 use switchyard_picture::numbers::format_time;
@@ -7,21 +7,21 @@ use switchyard_picture::wording::invariant_text;
 use switchyard_picture::wording::vocabulary::mistake_question;
 use yew::{Html, html};
 
-/// The notice; nothing where all rules are kept.
+/// Renders the notice, or nothing if no rule is broken.
 pub fn notice(scene: &Scene) -> Html {
     mistake_question(&scene.frame.view, scene.ui.lang).map(|question| line(scene, question)).unwrap_or_default()
 }
 
 fn line(scene: &Scene, question: &str) -> Html {
     let view = &scene.frame.view;
-    let harm = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {
+    let violation_link = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {
         let at = format_time(scene.frame.trace().get(seq)?.at);
-        let said = scene.fill(Text::BrokenAt, &[scene.translate(invariant_text(violation.invariant)), &at]);
-        Some(html! { <button class="link" data-testid="harm" onclick={scene.on(Command::ExplainEvent(seq))}>{ "✕ " }{ said }</button> })
+        let label = scene.fill(Text::BrokenAt, &[scene.translate(invariant_text(violation.invariant)), &at]);
+        Some(html! { <button class="link" data-testid="harm" onclick={scene.on(Command::ExplainEvent(seq))}>{ "✕ " }{ label }</button> })
     });
     html! {
         <aside class="broken-rule" data-testid="mistake" aria-label={scene.translate(Text::RuleBroken)}>
-            <p><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>{ harm }
+            <p><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>{ violation_link }
         </aside>
     }
 }

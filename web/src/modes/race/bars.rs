@@ -1,4 +1,4 @@
-//! A lane's chart: what ran when, and below it how many wait.
+//! The chart of a race lane: a Gantt chart of the running tasks, above a chart of the number waiting.
 
 use super::SharedAxes;
 use crate::widgets::drawing::drawing;
@@ -12,13 +12,13 @@ use switchyard_picture::race::LaneState;
 use yew::Html;
 
 /// The height of a row in pixels, while all rows fit.
-const ROW: u32 = 26;
-/// The height of all rows at most, by the number of lanes from 2 on.
-const ROWS_MAX: [u32; 5] = [160, 112, 88, 72, 64];
+/*>>ROW_HEIGHT*/ const ROW: u32 = 26;
+/// Maximum total height of the rows in pixels, indexed by the number of lanes minus 2.
+/*>>TOTAL_HEIGHT_MAX*/ const ROWS_MAX: [u32; 5] = [160, 112, 88, 72, 64];
 /// The height of the queue's chart, with the gap above it.
-const QUEUE: f64 = 28.0;
+/*>>QUEUE_CHART_HEIGHT*/ const QUEUE: f64 = 28.0;
 
-/// The bars of what runs; I/O is left to the chart of one run.
+/// Returns the spans in `window` during which tasks run. I/O spans are only shown in the chart of a single run.
 pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
     lane.session().spans().iter().filter(|span| span.stretch == TaskPhase::Run && window.shows(span)).copied().collect()
 }
@@ -35,14 +35,14 @@ pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
         fill: Some(Style::fill(Colour::Soft).fill_opacity(0.45)),
         ..Series::stepped("", waiting, Style::default())
     };
-    drawing(None, Some(height + QUEUE), move |pen, area| {
+    drawing(None, Some(height + QUEUE), move |svg, area| {
         let (upper, lower) = area.split_top(height, 4.0);
         for y in [upper.bottom(), lower.bottom()] {
-            pen.line([0.0, y, area.width, y], Style::line(Colour::Line, 1.0));
+            svg.line([0.0, y, area.width, y], Style::line(Colour::Line, 1.0));
         }
         let scale = Scale::new(upper, (window.from, window.to));
         let chart = Gantt { scale, rows: &rows, now, known_until: now, caption: &|_| String::new(), group: None };
-        chart.draw_bars(pen, &spans.iter().collect::<Vec<_>>());
-        queue.draw(pen, Scale { area: lower, range: (0.0, queue_max.max(1.0)), ..scale });
+        chart.draw_bars(svg, &spans.iter().collect::<Vec<_>>());
+        queue.draw(svg, Scale { area: lower, range: (0.0, queue_max.max(1.0)), ..scale });
     })
 }

@@ -1,5 +1,4 @@
-//! The curves of a sweep: mean and 99th percentile of the turnaround over the offered load, a line for each lane, and a
-//! mark where the winner changes. The same numbers stand in a table below.
+//! The charts of a load sweep: mean and 99th percentile turnaround against offered load, with a line for each lane and a marker where the winner changes. A table below repeats the numbers.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -14,25 +13,25 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, classes, html};
 
-/// Both charts, what they say in words, and the table.
-pub(super) fn curves(scene: &Scene, curves: &Curves, high: f64) -> Html {
+/// Renders both charts, their summaries and the table.
+pub(super) fn curves(scene: &Scene, curves: &Curves, load_max: f64) -> Html {
     html! {
         <>
-            <div class="curves">{ for MEASURES.map(|measure| chart(scene, curves, measure, high)) }</div>
+            <div class="curves">{ for MEASURES.map(|measure| chart(scene, curves, measure, load_max)) }</div>
             { for (0..curves.lanes.len()).filter_map(|lane| shortfall_note(scene, curves, lane)) }
             <details class="numbers-table"><summary>{ scene.translate(Text::SweepNumbers) }</summary>{ table(scene, curves) }</details>
         </>
     }
 }
 
-/// What a lane leaves undone, if it falls short at any load.
+/// Renders a note on the work that `lane` leaves unfinished, if it falls short at any load.
 fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     let loads = curves.shortfalls(lane);
     let (first, _) = loads.first()?;
-    let most = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
-    let told =
-        scene.fill(Text::SweepUndone, &[&letter(lane).to_string(), &format_percent(most), &format_trimmed(*first, 4)]);
-    Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ told }</p> })
+    let max = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
+    let message =
+        scene.fill(Text::SweepUndone, &[&letter(lane).to_string(), &format_percent(max), &format_trimmed(*first, 4)]);
+    Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ message }</p> })
 }
 
 fn title(measure: Measure) -> Text {
@@ -42,30 +41,30 @@ fn title(measure: Measure) -> Text {
     }
 }
 
-fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
+fn chart(scene: &Scene, curves: &Curves, measure: Measure, load_max: f64) -> Html {
     let crossings = curves.crossings(measure);
     let sentences = describe_curves(scene, curves, measure, &crossings);
     let curves = curves.clone();
     let [title, x_name] = [title(measure), Text::LoadAxis].map(|text| scene.translate(text));
-    let drawing = drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |pen, area| {
+    let drawing = drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |svg, area| {
         let names: Vec<_> = (0..curves.lanes.len()).map(|lane| letter(lane).to_string()).collect();
         let series: Vec<_> = names.iter().enumerate().map(|(lane, name)| line(&curves, measure, lane, name)).collect();
         let top = axis_max(series.iter().flat_map(|series| &series.points).map(|(_, mean)| *mean).fold(0.0, f64::max));
-        // From no load to the highest of the plan, so that the axis stays while curves grow.
-        let span = (0.0, curves.points.last().map_or(high, |last| last.rho.max(high)));
-        let scale = LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }.draw(pen, area);
-        (0..names.len()).for_each(|lane| band(pen, scale, &curves, measure, lane));
+        // Span the whole planned range of loads, so that the axis stays fixed while results arrive.
+        let span = (0.0, curves.points.last().map_or(load_max, |last| last.rho.max(load_max)));
+        let scale = LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }.draw(svg, area);
+        (0..names.len()).for_each(|lane| band(svg, scale, &curves, measure, lane));
         for crossing in &crossings {
             let style = if crossing.clear {
                 Style::line(Colour::Text, 1.6)
             } else {
                 Style::line(Colour::Soft, 1.2).dash("3 3")
             };
-            scale.draw_rule(pen, crossing.rho, style);
+            scale.draw_rule(svg, crossing.rho, style);
             if crossing.clear {
                 let at = (scale.x(crossing.rho) - 5.0, scale.area.y + 14.0);
                 let text = format!("ρ {}", format_trimmed(crossing.rho, 2));
-                pen.haloed(at, TextStyle::new(12.0, Colour::Text).bold().end(), Colour::Ground, &text);
+                svg.haloed(at, TextStyle::new(12.0, Colour::Text).bold().end(), Colour::Ground, &text);
             }
         }
     });
@@ -77,7 +76,7 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
     }
 }
 
-/// A lane has the colour of its letter, and a dash of its own.
+/// Returns the series for `lane`, with the colour of its badge and a distinct dash pattern.
 fn line<'a>(curves: &Curves, measure: Measure, lane: usize, name: &'a str) -> Series<'a, f64> {
     const DASHES: [&str; 6] = ["", "8 3", "2 3", "10 3 2 3", "16 4", "5 2 1 2 1 2"];
     let mean = |point: &Point| Some((point.rho, point.lanes.get(lane)?.estimate(measure)?.mean));
@@ -85,8 +84,8 @@ fn line<'a>(curves: &Curves, measure: Measure, lane: usize, name: &'a str) -> Se
     Series::new(name, curves.points.iter().filter_map(mean).collect(), style)
 }
 
-/// The confidence intervals of a lane.
-fn band(pen: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measure, lane: usize) {
+/// Draws the confidence band of `lane`.
+fn band(svg: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measure, lane: usize) {
     let edge = |side: usize| {
         move |point: &Point| {
             Some((scale.x(point.rho), scale.y(point.lanes.get(lane)?.estimate(measure)?.interval?[side])))
@@ -94,18 +93,18 @@ fn band(pen: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measu
     };
     let outline: Vec<_> =
         curves.points.iter().filter_map(edge(1)).chain(curves.points.iter().rev().filter_map(edge(0))).collect();
-    pen.polyline(&outline, Style::fill(Colour::term(lane as u64 + 1)).fill_opacity(0.1));
+    svg.polyline(&outline, Style::fill(Colour::term(lane as u64 + 1)).fill_opacity(0.1));
 }
 
-/// A round number from `most` up for the top of an axis that is cut in halves.
-fn axis_max(most: f64) -> f64 {
-    let ten = ticks::axis_max(most) / 10.0;
-    let round = [1.0, 1.2, 1.6, 2.0, 2.4, 3.0, 4.0, 5.0, 6.0, 8.0];
-    let all = round.into_iter().map(|part| part * ten / 10.0).chain(round.into_iter().map(|part| part * ten));
-    all.into_iter().find(|top| *top >= most && *top > 0.0).unwrap_or(ten * 10.0)
+/// Returns a round number of at least `max` for the top of an axis that has a tick at its midpoint.
+fn axis_max(max: f64) -> f64 {
+    let unit = ticks::axis_max(max) / 10.0;
+    let factors = [1.0, 1.2, 1.6, 2.0, 2.4, 3.0, 4.0, 5.0, 6.0, 8.0];
+    let candidates = factors.into_iter().map(|factor| factor * unit / 10.0).chain(factors.into_iter().map(|factor| factor * unit));
+    candidates.into_iter().find(|top| *top >= max && *top > 0.0).unwrap_or(unit * 10.0)
 }
 
-/// Who is best where, in sentences.
+/// Returns sentences that describe which lane is best at which loads.
 fn describe_curves(scene: &Scene, curves: &Curves, measure: Measure, crossings: &[Crossing]) -> Vec<String> {
     let name = |lane: usize| letter(lane).to_string();
     if crossings.is_empty() {
@@ -126,14 +125,14 @@ fn describe_curves(scene: &Scene, curves: &Curves, measure: Measure, crossings: 
 
 fn table(scene: &Scene, curves: &Curves) -> Html {
     let winners = MEASURES.map(|measure| curves.clear_winners(measure));
-    let cell = |at: usize, point: &Point, lane: usize, measure: Measure| {
+    let cell = |point_index: usize, point: &Point, lane: usize, measure: Measure| {
         let estimate = point.lanes.get(lane).and_then(|cell| cell.estimate(measure));
-        let best = winners[measure as usize][at] == Some(lane);
-        let barred = point.shortfalls().get(lane).is_some_and(Option::is_some);
+        let best = winners[measure as usize][point_index] == Some(lane);
+        let is_disqualified = point.shortfalls().get(lane).is_some_and(Option::is_some);
         html! {
-            <td class={classes!(best.then_some("best"), barred.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| format_seconds(estimate.mean)) }
+            <td class={classes!(best.then_some("best"), is_disqualified.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| format_seconds(estimate.mean)) }
                 if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
-                if barred { <span class="unseen">{ scene.translate(Text::Barred) }</span> }</td>
+                if is_disqualified { <span class="unseen">{ scene.translate(Text::Barred) }</span> }</td>
         }
     };
     html! {
@@ -144,9 +143,9 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
                 <tr>{ for MEASURES.iter().flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ letter(lane) }</span></th> }) }</tr>
             </thead>
             <tbody>
-                { for curves.points.iter().enumerate().map(|(at, point)| html! {
+                { for curves.points.iter().enumerate().map(|(point_index, point)| html! {
                     <tr><th scope="row">{ format_trimmed(point.rho, 4) }</th>
-                        { for MEASURES.iter().flat_map(|measure| (0..curves.lanes.len()).map(|lane| cell(at, point, lane, *measure))) }</tr>
+                        { for MEASURES.iter().flat_map(|measure| (0..curves.lanes.len()).map(|lane| cell(point_index, point, lane, *measure))) }</tr>
                 }) }
             </tbody>
         </table></div>
@@ -158,11 +157,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_top_of_an_axis_is_round_and_near() {
-        for (most, expected) in [(9.7, 10.0), (57.6, 60.0), (10.5, 12.0), (0.33, 0.4), (4.2, 5.0)] {
-            let top = axis_max(most);
-            assert!((top - expected).abs() < 1e-9, "{most}: {top}");
-            assert!(top >= most, "{most}: {top}");
+    fn axis_max_is_a_round_number_just_above_the_maximum() {
+        for (max, expected) in [(9.7, 10.0), (57.6, 60.0), (10.5, 12.0), (0.33, 0.4), (4.2, 5.0)] {
+            let top = axis_max(max);
+            assert!((top - expected).abs() < 1e-9, "{max}: {top}");
+            assert!(top >= max, "{max}: {top}");
         }
         assert!(axis_max(0.0) > 0.0);
     }

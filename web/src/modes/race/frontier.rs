@@ -1,4 +1,4 @@
-//! The bill of each lane against its p99, and the frontier: the lanes that no other beats in both.
+//! A chart of each race lane's cost against its p99, with the Pareto frontier: the lanes that no other lane beats in both.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -11,7 +11,7 @@ use yew::{Html, classes, html};
 
 const STYLESHEET: &str = include_str!("../../boards/elastic/style.css");
 
-/// The ends of an axis: those of the values, with a margin.
+/// Returns the minimum and maximum of `values`, widened by a margin.
 fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
     let high = values.clone().fold(0.0, f64::max);
     let low = values.fold(high, f64::min);
@@ -19,31 +19,31 @@ fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
     [(low - margin).max(0.0), high + margin]
 }
 
-/// The verdict and its chart; `None` in a race without node pools.
+/// Renders the verdict and the chart. Returns `None` for a race without node pools.
 pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Work>]) -> Option<Html> {
     lanes.iter().find_map(|lane| lane.view.metrics.elastic.as_ref()?.pools)?;
     let points: Vec<_> = lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();
-    let is_on = frontier_without(shortfalls, &points);
-    let [bills, tails] = [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
+    let is_on_frontier = frontier_without(shortfalls, &points);
+    let [cost_range, p99_range] = [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
     let share = |value: f64, [low, high]: [f64; 2]| (value - low) / (high - low) * 100.0;
-    let at =
-        |[bill, tail]: [f64; 2]| [format_decimal(share(bill, bills), 2), format_decimal(100.0 - share(tail, tails), 2)];
-    let winners = || (0..lanes.len()).filter(|place| is_on[*place]);
-    // There are six lanes at most: each goes to its place by price.
+    let position =
+        |[cost, p99]: [f64; 2]| [format_decimal(share(cost, cost_range), 2), format_decimal(100.0 - share(p99, p99_range), 2)];
+    let winners = || (0..lanes.len()).filter(|index| is_on_frontier[*index]);
+    // Sort by cost. Insertion sort is enough for at most six lanes.
     let mut steps: Vec<[f64; 2]> = Vec::new();
-    for point in winners().filter_map(|place| points[place]) {
+    for point in winners().filter_map(|index| points[index]) {
         steps.insert(steps.partition_point(|other| other[0] < point[0]), point);
     }
-    let step = |(place, point): (usize, [f64; 2])| {
-        let [x, y] = at(point);
-        if place == 0 { format!("M{x} 0V{y}") } else { format!("H{x}V{y}") }
+    let step = |(index, point): (usize, [f64; 2])| {
+        let [x, y] = position(point);
+        if index == 0 { format!("M{x} 0V{y}") } else { format!("H{x}V{y}") }
     };
     let line: String =
         steps.iter().copied().enumerate().map(step).chain(steps.first().map(|_| "H100".to_owned())).collect();
-    let dot = |(place, point): (usize, &Option<[f64; 2]>)| {
-        let [x, y] = at((*point)?);
-        let class = classes!(letter_class(place), (!is_on[place]).then_some("beaten"));
-        Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ letter(place) }</span> })
+    let dot = |(index, point): (usize, &Option<[f64; 2]>)| {
+        let [x, y] = position((*point)?);
+        let class = classes!(letter_class(index), (!is_on_frontier[index]).then_some("beaten"));
+        Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ letter(index) }</span> })
     };
     let verdict = if !steps.is_empty() {
         Text::VerdictFrontier
@@ -56,17 +56,17 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
         <>
             <Stylesheet text={STYLESHEET} />
             <p class="verdict" data-testid="race-verdict">
-                { for winners().map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }) }
+                { for winners().map(|index| html! { <span class={letter_class(index)}>{ letter(index) }</span> }) }
                 { scene.translate(verdict) }
             </p>
-            // The figures of the lanes say the same.
+            // The chart is hidden from screen readers, because the lanes' metrics hold the same data.
             <div class="frontier" data-testid="frontier" aria-hidden="true">
-                <small class="frontier-y"><span>{ format_seconds(tails[1]) }</span><span>{ scene.translate(Text::P99) }</span><span>{ format_seconds(tails[0]) }</span></small>
+                <small class="frontier-y"><span>{ format_seconds(p99_range[1]) }</span><span>{ scene.translate(Text::P99) }</span><span>{ format_seconds(p99_range[0]) }</span></small>
                 <div>
                     <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path d={line} /></svg>
                     { for points.iter().enumerate().filter_map(dot) }
                 </div>
-                <small class="frontier-x"><span>{ format_trimmed(bills[0], 3) }</span><span>{ scene.translate(Text::ScalingBill) }</span><span>{ format_trimmed(bills[1], 3) }</span></small>
+                <small class="frontier-x"><span>{ format_trimmed(cost_range[0], 3) }</span><span>{ scene.translate(Text::ScalingBill) }</span><span>{ format_trimmed(cost_range[1], 3) }</span></small>
             </div>
         </>
     })

@@ -12,7 +12,7 @@ use switchyard_picture::wording::metrics::{
 };
 use yew::{Html, classes, html};
 
-/// The first of these in which the lanes differ gives the verdict there.
+/// Metrics and their verdict texts in order of priority, for races that do not show mean turnaround. The first metric in which the lanes differ decides.
 const VERDICTS: [(&str, Text); 11] = [
     ("clients_failed", Text::VerdictFewest),
     ("detector_time", Text::VerdictQuickest),
@@ -27,7 +27,10 @@ const VERDICTS: [(&str, Text); 11] = [
     ("disks_wrong_results", Text::VerdictResults),
 ];
 
-/// One figure of all lanes.
+/// Relative increase from which a difference is shown as a factor instead of a percentage.
+const FACTOR_THRESHOLD: f64 = 9.5;
+
+/// One metric, with a value for each lane.
 pub(super) struct MetricRow {
     key: &'static str,
     label: Text,
@@ -35,55 +38,55 @@ pub(super) struct MetricRow {
     better: Better,
     values: Vec<Option<f64>>,
     best: Vec<bool>,
-    /// By lane: it falls short, and cannot win this figure.
+    /// Whether each lane leaves too much work unfinished to win this metric.
     disqualified: Vec<bool>,
 }
 
-/// All metrics of all lanes.
+/// Computes the metrics that suit the scenario, for all lanes.
 pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Work>]) -> Vec<MetricRow> {
-    let due = has_deadlines(scene);
+    let uses_deadlines = has_deadlines(scene);
     let reserves = scene.frame.session().scenario().reserves_cpu();
-    let line = |(key, label): (&'static str, Text)| {
-        let known = FIGURES.iter().find(|figure| figure.key == key);
-        let value = |lane: &LaneState| match known {
-            Some(known) => known.of(&lane.view.metrics, &lane.view.tally),
+    let build_row = |(key, label): (&'static str, Text)| {
+        let definition = FIGURES.iter().find(|metric| metric.key == key);
+        let value = |lane: &LaneState| match definition {
+            Some(definition) => definition.of(&lane.view.metrics, &lane.view.tally),
             None => Some((lane.view.tally.waiting + lane.view.tally.submitting) as f64),
         };
         let values: Vec<_> = lanes.iter().map(value).collect();
-        let (unit, better) = known.map_or((Unit::Count, Better::Less), |known| (known.unit, known.better));
+        let (unit, better) = definition.map_or((Unit::Count, Better::Less), |definition| (definition.unit, definition.better));
         let estimates: Vec<_> = values.iter().map(|value| Estimate::of(value.as_slice())).collect();
-        let best = known.map_or_else(|| race::best(better, &values), |known| known.best(&estimates, shortfalls));
+        let best = definition.map_or_else(|| race::best(better, &values), |definition| definition.best(&estimates, shortfalls));
         let disqualified =
-            shortfalls.iter().map(|shortfall| known.is_some_and(|known| known.bars(*shortfall))).collect();
+            shortfalls.iter().map(|shortfall| definition.is_some_and(|definition| definition.bars(*shortfall))).collect();
         let label = if reserves && key == "utilisation" { Text::ReservedShort } else { label };
         MetricRow { key, label, unit, better, values, best, disqualified }
     };
-    // Where nothing is due, nothing is missed; how busy the nodes are says more.
-    let swapped = |shown: (&'static str, Text)| {
-        if shown.0 == "missed" && !due { ("utilisation", Text::BusyShort) } else { shown }
+    // A scenario without deadlines has no misses, so show utilisation instead.
+    let replace_missed = |entry: (&'static str, Text)| {
+        if entry.0 == "missed" && !uses_deadlines { ("utilisation", Text::BusyShort) } else { entry }
     };
-    let known = |figures: &[(&'static str, Text)]| -> Vec<MetricRow> {
-        // The lanes' metrics keep their places while a run has no value for them yet.
-        let is_due = |line: &MetricRow| ["turnaround_p99", "batch_turnaround"].contains(&line.key);
-        figures
+    let available_rows = |metrics: &[(&'static str, Text)]| -> Vec<MetricRow> {
+        // Keep these rows even before they have values, so that the layout does not shift.
+        let is_always_shown = |row: &MetricRow| ["turnaround_p99", "batch_turnaround"].contains(&row.key);
+        metrics
             .iter()
             .copied()
-            .map(line)
-            .filter(|line| is_due(line) || line.values.iter().any(Option::is_some))
+            .map(build_row)
+            .filter(|row| is_always_shown(row) || row.values.iter().any(Option::is_some))
             .collect()
     };
-    let own = known(&RESILIENCE);
+    let resilience_rows = available_rows(&RESILIENCE);
     let metrics = &scene.frame.view.metrics;
-    if !own.is_empty() {
-        own
+    if !resilience_rows.is_empty() {
+        resilience_rows
     } else if metrics.batch.is_some() {
-        known(&BATCH)
+        available_rows(&BATCH)
     } else if metrics.elastic.is_some() {
-        known(&ELASTIC)
+        available_rows(&ELASTIC)
     } else if metrics.disks.is_some() {
-        known(&DISKS)
+        available_rows(&DISKS)
     } else {
-        DEFAULT_METRICS.map(swapped).map(line).into()
+        DEFAULT_METRICS.map(replace_missed).map(build_row).into()
     }
 }
 
@@ -93,23 +96,23 @@ fn has_deadlines(scene: &Scene) -> bool {
     sources.any(|source| source.deadline.is_some() || source.tasks.iter().any(|task| task.deadline.is_some()))
 }
 
-/// The metrics of one lane.
-pub(super) fn lane_metrics(scene: &Scene, place: usize, table: &[MetricRow]) -> Html {
-    let is_wordy = table.iter().any(|line| ["batch_", "elastic_", "disks_"].iter().any(|it| line.key.starts_with(it)));
+/// Renders the metrics of the lane at `index`.
+pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> Html {
+    let has_long_labels = table.iter().any(|row| ["batch_", "elastic_", "disks_"].iter().any(|prefix| row.key.starts_with(prefix)));
     html! {
-        <dl class={classes!("racer-figures", is_wordy.then_some("wordy"))}>
-            { for table.iter().map(|line| {
-                let best = line.best.get(place).copied().unwrap_or(false);
-                let barred = line.disqualified.get(place).copied().unwrap_or(false);
-                let alike = line.values.iter().all(|value| *value == line.values[0]);
+        <dl class={classes!("racer-figures", has_long_labels.then_some("wordy"))}>
+            { for table.iter().map(|row| {
+                let best = row.best.get(index).copied().unwrap_or(false);
+                let is_disqualified = row.disqualified.get(index).copied().unwrap_or(false);
+                let all_equal = row.values.iter().all(|value| *value == row.values[0]);
                 html! {
-                    <div key={line.key} class={classes!(best.then_some("best"), barred.then_some("barred"), alike.then_some("alike"))} data-testid={format!("lane-{place}-{}", line.key)}>
-                        <dt>{ term(scene, line.label) }</dt>
+                    <div key={row.key} class={classes!(best.then_some("best"), is_disqualified.then_some("barred"), all_equal.then_some("alike"))} data-testid={format!("lane-{index}-{}", row.key)}>
+                        <dt>{ term(scene, row.label) }</dt>
                         <dd>
-                            { line.values.get(place).copied().flatten().map_or("–".to_owned(), |value| format_value(line.unit, value)) }
+                            { row.values.get(index).copied().flatten().map_or("–".to_owned(), |value| format_value(row.unit, value)) }
                             if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
-                            if barred { <span class="unseen">{ scene.translate(Text::Barred) }</span> }
-                            if let Some(change) = change(line, place) { <small>{ change }</small> }
+                            if is_disqualified { <span class="unseen">{ scene.translate(Text::Barred) }</span> }
+                            if let Some(change) = change(row, index) { <small>{ change }</small> }
                         </dd>
                     </div>
                 }
@@ -119,76 +122,76 @@ pub(super) fn lane_metrics(scene: &Scene, place: usize, table: &[MetricRow]) -> 
 }
 
 impl MetricRow {
-    /// The values of the lanes that may win, with their places.
-    fn rivals(&self) -> impl Iterator<Item = (usize, f64)> {
+    /// Returns the index and value of each lane that is not disqualified.
+    /*>>eligible_values*/ fn rivals(&self) -> impl Iterator<Item = (usize, f64)> {
         self.values
             .iter()
             .enumerate()
-            .filter_map(|(place, value)| Some((place, value.filter(|_| !self.disqualified[place])?)))
+            .filter_map(|(index, value)| Some((index, value.filter(|_| !self.disqualified[index])?)))
     }
 
-    /// The best value and those that are worse. A lane that cannot win may have a better one.
+    /// Returns the winning value and all values that are no better. A disqualified lane's better value is excluded.
     fn ranked(&self) -> impl Iterator<Item = f64> {
-        let best = self.rivals().find(|(place, _)| self.best[*place]).map(|(_, value)| value);
-        self.values.iter().flatten().copied().filter(move |it| best.is_some_and(|best| !self.better.than(*it, best)))
+        let best = self.rivals().find(|(index, _)| self.best[*index]).map(|(_, value)| value);
+        self.values.iter().flatten().copied().filter(move |value| best.is_some_and(|best| !self.better.than(*value, best)))
     }
 
-    /// True when the best value is better than another.
+    /// Returns whether the winning value is strictly better than some other value.
     fn is_decided(&self) -> bool {
         self.ranked().reduce(f64::min) != self.ranked().reduce(f64::max)
     }
 }
 
-fn letters(places: impl Iterator<Item = usize>) -> Html {
-    places.map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }).collect()
+/*>>lane_badges*/ fn letters(indices: impl Iterator<Item = usize>) -> Html {
+    indices.map(|index| html! { <span class={letter_class(index)}>{ letter(index) }</span> }).collect()
 }
 
-/// The verdict where nothing else tells the lanes apart: those that do their work are ahead. `None` when all do.
+/// Returns the fallback verdict that the lanes that finish their work are ahead, or `None` if all lanes finish it.
 fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html> {
-    let shares = shortfalls.iter().enumerate().filter_map(|(place, work)| Some((place, work.as_ref()?.share_undone())));
-    let (last, share) = shares.max_by(|a, b| a.1.total_cmp(&b.1))?;
-    let winners = || (0..shortfalls.len()).filter(|place| shortfalls[*place].is_none());
+    let shares = shortfalls.iter().enumerate().filter_map(|(index, work)| Some((index, work.as_ref()?.share_undone())));
+    let (worst_lane, share) = shares.max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let winners = || (0..shortfalls.len()).filter(|index| shortfalls[*index].is_none());
     let text = match winners().count() {
         0 => Text::VerdictAllUndone,
         1 => Text::VerdictUndone,
         _ => Text::VerdictUndoneTie,
     };
     Some(
-        html! { <>{ letters(winners()) }{ scene.fill(text, &[&letter(last).to_string(), &format_percent(share)]) }</> },
+        html! { <>{ letters(winners()) }{ scene.fill(text, &[&letter(worst_lane).to_string(), &format_percent(share)]) }</> },
     )
 }
 
 fn first_verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]) -> Option<Html> {
-    let is_ahead = |line: &MetricRow, place: usize| line.best[place] && shortfalls[place].is_none();
-    // A lane that falls short may have the best count of something else, and is not ahead for that.
-    let has_sound_winner = |line: &MetricRow| (0..line.best.len()).any(|place| is_ahead(line, place));
-    let decides = |line: &MetricRow| line.is_decided() && has_sound_winner(line);
-    let decided = |(key, text)| Some((table.iter().find(|line| line.key == key && decides(line))?, text));
-    let (line, text) = VERDICTS.into_iter().find_map(decided)?;
-    let [least, most] =
-        [f64::min, f64::max].map(|pick| format_value(line.unit, line.ranked().reduce(pick).unwrap_or(0.0)));
-    let winners = (0..line.best.len()).filter(|place| is_ahead(line, *place));
-    Some(html! { <>{ letters(winners) }{ scene.fill(text, &[&least, &most]) }</> })
+    let is_ahead = |row: &MetricRow, index: usize| row.best[index] && shortfalls[index].is_none();
+    // A lane that leaves work unfinished may have the best value of a metric, but does not win with it.
+    let has_sound_winner = |row: &MetricRow| (0..row.best.len()).any(|index| is_ahead(row, index));
+    let decides = |row: &MetricRow| row.is_decided() && has_sound_winner(row);
+    let decided = |(key, text)| Some((table.iter().find(|row| row.key == key && decides(row))?, text));
+    let (row, text) = VERDICTS.into_iter().find_map(decided)?;
+    let [min, max] =
+        [f64::min, f64::max].map(|pick| format_value(row.unit, row.ranked().reduce(pick).unwrap_or(0.0)));
+    let winners = (0..row.best.len()).filter(|index| is_ahead(row, *index));
+    Some(html! { <>{ letters(winners) }{ scene.fill(text, &[&min, &max]) }</> })
 }
 
-/// How far a figure is from the first lane's, in percent of that.
-fn change(line: &MetricRow, place: usize) -> Option<String> {
-    let first = (*line.values.first()?)?;
-    let own = line.values[place]?;
-    if place == 0 || first == 0.0 {
+/// Formats the lane's value relative to the first lane's, as a percentage or, if large, as a factor.
+/*>>relative_change*/ fn change(row: &MetricRow, index: usize) -> Option<String> {
+    let first = (*row.values.first()?)?;
+    let value = row.values[index]?;
+    if index == 0 || first == 0.0 {
         return None;
     }
-    let change = (own - first) / first;
-    if change >= 9.5 {
-        return Some(format!("×{}", format_decimal(own / first, 0)));
+    let change = (value - first) / first;
+    if change >= FACTOR_THRESHOLD {
+        return Some(format!("×{}", format_decimal(value / first, 0)));
     }
-    let whole = format_percent(change.abs());
-    (whole != "0").then(|| format!("{}{whole} %", if change < 0.0 { "−" } else { "+" }))
+    let percent = format_percent(change.abs());
+    (percent != "0").then(|| format!("{}{percent} %", if change < 0.0 { "−" } else { "+" }))
 }
 
-/// Who is ahead, in one sentence.
+/// Renders a one-sentence verdict on which lanes are ahead.
 pub(super) fn verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]) -> Html {
-    let (verdict, otherwise) = match table.iter().find(|line| line.key == TURNAROUND_MEAN_KEY) {
+    let (verdict, otherwise) = match table.iter().find(|row| row.key == TURNAROUND_MEAN_KEY) {
         None => (first_verdict(scene, table, shortfalls), Text::VerdictOpen),
         Some(mean) if mean.values.iter().all(Option::is_none) => (None, Text::VerdictNone),
         Some(mean) => (mean_verdict(scene, mean), Text::VerdictEven),
@@ -197,13 +200,13 @@ pub(super) fn verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<W
 }
 
 fn mean_verdict(scene: &Scene, mean: &MetricRow) -> Option<Html> {
-    let winners = || mean.rivals().filter(|(place, _)| mean.best[*place]);
-    let (_, own) = winners().next()?;
-    let (last, most) = mean.rivals().filter(|(place, _)| !mean.best[*place]).max_by(|a, b| a.1.total_cmp(&b.1))?;
-    let less = format_percent(1.0 - own / most);
+    let winners = || mean.rivals().filter(|(index, _)| mean.best[*index]);
+    let (_, best_mean) = winners().next()?;
+    let (worst_lane, worst_mean) = mean.rivals().filter(|(index, _)| !mean.best[*index]).max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let reduction = format_percent(1.0 - best_mean / worst_mean);
     let text = if winners().count() == 1 { Text::Verdict } else { Text::VerdictTie };
     Some(html! {
-        <>{ letters(winners().map(|(place, _)| place)) }
-            { scene.fill(text, &[&format_seconds(own), &less, &letter(last).to_string(), &format_seconds(most)]) }</>
+        <>{ letters(winners().map(|(index, _)| index)) }
+            { scene.fill(text, &[&format_seconds(best_mean), &reduction, &letter(worst_lane).to_string(), &format_seconds(worst_mean)]) }</>
     })
 }

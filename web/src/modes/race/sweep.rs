@@ -1,4 +1,4 @@
-//! The sweep: what it would do, how far it is, and its curves. The background worker does the work.
+//! The load sweep tab of a race: its settings, its progress and its charts. The background worker runs the sweep.
 
 use super::curves;
 use crate::background::{SweepPlan, SweepStatus};
@@ -11,31 +11,31 @@ use switchyard_picture::text::{Text, TranslateError as _};
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 
-/// The sweep.
+/// Renders the sweep tab.
 pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
-    let own = load(scene.frame.session().scenario());
-    let problem = match (&own, race.sweep_plan.loads()) {
+    let scenario_load = load(scene.frame.session().scenario());
+    let problem = match (&scenario_load, race.sweep_plan.loads()) {
         (Err(problem), _) => Some(problem.to_string()),
-        (_, Err(said)) => Some(said),
+        (_, Err(message)) => Some(message),
         _ => None,
     };
     html! {
         <div class="sweep">
             { plan(scene, race, problem.is_some()) }
-            <p class="soft">{ match (&problem, &own) {
+            <p class="soft">{ match (&problem, &scenario_load) {
                 (Some(problem), _) => html! { <span class="bad" data-testid="sweep-problem">{ scene.ui.lang.translate_error(problem) }</span> },
-                (None, Ok(own)) => html! { { scene.fill(Text::SweepHint, &[&format_trimmed(*own, 3)]) } },
+                (None, Ok(rho)) => html! { { scene.fill(Text::SweepHint, &[&format_trimmed(*rho, 3)]) } },
                 _ => html! {},
             } }</p>
-            if let SweepStatus::Failed(why) = &race.sweep {
-                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.fill(Text::SweepFailed, &[&scene.ui.lang.translate_error(why)]) }</p>
+            if let SweepStatus::Failed(error) = &race.sweep {
+                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.fill(Text::SweepFailed, &[&scene.ui.lang.translate_error(error)]) }</p>
             }
-            if let Some(known) = race.sweep.curves() { { curves::curves(scene, known, race.sweep_plan.load_max) } }
+            if let Some(results) = race.sweep.curves() { { curves::curves(scene, results, race.sweep_plan.load_max) } }
         </div>
     }
 }
 
-/// What can be chosen, and what can be done.
+/// Renders the sweep's settings and its start or cancel button.
 fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
     let plan = &race.sweep_plan;
     let running = matches!(race.sweep, SweepStatus::Running(..));
@@ -59,10 +59,10 @@ fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
             { number("sweep-high", Text::SweepHigh, format_trimmed(plan.load_max, 4), "0.05", |plan, value| plan.load_max = value) }
             { number("sweep-points", Text::SweepPoints, plan.points.to_string(), "1", |plan, value| plan.points = value as usize) }
             { number("sweep-seeds", Text::SweepSeeds, plan.seeds.to_string(), "1", |plan, value| plan.seeds = (value as u32).clamp(1, 1_000)) }
-            if let SweepStatus::Running(share, _) = &race.sweep {
+            if let SweepStatus::Running(progress, _) = &race.sweep {
                 <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.on(Command::Sweep(SweepRequest::Cancel))}>{ scene.translate(Text::Cancel) }</button>
-                <div class="sweep-progress"><progress max="1" value={share.to_string()} aria-label={scene.translate(Text::SweepProgress)} data-testid="sweep-progress"></progress>
-                    <span class="number">{ format_percent(*share) }{ " %" }</span></div>
+                <div class="sweep-progress"><progress max="1" value={progress.to_string()} aria-label={scene.translate(Text::SweepProgress)} data-testid="sweep-progress"></progress>
+                    <span class="number">{ format_percent(*progress) }{ " %" }</span></div>
             } else {
                 <button class="plain main" data-testid="sweep-start" disabled={blocked} onclick={scene.on(Command::Sweep(SweepRequest::Start))}>{ scene.translate(Text::SweepStart) }</button>
             }

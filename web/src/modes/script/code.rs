@@ -1,7 +1,6 @@
-//! The code field: a transparent text area over the same text in colours.
+//! The code editor field: a transparent text area on top of a syntax-highlighted copy of its text.
 //!
-//! Both wrap alike and grow with the text, so neither scrolls and nothing has to be kept in step. The text area owns the text,
-//! which keeps the browser's undo, selection and input methods.
+//! Both layers wrap identically and grow with the text, so neither scrolls and nothing has to be synchronised. The text area owns the text, which preserves the browser's undo, selection and input methods.
 
 use crate::browser;
 use crate::shell::keyboard::key_name;
@@ -21,15 +20,15 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, NodeRef, Properties, classes, html};
 
-/// How long a pause in typing is, in milliseconds.
+/// Idle time after typing before the script is run, in milliseconds.
 const PAUSE_MS: u32 = 450;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The text that was tried last.
+    /// The source that was last submitted to be run.
     pub source: Rc<str>,
     pub fault: Option<Fault>,
-    /// When the fault stopped the run, if it did.
+    /// The simulated time at which `fault` halted the run, if it did.
     pub stopped: Option<Time>,
     pub lang: Lang,
     pub ontry: Callback<Rc<str>>,
@@ -40,22 +39,22 @@ pub enum Msg {
     Input,
     /// Typing has paused, or the focus has left.
     Pause,
-    /// The fault's fix is wanted.
+    /// Applies the suggested fix for the script's error.
     Fix,
-    /// The text that an example or a file has replaced is wanted back.
+    /// Restores the text that an example or a file replaced.
     Restore,
 }
 
 pub struct CodeField {
     area: NodeRef,
     text: Rc<str>,
-    /// True when `text` has to be written into the text area.
+    /// Whether `text` must be written into the text area.
     has_stale_area: bool,
     /// The text before it was replaced, until the next edit. A series of examples keeps the text before the first.
     replaced: Option<Rc<str>>,
     pause: Option<Timeout>,
-    /// Whether Tab indents: not after Escape, nor for who is tabbing through the page.
-    takes_tab: Rc<std::cell::Cell<bool>>,
+    /// Whether Tab indents. Tab moves the focus instead after Escape, or while the user is just tabbing through the page.
+    /*>>tab_indents*/ takes_tab: Rc<std::cell::Cell<bool>>,
 }
 
 impl Component for CodeField {
@@ -99,7 +98,7 @@ impl Component for CodeField {
 
     fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
         let new = cx.props();
-        // An example, a file or an undo, as opposed to the echo of what was typed.
+        // The source was replaced by an example, a file or an undo, and is not just the typed text coming back as a property.
         if new.source != old.source && new.source != self.text {
             self.replaced = self.replaced.take().or(Some(Rc::clone(&self.text))).filter(|text| *text != new.source);
             self.text = Rc::clone(&new.source);
@@ -112,12 +111,12 @@ impl Component for CodeField {
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { fault, lang, .. } = cx.props();
         let link = cx.link();
-        let takes_tab = Rc::clone(&self.takes_tab);
+        let tab_indents = Rc::clone(&self.takes_tab);
         let onblur = link.callback(move |_| {
-            takes_tab.set(false);
+            tab_indents.set(false);
             Msg::Pause
         });
-        let takes_tab = Rc::clone(&self.takes_tab);
+        let tab_indents = Rc::clone(&self.takes_tab);
         html! {
             <div class="code">
                 <div class="code-sheet">
@@ -125,7 +124,7 @@ impl Component for CodeField {
                     <textarea ref={self.area.clone()} id="script" data-testid="script" spellcheck="false" autocapitalize="off" autocomplete="off"
                         autocorrect="off" aria-label={lang.translate(Text::ScriptSource)} aria-describedby="script-fault script-keys"
                         aria-invalid={fault.is_some().to_string()} oninput={link.callback(|_| Msg::Input)} onkeydown={self.keys(cx)}
-                        onclick={move |_| takes_tab.set(true)} {onblur} />
+                        onclick={move |_| tab_indents.set(true)} {onblur} />
                 </div>
                 <div id="script-fault" role="status">{ fault.as_ref().map(|fault| self.fault(cx, fault)) }</div>
                 if self.replaced.is_some() {
@@ -149,7 +148,7 @@ impl Component for CodeField {
 impl CodeField {
     fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
         let area = self.area.clone();
-        let takes_tab = Rc::clone(&self.takes_tab);
+        let tab_indents = Rc::clone(&self.takes_tab);
         let can_restore = self.replaced.is_some();
         cx.link().batch_callback(move |event: KeyboardEvent| {
             if can_restore && (event.ctrl_key() || event.meta_key()) && event.key() == "z" {
@@ -161,15 +160,15 @@ impl CodeField {
             if event.is_composing() || event.ctrl_key() || event.meta_key() || event.key() == "Shift" {
                 return None;
             }
-            if key == "Escape" && takes_tab.replace(false) {
+            if key == "Escape" && tab_indents.replace(false) {
                 event.prevent_default();
             }
-            if key == "Escape" || key.ends_with("Tab") && !takes_tab.get() {
+            if key == "Escape" || key.ends_with("Tab") && !tab_indents.get() {
                 return None;
             }
-            takes_tab.set(true);
+            tab_indents.set(true);
             let text = area.value();
-            let [from, to] = [area.selection_start(), area.selection_end()].map(|it| it.ok().flatten().unwrap_or(0));
+            let [from, to] = [area.selection_start(), area.selection_end()].map(|position| position.ok().flatten().unwrap_or(0));
             let edit = edit::of_key(&key, &text, to_bytes(&text, from)..to_bytes(&text, to))?;
             event.prevent_default();
             apply(&area, &edit);
@@ -178,26 +177,26 @@ impl CodeField {
     }
 
     fn lines(&self, props: &Props) -> Html {
-        // While the text is being changed, the place of a fault is no longer known.
+        // Once the text has been edited, the error's position is no longer valid.
         let fault = props.fault.as_ref().filter(|_| self.text == props.source);
-        let culprit = fault.and_then(|fault| edit::fault_range(&self.text, fault)).unwrap_or_default();
-        let mut at = 0;
-        let line = |(place, tokens): (usize, Vec<Token>)| {
-            let is_wrong = fault.is_some_and(|fault| fault.line as usize == place + 1);
-            let spans: Html = tokens.iter().map(|token| span(token, &mut at, &culprit)).collect();
-            at += 1;
-            html! { <div class={classes!(is_wrong.then_some("wrong"))} data-line={(place + 1).to_string()}>{ spans }</div> }
+        let error_range = fault.and_then(|fault| edit::fault_range(&self.text, fault)).unwrap_or_default();
+        let mut offset = 0;
+        let line = |(index, tokens): (usize, Vec<Token>)| {
+            let has_error = fault.is_some_and(|fault| fault.line as usize == index + 1);
+            let spans: Html = tokens.iter().map(|token| span(token, &mut offset, &error_range)).collect();
+            offset += 1;
+            html! { <div class={classes!(has_error.then_some("wrong"))} data-line={(index + 1).to_string()}>{ spans }</div> }
         };
         tokens::lines(&self.text).into_iter().enumerate().map(line).collect()
     }
 
     fn fault(&self, cx: &Context<Self>, fault: &Fault) -> Html {
         let Props { lang, stopped, .. } = cx.props();
-        let said = fault_sentence(*lang, fault);
-        let said = stopped.map_or_else(|| said.clone(), |at| lang.fill(Text::ScriptHalted, &[&format_time(at), &said]));
+        let message = fault_sentence(*lang, fault);
+        let message = stopped.map_or_else(|| message.clone(), |at| lang.fill(Text::ScriptHalted, &[&format_time(at), &message]));
         html! {
             <div class="code-fault">
-                <p data-testid="script-fault">{ said }</p>
+                <p data-testid="script-fault">{ message }</p>
                 if edit::fix(&self.text, fault).is_some() {
                     <button class="plain main" data-testid="script-fix" onclick={cx.link().callback(|_| Msg::Fix)}>{ lang.translate(Text::ScriptFix) }</button>
                 }
@@ -206,10 +205,10 @@ impl CodeField {
     }
 }
 
-/// A token that begins at the byte `at`, which is moved past it.
-fn span(token: &Token, at: &mut usize, culprit: &Range<usize>) -> Html {
-    let is_culprit = *at < culprit.end && culprit.start < *at + token.text.len();
-    *at += token.text.len();
+/// Renders `token`, which starts at byte `offset`, and advances `offset` past it.
+fn span(token: &Token, offset: &mut usize, error_range: &Range<usize>) -> Html {
+    let is_in_error = *offset < error_range.end && error_range.start < *offset + token.text.len();
+    *offset += token.text.len();
     let kind = match token.kind {
         Kind::Plain => None,
         Kind::Keyword => Some("code-keyword"),
@@ -217,7 +216,7 @@ fn span(token: &Token, at: &mut usize, culprit: &Range<usize>) -> Html {
         Kind::Field => Some("code-field"),
         Kind::Comment => Some("code-comment"),
     };
-    html! { <span class={classes!(kind, is_culprit.then_some("code-culprit"))}>{ token.text }</span> }
+    html! { <span class={classes!(kind, is_in_error.then_some("code-culprit"))}>{ token.text }</span> }
 }
 
 fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
@@ -235,7 +234,7 @@ fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
     select(&new, &edit.selection);
 }
 
-/// `execCommand` is deprecated, but no other edit enters the browser's undo history.
+/// Inserts `text` at the selection. `execCommand` is deprecated, but is the only kind of edit that enters the browser's undo history.
 fn insert_as_typed(text: &str) -> Option<()> {
     let document = browser::document()?;
     let command: Function = Reflect::get(&document, &"execCommand".into()).ok()?.dyn_into().ok()?;

@@ -15,30 +15,30 @@ use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Component, Context, Html, Properties, html};
 
-/// The steps that the tests take between 2 turns of the page.
+/// Number of steps that the tests run before yielding to the browser.
 const STEPS: u64 = 5_000;
-/// How long they wait for the editor's last text, in milliseconds.
+/// Time for which the tests wait for the editor to submit its latest text, in milliseconds.
 const SETTLING_MS: u32 = 100;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub scene: Scene,
-    pub task: Rc<ActiveExercise>,
-    /// `None` while the editor's source is not in force.
+    pub exercise: Rc<ActiveExercise>,
+    /// The script to test, or `None` while the editor's source is not the running script.
     pub script: Option<Script>,
 }
 
 pub enum Msg {
-    /// The tests are wanted.
+    /// Starts the tests.
     RunTests,
-    /// It is their turn to go on.
+    /// Continues the tests for another `STEPS` steps.
     Judge,
 }
 
 #[derive(Default)]
 pub struct Tests {
-    /// Of the script in force; empty until they were run.
-    judged: Vec<Judged>,
+    /// The test results for the running script. Empty until the tests have run.
+    /*>>results*/ judged: Vec<Judged>,
     running: Option<(Judge, Judging)>,
     timer: Option<Timeout>,
 }
@@ -52,15 +52,15 @@ impl Component for Tests {
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        let Props { scene, task, script } = cx.props();
+        let Props { scene, exercise, script } = cx.props();
         let link = cx.link().clone();
         if matches!(msg, Msg::RunTests) {
-            // Leaving the editor puts what was typed last in force.
+            // Moving the focus out of the editor submits its latest text.
             browser::focus("run-tests");
             self.timer = Some(Timeout::new(SETTLING_MS, move || link.send_message(Msg::Judge)));
             return true;
         }
-        let Some((coding, script)) = task.assignment.coding().zip(script.as_ref()) else {
+        let Some((coding, script)) = exercise.assignment.coding().zip(script.as_ref()) else {
             return self.timer.take().is_some();
         };
         self.timer = Some(Timeout::new(0, move || link.send_message(Msg::Judge)));
@@ -75,7 +75,7 @@ impl Component for Tests {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
-        let is_new = cx.props().script != old.script || cx.props().task != old.task;
+        let is_new = cx.props().script != old.script || cx.props().exercise != old.exercise;
         if is_new {
             self.judged.clear();
             self.running = None;
@@ -84,13 +84,13 @@ impl Component for Tests {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Props { scene, task, script } = cx.props();
-        let file = task.assignment.file();
-        let title = match task.assignment.coding().map_or(0, |coding| coding.seeds().len()) {
+        let Props { scene, exercise, script } = cx.props();
+        let file = exercise.assignment.file();
+        let title = match exercise.assignment.coding().map_or(0, |coding| coding.seeds().len()) {
             1 => scene.translate(Text::CodeTestsOnce).to_owned(),
             seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
         };
-        // Leaving the editor at the press would clear the results, and move the button from under the click.
+        // Blurring the editor on mouse-down would clear the results and move the button away before the click completes.
         let onmousedown = |event: yew::MouseEvent| event.prevent_default();
         let label = if self.timer.is_some() { Text::CodeRunning } else { Text::CodeRun };
         html! {
@@ -100,7 +100,7 @@ impl Component for Tests {
                     <button class="plain main" id="run-tests" data-testid="run-tests" {onmousedown} aria-disabled={script.is_none().to_string()}
                         onclick={cx.link().callback(|_| Msg::RunTests)}>{ scene.translate(label) }</button>
                 </header>
-                <ol class="goals">{ for file.tests.iter().enumerate().map(|(place, test)| line(scene, test, self.judged.get(place))) }</ol>
+                <ol class="goals">{ for file.tests.iter().enumerate().map(|(index, test)| line(scene, test, self.judged.get(index))) }</ol>
                 <div role="status" data-testid="tests-result">{ script.as_ref().map(|script| self.result(scene, script)) }</div>
                 { crate::modes::exercise::hints(scene, &file.hints) }
             </section>
@@ -115,9 +115,9 @@ impl Tests {
 
     fn result(&self, scene: &Scene, script: &Script) -> Html {
         if !self.is_solved() {
-            let [passed, all] =
-                [self.judged.iter().filter(|it| it.passed).count(), self.judged.len()].map(|it| it.to_string());
-            return html! { if !self.judged.is_empty() { <p>{ scene.fill(Text::CodePassed, &[&passed, &all]) }</p> } };
+            let [passed, total] =
+                [self.judged.iter().filter(|result| result.passed).count(), self.judged.len()].map(|count| count.to_string());
+            return html! { if !self.judged.is_empty() { <p>{ scene.fill(Text::CodePassed, &[&passed, &total]) }</p> } };
         }
         let emit = scene.emit.clone();
         let source = script.source().to_owned();
@@ -137,22 +137,22 @@ impl Tests {
             <div class="solved">
                 <p><strong>{ scene.translate(Text::CodeSolved) }</strong></p>
                 <button class="plain boxed" data-testid="copy-script" onclick={copy}>{ scene.translate(Text::CodeCopy) }</button>
-                { scene.ui.editor.as_ref().map(|writing| super::download(scene, writing)) }
+                { scene.ui.editor.as_ref().map(|editor| super::download(scene, editor)) }
             </div>
         }
     }
 }
 
-fn line(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
-    let (class, said) = match judged.map(|judged| judged.passed) {
+/*>>test_row*/ fn line(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
+    let (class, status_label) = match judged.map(|judged| judged.passed) {
         None => ("open", Text::GoalOpen),
         Some(true) => ("reached", Text::GoalReached),
         Some(false) => ("missed", Text::GoalMissed),
     };
-    let words = test.said(scene.ui.lang.tag());
+    let description = test.said(scene.ui.lang.tag());
     html! {
         <li {class} data-testid="goal" data-mark={class}>
-            <span class="unseen">{ scene.translate(said) }{ ": " }</span>{ words }
+            <span class="unseen">{ scene.translate(status_label) }{ ": " }</span>{ description }
             if let Some(judged) = judged {
                 { " " }<span class="soft">{ judgement(scene.ui.lang, judged) }</span>
                 if !judged.passed {
@@ -164,9 +164,9 @@ fn line(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
     }
 }
 
-/// The button that brings back the source with which the exercise began.
+/// Renders the button that restores the exercise's starter code.
 pub fn start_over_button(scene: &Scene) -> Html {
-    let Some(coding) = scene.ui.exercise.as_ref().and_then(|task| task.assignment.coding()) else { return html! {} };
+    let Some(coding) = scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding()) else { return html! {} };
     let onclick = scene.on(Command::Script(ScriptRequest::Try(coding.start().source().into())));
     html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.translate(Text::TaskAgain) }</button> }
 }

@@ -1,4 +1,4 @@
-//! What a script can use: its sliders, and the names of its role with their present values.
+//! The reference panel of the script editor: sliders for the script's parameters, and the variables available to its role with their current values.
 
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Scene, filter_callback};
@@ -8,7 +8,7 @@ use switchyard_picture::text::{Text, name_help};
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
-/// A slider of reals has about this many positions.
+/// Minimum number of steps of a slider for a real-valued parameter.
 const POSITIONS: f64 = 100.0;
 /// The functions that a script may define besides that of its role.
 const OPTIONAL: [(&str, Text); 4] = [
@@ -18,9 +18,9 @@ const OPTIONAL: [(&str, Text); 4] = [
     ("dequeued", Text::ScriptDequeued),
 ];
 
-/// A slider for each parameter that the script declares.
+/// Renders a slider for each parameter that the script declares.
 pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
-    let one = |slider: &Slider| {
+    let render_slider = |slider: &Slider| {
         let name = slider.name.clone();
         let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
             let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
@@ -29,7 +29,7 @@ pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
         // A power of 10 keeps round values, such as the default, among the positions.
         let step =
             if slider.is_whole { 1.0 } else { 10_f64.powf(((slider.max - slider.min) / POSITIONS).log10().floor()) };
-        let [min, max, step, value] = [slider.min, slider.max, step, slider.value].map(|it| it.to_string());
+        let [min, max, step, value] = [slider.min, slider.max, step, slider.value].map(|number| number.to_string());
         html! {
             <label key={slider.name.clone()} class="desk-slider">
                 <code>{ &slider.name }</code>
@@ -38,25 +38,25 @@ pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
             </label>
         }
     };
-    html! { if !sliders.is_empty() { <div class="desk-sliders">{ for sliders.iter().map(one) }</div> } }
+    html! { if !sliders.is_empty() { <div class="desk-sliders">{ for sliders.iter().map(render_slider) }</div> } }
 }
 
-/// The table of names.
+/// Renders the table of the parameters, variables and optional functions available to the script.
 pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
     let values = scene.frame.session().world().script_values(role);
     let row = |name: &str, help: &str, value: Option<String>| {
         html! { <tr><th scope="row"><code>{ name }</code></th><td>{ help }</td><td>{ value }</td></tr> }
     };
-    // A balancer decides by the nodes, and the list may scroll.
-    let (of_node, others): (Vec<_>, Vec<_>) = role.names().partition(|name| name.name.starts_with("node."));
-    let given = of_node.into_iter().chain(others).map(|name| {
-        let value = values.iter().find(|(own, _)| *own == name.name).map(|(_, value)| value.clone());
+    // List the `node.` variables first, because a balancer depends on them and the list may scroll.
+    let (node_variables, others): (Vec<_>, Vec<_>) = role.names().partition(|name| name.name.starts_with("node."));
+    let variables = node_variables.into_iter().chain(others).map(|name| {
+        let value = values.iter().find(|(candidate, _)| *candidate == name.name).map(|(_, value)| value.clone());
         row(name.name, name_help(scene.ui.lang, &name), value)
     });
     let declared =
-        sliders.iter().map(|it| row(&it.name, scene.translate(Text::ScriptSlider), Some(format_trimmed(it.value, 4))));
+        sliders.iter().map(|slider| row(&slider.name, scene.translate(Text::ScriptSlider), Some(format_trimmed(slider.value, 4))));
     let optional = role.functions().iter().filter_map(|(name, arguments)| {
-        let help = OPTIONAL.iter().find(|(known, _)| known == name)?.1;
+        let help = OPTIONAL.iter().find(|(candidate, _)| candidate == name)?.1;
         Some(row(&format!("fn {name}({})", arguments.join(", ")), scene.translate(help), None))
     });
     html! {
@@ -67,7 +67,7 @@ pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
                     <th scope="col"><span class="unseen">{ scene.translate(Text::ScriptMeaning) }</span></th>
                     <th scope="col">{ scene.translate(Text::ScriptNow) }</th>
                 </tr></thead>
-                <tbody>{ for declared.chain(given).chain(optional) }{ row("const a = param(5, 0, 9);", scene.translate(Text::ScriptParam), None) }</tbody>
+                <tbody>{ for declared.chain(variables).chain(optional) }{ row("const a = param(5, 0, 9);", scene.translate(Text::ScriptParam), None) }</tbody>
             </table>
         </section>
     }

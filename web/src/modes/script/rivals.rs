@@ -1,4 +1,4 @@
-//! The table of a script and its rivals. Their runs take turns with the page, a few milliseconds at a time.
+//! The table that compares a script with built-in policies (its rivals). Their runs are computed in slices of a few milliseconds, so that the page stays responsive.
 
 use crate::browser;
 use crate::state::{Command, Scene};
@@ -12,7 +12,7 @@ use switchyard_picture::script::verdict::format_value;
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, Properties, classes, html};
 
-/// How long a turn takes, in milliseconds.
+/// Length of one slice of computation, in milliseconds.
 const SLICE_MS: f64 = 12.0;
 
 #[derive(PartialEq, Properties)]
@@ -22,7 +22,7 @@ pub struct Props {
 }
 
 pub struct Comparison {
-    /// `None` until a script is in force.
+    /// The comparison runs, or `None` until a script is running.
     rivals: Option<Rivals>,
     timer: Option<Timeout>,
 }
@@ -74,10 +74,10 @@ impl Comparison {
         self.work(cx);
     }
 
-    fn work(&mut self, cx: &Context<Self>) {
-        let began = browser::now_ms();
+    /*>>run_slice*/ fn work(&mut self, cx: &Context<Self>) {
+        let start_ms = browser::now_ms();
         let link = cx.link().clone();
-        let is_done = self.rivals.as_mut().is_none_or(|rivals| rivals.work(|| browser::now_ms() - began > SLICE_MS));
+        let is_done = self.rivals.as_mut().is_none_or(|rivals| rivals.work(|| browser::now_ms() - start_ms > SLICE_MS));
         self.timer = (!is_done).then(|| Timeout::new(0, move || link.send_message(())));
     }
 }
@@ -88,17 +88,17 @@ fn bars(row: &Row) -> &[Bar] {
 
 fn table(scene: &Scene, rivals: &Rivals) -> Html {
     let end = rivals.rows.iter().flat_map(bars).map(|bar| bar.end).max();
-    let line = |(place, row): (usize, &Row)| {
+    let line = |(index, row): (usize, &Row)| {
         let note = match rivals.shortfall(row) {
             Some(work) => Some(scene.fill(Text::RivalShort, &[&format_trimmed(work.undone, 0)])),
             None => (row.author == ScheduleAuthor::Optimum).then(|| scene.translate(Text::RivalOptimumNote).to_owned()),
         };
         let cell = |(column, measure): (usize, &Measure)| {
             let is_best = rivals.is_best(row, column);
-            let lacking = if row.outcome.is_some() { "–" } else { "…" };
+            let placeholder = if row.outcome.is_some() { "–" } else { "…" };
             html! {
-                <td class={classes!("rival-value", is_best.then_some("good"))} data-testid={format!("rival-{place}-{column}")}>
-                    { row.value(column).map_or_else(|| lacking.to_owned(), |value| format_value(measure, value)) }
+                <td class={classes!("rival-value", is_best.then_some("good"))} data-testid={format!("rival-{index}-{column}")}>
+                    { row.value(column).map_or_else(|| placeholder.to_owned(), |value| format_value(measure, value)) }
                     if is_best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
                 </td>
             }
@@ -116,21 +116,21 @@ fn table(scene: &Scene, rivals: &Rivals) -> Html {
             <thead><tr>
                 <th scope="col">{ scene.translate(Text::RivalWhole) }</th>
                 if end.is_some() { <th scope="col" class="rival-order">{ scene.translate(Text::RivalOrder) }</th> }
-                { for measures(rivals.role).iter().map(|it| html! { <th scope="col" class="rival-value">{ scene.translate(it.label) }</th> }) }
+                { for measures(rivals.role).iter().map(|measure| html! { <th scope="col" class="rival-value">{ scene.translate(measure.label) }</th> }) }
             </tr></thead>
             <tbody>{ for rivals.rows.iter().enumerate().map(line) }</tbody>
         </table>
     }
 }
 
-/// A schedule in one line, in the colours that the picture gives its tasks.
+/// Renders a schedule as a single strip, with the same task colours as the run's picture.
 fn strip(bars: &[Bar], end: Time) -> Html {
     let percent = |micros: u64| format_decimal(100.0 * micros as f64 / end.0.max(1) as f64, 2);
     let mut sorted: Vec<_> = bars.iter().collect();
     switchyard::order::sort_by_key(&mut sorted, |bar| (bar.start.0, 0));
-    let one = |bar: &Bar| {
+    let render_bar = |bar: &Bar| {
         let style = format!("left:{}%;width:{}%", percent(bar.start.0), percent(bar.end.since(bar.start).0));
         html! { <span class={format!("c-{}", bar.task.0 % 8)} title={bar.name.clone()} ~style={style}><i>{ &bar.name }{ " " }</i></span> }
     };
-    html! { <div class="rival-strip">{ for sorted.into_iter().map(one) }</div> }
+    html! { <div class="rival-strip">{ for sorted.into_iter().map(render_bar) }</div> }
 }
