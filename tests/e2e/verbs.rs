@@ -38,7 +38,7 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         };
         ensure!(balance.key() == "random" && first.key() == "round_robin");
         let Input::SetQueue(queue) = &last.input else { bail!("the last input is {last:?}") };
-        let quantum = queue.values().duration(0);
+        let quantum = queue.keyed_values().duration("quantum");
         ensure!(quantum.0 == 150_000, "the quantum is {quantum}");
 
         // What a parameter does not take is put back.

@@ -4,6 +4,7 @@
 //! A family (queue disciplines, balancers, ...) is a marker type that names one `const` table. Choosers on the page,
 //! `switchyard list`, scenario parsing, the schema, the docs and the tests all read that table and nothing else.
 
+mod keyed;
 mod param;
 mod protocols;
 mod read;
@@ -11,6 +12,7 @@ mod read;
 pub mod script;
 mod stack;
 
+pub use keyed::KeyedValues;
 pub use param::{LIST_MAX, Param, ParamKind, Value, Values};
 #[doc(hidden)]
 pub use protocols::Protocols;
@@ -215,6 +217,11 @@ impl<F: Family> Policy<F> {
     /// Its parameters' values, in the order of the table entry.
     pub fn values(&self) -> &Values {
         &self.values
+    }
+
+    /// Returns a view that reads the values of the policy's parameters by key.
+    pub fn keyed_values(&self) -> KeyedValues<'_> {
+        self.values.by_key(self.entry().params)
     }
 
     /// Makes it.

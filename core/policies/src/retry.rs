@@ -13,7 +13,7 @@ mod hedge;
 
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{Entry, Family, Param, Policy, Values};
+use switchyard_base::policy::{Entry, Family, KeyedValues, Param, Policy};
 
 /// When a client tries again. Times are microseconds, not rounded.
 #[derive(Clone, Copy, Debug)]
@@ -50,10 +50,10 @@ impl Schedule {
     }
 
     /// From the values of [`BACKOFF`], or of its first parameters.
-    fn backoff(values: &Values, rule: fn(&Self, Turn) -> f64) -> Box<Self> {
-        let cap = if values.0.len() > 2 { values.micros(2) } else { f64::MAX };
-        let factor = if values.0.len() > 3 { values.real(3) } else { 1.0 };
-        Box::new(Self { attempts: values.count(0), hedge: None, base: values.micros(1), cap, factor, rule })
+    fn backoff(values: KeyedValues<'_>, rule: fn(&Self, Turn) -> f64) -> Box<Self> {
+        let cap = if values.contains("cap") { values.micros("cap") } else { f64::MAX };
+        let factor = if values.contains("factor") { values.real("factor") } else { 1.0 };
+        Box::new(Self { attempts: values.count("attempts"), hedge: None, base: values.micros("base"), cap, factor, rule })
     }
 
     /// The capped exponential. Jitter is drawn below it: a cap after the draw would put all late retries on one instant.

@@ -116,7 +116,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
     }
     // A central queue does not tell why it gave a task out.
-    let levels = (policy.key() == "mlfq" && servers == 1).then(|| policy.values().integer(0));
+    let levels = (policy.key() == "mlfq" && servers == 1).then(|| policy.keyed_values().integer("num_queues"));
     let mut chart = Chart::new(order.len());
     chart.kind = match policy.key() {
         "mlfq" => ChartKind::Levels,
@@ -287,7 +287,7 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
         }
     };
     let time = |key: &str| read_ticks(&job.field(key, "a number of ticks from 0 up")?);
-    let by_deadline = policy.key() == "rate_monotonic" && policy.values().choice(0) == 1;
+    let by_deadline = policy.key() == "rate_monotonic" && policy.keyed_values().choice("by") == 1;
     let mut priority = None;
     let mut deadline = None;
     let mut period = None;

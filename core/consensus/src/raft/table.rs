@@ -67,35 +67,37 @@ const PARAMS: &[Param] = &[
 ];
 
 fn plan(values: &Values) -> Plan {
-    let number = |place| values.integer(place) as u64;
+    let rules = Rules::of(KeyedValues(PARAMS, values));
+    let values = values.by_key(PARAMS);
+    let number = |key| values.integer(key) as u64;
     // Dissertation section 3.10. Links carry defaults, too, so this one keeps the value that it had.
-    let transfer_timeout = match values.duration(18) {
-        unset if unset == Duration::from_millis(TRANSFER_TIMEOUT) => values.duration(2),
+    let transfer_timeout = match values.duration("transfer_timeout") {
+        unset if unset == Duration::from_millis(TRANSFER_TIMEOUT) => values.duration("election_timeout_max"),
         set => set,
     };
     let params = Params {
-        election_timeout_min: values.duration(1),
-        election_timeout_max: values.duration(2),
-        heartbeat: values.duration(3),
-        pre_vote: values.flag(4),
-        check_quorum: values.flag(5),
-        leader_stickiness: values.flag(6),
-        fast_backtracking: values.flag(7),
-        pipelining: values.flag(8),
-        append_entries_max: number(9) as u32,
-        in_flight_entries_max: number(10) as u32,
-        eager_commit: values.flag(11),
-        snapshot_entries: number(12),
-        trailing_entries: number(13),
-        snapshot_chunk_bytes: number(14),
-        reads: [Reads::ReadIndex, Reads::Lease, Reads::Local][values.choice(15)],
-        lease: values.duration(16),
-        catch_up_entries: number(17),
+        election_timeout_min: values.duration("election_timeout_min"),
+        election_timeout_max: values.duration("election_timeout_max"),
+        heartbeat: values.duration("heartbeat"),
+        pre_vote: values.flag("pre_vote"),
+        check_quorum: values.flag("check_quorum"),
+        leader_stickiness: values.flag("leader_stickiness"),
+        fast_backtracking: values.flag("fast_backtracking"),
+        pipelining: values.flag("pipelining"),
+        append_entries_max: number("append_entries_max") as u32,
+        in_flight_entries_max: number("in_flight_entries_max") as u32,
+        eager_commit: values.flag("eager_commit"),
+        snapshot_entries: number("snapshot_entries"),
+        trailing_entries: number("trailing_entries"),
+        snapshot_chunk_bytes: number("snapshot_chunk_bytes"),
+        reads: [Reads::ReadIndex, Reads::Lease, Reads::Local][values.choice("reads")],
+        lease: values.duration("lease"),
+        catch_up_entries: number("catch_up_entries"),
         transfer_timeout,
-        rules: Rules::of(KeyedValues(PARAMS, values)),
+        rules,
     };
-    let sessions = u32::try_from(number(20)).unwrap_or(u32::MAX);
-    Plan::Replicas { nodes: number(0) as u8, sync: values.duration(19), sessions, params: AnyParams::Raft(params) }
+    let sessions = u32::try_from(number("sessions")).unwrap_or(u32::MAX);
+    Plan::Replicas { nodes: number("nodes") as u8, sync: values.duration("sync"), sessions, params: AnyParams::Raft(params) }
 }
 
 impl Settings for Params {

@@ -104,24 +104,24 @@ impl Settings {
 
     /// Takes over what a queue policy says of itself.
     pub(super) fn adopt_policy(&mut self, queue: &QueuePolicy) {
-        let values = queue.values();
+        let values = queue.keyed_values();
         match queue.key() {
             "round_robin" => {
-                self.rules.quantum = values.duration(0);
-                self.rules.arrival_first = values.flag(2);
+                self.rules.quantum = values.duration("quantum");
+                self.rules.arrival_first = values.flag("arrival_first");
             }
-            "sjf" | "srtf" => self.next_burst = values.flag(0),
-            "priority" if values.flag(0) => self.preempted_to_back = values.flag(5),
+            "sjf" | "srtf" => self.next_burst = values.flag("next_burst"),
+            "priority" if values.flag("preemptive") => self.preempted_to_back = values.flag("preempted_to_back"),
             "mlfq" => {
-                let level = |(quantum, level): (&Duration, usize)| match LevelDiscipline::of(level, &values.0) {
+                let level = |(quantum, level): (&Duration, usize)| match LevelDiscipline::of(level, values.as_slice()) {
                     LevelDiscipline::RoundRobin => Level::Quantum(*quantum),
                     LevelDiscipline::Fcfs => Level::Fcfs,
                     LevelDiscipline::Sjf => Level::Sjf,
                 };
-                let levels: Vec<_> = values.durations(1).iter().zip(0..LEVELS_MAX).map(level).collect();
+                let levels: Vec<_> = values.durations("quantum").iter().zip(0..LEVELS_MAX).map(level).collect();
                 if !levels.is_empty() {
                     self.levels = levels;
-                    self.preempted_to_back = values.flag(6);
+                    self.preempted_to_back = values.flag("preempted_to_back");
                 }
             }
             _ => {}

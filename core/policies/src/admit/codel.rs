@@ -17,7 +17,10 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
         Param::millis("target", 0, 5, "Acceptable waiting time."),
         Param::millis("interval", 1, 100, "How long the wait may stay above the target."),
     ],
-    build: |values| Box::new(Codel { target: values.duration(0), interval: values.duration(1), queues: Vec::new() }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(Codel { target: values.duration("target"), interval: values.duration("interval"), queues: Vec::new() })
+    },
 };
 
 #[derive(Clone)]

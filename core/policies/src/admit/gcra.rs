@@ -30,7 +30,8 @@ pub struct Gcra {
 
 impl Gcra {
     pub fn new(values: &Values) -> Self {
-        Self { interval: values.duration(0), tolerance: values.duration(1), theoretical_arrival: Time::ZERO }
+        let values = values.by_key(ENTRY.params);
+        Self { interval: values.duration("interval"), tolerance: values.duration("tolerance"), theoretical_arrival: Time::ZERO }
     }
 
     /// By how much an arrival is too early; it passes if that is zero.

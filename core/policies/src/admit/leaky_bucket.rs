@@ -14,7 +14,10 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     source: "Turner: New Directions in Communications (1986)",
     measure: Measure::Count,
     params: &[RATE, Param::integer("queue", 0, 1_000_000, 10, "Maximum number of delayed attempts.")],
-    build: |values| Box::new(Bucket { gap: 1e6 / values.real(0), queue: values.count(1).into(), next_departure: 0.0 }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(Bucket { gap: 1e6 / values.real("rate"), queue: values.count("queue").into(), next_departure: 0.0 })
+    },
 };
 
 /// Times are microseconds.

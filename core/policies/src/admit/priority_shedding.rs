@@ -23,7 +23,10 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
         ),
         Param::real("reserve", 0.0, 1.0, 0.05, "The share of attempts that count as priority 0."),
     ],
-    build: |values| Box::new(Shedder { limit: values.count(0), reserve: values.real(1) }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(Shedder { limit: values.count("limit"), reserve: values.real("reserve") })
+    },
 };
 
 #[derive(Clone)]

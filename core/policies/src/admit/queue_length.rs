@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     source: "Beyer et al.: Site Reliability Engineering, ch. 22",
     measure: Measure::Count,
     params: &[Param::integer("limit", 1, 1_000_000, 20, "Maximum queue length.")],
-    build: |values| Box::new(TailDrop(values.count(0))),
+    build: |values| Box::new(TailDrop(values.by_key(ENTRY.params).count("limit"))),
 };
 
 #[derive(Clone)]

@@ -34,7 +34,11 @@ pub struct Red {
 
 impl Red {
     pub fn new(values: &Values) -> Self {
-        let [weight, min, max, max_p] = [0, 1, 2, 3].map(|place| values.real(place));
+        let values = values.by_key(ENTRY.params);
+        let weight = values.real("weight");
+        let min = values.real("min");
+        let max = values.real("max");
+        let max_p = values.real("max_p");
         Self { weight, max_p, count: -1.0, band: min..max, average: 0.0 }
     }
 }

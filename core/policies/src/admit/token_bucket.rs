@@ -28,7 +28,8 @@ pub struct Bucket {
 
 impl Bucket {
     pub fn new(values: &Values) -> Self {
-        Self { rate: values.real(0), burst: values.real(1), refilled_at: Time::ZERO, tokens: values.real(1) }
+        let values = values.by_key(ENTRY.params);
+        Self { rate: values.real("rate"), burst: values.real("burst"), refilled_at: Time::ZERO, tokens: values.real("burst") }
     }
 
     /// Takes `cost` tokens, or says in how many microseconds they are there, if ever.

@@ -69,16 +69,17 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         },
     ],
     build: |values| {
-        let chosen = (1..5).map(|place| ARMS[values.choice(place)]);
+        let values = values.by_key(ENTRY.params);
+        let chosen = ["first", "second", "third", "fourth"].into_iter().map(|key| ARMS[values.choice(key)]);
         let policies = chosen.filter_map(BalancePolicy::new).map(|policy| policy.build());
         let mut balancers: Vec<_> = policies.collect();
         if balancers.is_empty() {
             balancers.extend(BalancePolicy::new(ARMS[1]).map(|policy| policy.build()));
         }
         Box::new(Bandit {
-            algorithm: values.choice(0),
-            epsilon: values.real(5),
-            discount: values.real(6),
+            algorithm: values.choice("algorithm"),
+            epsilon: values.real("epsilon"),
+            discount: values.real("discount"),
             ask_counts: vec![0; balancers.len()],
             arms: Arms::new(balancers.len()),
             open: BTreeMap::new(),

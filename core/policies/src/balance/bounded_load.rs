@@ -11,7 +11,7 @@ use super::hash::RingHash;
 use super::ring_hash::{HASH, MINIMUM_RING_SIZE, RingHashing};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
+use switchyard_base::policy::{Entry, KeyedValues, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "bounded_load",
@@ -29,7 +29,8 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         MINIMUM_RING_SIZE,
     ],
     build: |values| {
-        let ring = RingHashing::new(RingHash::from_index(values.choice(1)), values.integer(2) as u64);
+        let values = values.by_key(ENTRY.params);
+        let ring = RingHashing::new(RingHash::from_index(values.choice("hash")), values.integer("minimum_ring_size") as u64);
         Box::new(BoundedLoad { factor: factor(values), ring })
     },
 };
@@ -42,8 +43,8 @@ struct BoundedLoad {
 }
 
 /// The load factor, in thousandths.
-pub(super) fn factor(values: &Values) -> u64 {
-    (values.real(0) * 1_000.0 + 0.5) as u64
+pub(super) fn factor(values: KeyedValues<'_>) -> u64 {
+    (values.real("load_factor") * 1_000.0 + 0.5) as u64
 }
 
 /// The most tasks a node may have that has `weight` of the `total` weight, when there are so many in all.

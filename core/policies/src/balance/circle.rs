@@ -22,9 +22,12 @@ impl Circle {
         if policy.key() == ketama::ENTRY.key {
             return Some(Self { ring: ketama::ring(&members), hash: None });
         }
-        let first = policy.entry().params.iter().position(|param| param.key == ring_hash::HASH.key)?;
-        let hash = RingHash::from_index(policy.values().choice(first));
-        let minimum = policy.values().integer(first + 1);
+        let values = policy.keyed_values();
+        if !values.contains(ring_hash::HASH.key) {
+            return None;
+        }
+        let hash = RingHash::from_index(values.choice(ring_hash::HASH.key));
+        let minimum = values.integer(ring_hash::MINIMUM_RING_SIZE.key);
         let hosts: Vec<_> = members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
         Some(Self { ring: ring_hash::ring(hash, &hosts, minimum as u64, POINTS_MAX), hash: Some(hash) })
     }
@@ -52,5 +55,5 @@ pub fn turn_fraction(hash: u64) -> f64 {
 /// With bounded loads, the most tasks that a node of `weight` may have, when `tasks` are on nodes of the `total` weight.
 pub fn task_limit(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
     (policy.key() == bounded_load::ENTRY.key && total > 0)
-        .then(|| bounded_load::load_bound(bounded_load::factor(policy.values()), tasks, weight, total))
+        .then(|| bounded_load::load_bound(bounded_load::factor(policy.keyed_values()), tasks, weight, total))
 }

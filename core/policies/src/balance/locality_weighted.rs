@@ -23,7 +23,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     source: "Envoy documentation: locality weighted load balancing",
     measure: Measure::Ratio,
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],
-    build: |values| Box::new(LocalityWeighted { factor: percent(values.real(0)), threshold: values.integer(1) as u64 }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(LocalityWeighted { factor: percent(values.real("overprovisioning_factor")), threshold: values.integer("healthy_panic_threshold") as u64 })
+    },
 };
 
 #[derive(Clone)]

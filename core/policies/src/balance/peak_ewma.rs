@@ -48,10 +48,11 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         },
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(PeakEwma {
-            decay: values.duration(0),
-            peak: values.flag(1),
-            choices: values.integer(2) as usize,
+            decay: values.duration("decay"),
+            peak: values.flag("peak"),
+            choices: values.integer("choices") as usize,
             averages: Vec::new(),
         })
     },

@@ -34,7 +34,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
             kind: ParamKind::Flag { default: false },
         },
     ],
-    build: |values| Box::new(PowerOfDChoices { choices: values.integer(0) as usize, replacement: values.flag(1) }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(PowerOfDChoices { choices: values.integer("choices") as usize, replacement: values.flag("replacement") })
+    },
 };
 
 #[derive(Clone)]

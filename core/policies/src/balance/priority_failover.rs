@@ -24,7 +24,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     source: "Envoy documentation: priority levels, overprovisioning, panic threshold",
     measure: Measure::Ratio,
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],
-    build: |values| Box::new(PriorityFailover { factor: percent(values.real(0)), threshold: values.integer(1) as u64 }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(PriorityFailover { factor: percent(values.real("overprovisioning_factor")), threshold: values.integer("healthy_panic_threshold") as u64 })
+    },
 };
 
 #[derive(Clone)]

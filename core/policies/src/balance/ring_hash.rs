@@ -35,7 +35,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     source: "Envoy: ring hash load balancer; Karger et al.: Consistent Hashing and Random Trees (1997)",
     measure: Measure::Turn,
     params: &[HASH, MINIMUM_RING_SIZE],
-    build: |values| Box::new(RingHashing::new(RingHash::from_index(values.choice(0)), values.integer(1) as u64)),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(RingHashing::new(RingHash::from_index(values.choice("hash")), values.integer("minimum_ring_size") as u64))
+    },
 };
 
 #[derive(Clone)]

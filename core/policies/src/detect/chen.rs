@@ -15,9 +15,10 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     measure: Measure::Duration,
     params: &[HEARTBEAT, Param::millis("margin", 0, 500, "How late a heartbeat may be."), WINDOW],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         let monitor =
-            Chen { timeout: values.micros(0) + values.micros(1), delays: Window::new(values.count(2)), sent: None };
-        Box::new(Detector { period: values.duration(0), method: Method::Heartbeats(Box::new(monitor)) })
+            Chen { timeout: values.micros("heartbeat") + values.micros("margin"), delays: Window::new(values.count("window")), sent: None };
+        Box::new(Detector { period: values.duration("heartbeat"), method: Method::Heartbeats(Box::new(monitor)) })
     },
 };
 

@@ -15,8 +15,9 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     measure: Measure::Duration,
     params: &[HEARTBEAT, Param::millis("timeout", 1, 3_000, "Silence after which a worker is declared dead.")],
     build: |values| {
-        let monitor = Timeout { timeout: values.micros(1), last: Time::ZERO };
-        Box::new(Detector { period: values.duration(0), method: Method::Heartbeats(Box::new(monitor)) })
+        let values = values.by_key(ENTRY.params);
+        let monitor = Timeout { timeout: values.micros("timeout"), last: Time::ZERO };
+        Box::new(Detector { period: values.duration("heartbeat"), method: Method::Heartbeats(Box::new(monitor)) })
     },
 };
 

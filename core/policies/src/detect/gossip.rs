@@ -24,8 +24,9 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
         ),
     ],
     build: |values| {
-        let gossip = Gossip { fail_timeout: values.duration(1), tables: Vec::new(), status_logs: Vec::new() };
-        Box::new(Detector { period: values.duration(0), method: Method::Peers(Box::new(gossip)) })
+        let values = values.by_key(ENTRY.params);
+        let gossip = Gossip { fail_timeout: values.duration("fail"), tables: Vec::new(), status_logs: Vec::new() };
+        Box::new(Detector { period: values.duration("period"), method: Method::Peers(Box::new(gossip)) })
     },
 };
 

@@ -36,7 +36,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
         WINDOW,
     ],
     build: |values| {
-        Box::new(Detector { period: values.duration(0), method: Method::Heartbeats(Box::new(Accrual::new(values))) })
+        Box::new(Detector { period: values.by_key(ENTRY.params).duration("heartbeat"), method: Method::Heartbeats(Box::new(Accrual::new(values))) })
     },
 };
 
@@ -71,10 +71,11 @@ pub struct Accrual {
 
 impl Accrual {
     pub fn new(values: &Values) -> Self {
-        let first = values.duration(0).0 as i64;
-        let formula = values.choice(1);
-        let threshold = values.real(2);
-        let mut gaps = Window::new(values.count(5));
+        let values = values.by_key(ENTRY.params);
+        let first = values.duration("heartbeat").0 as i64;
+        let formula = values.choice("formula");
+        let threshold = values.real("threshold");
+        let mut gaps = Window::new(values.count("window"));
         gaps.add(first - first / 4);
         gaps.add(first + first / 4);
         let (_, critical) = (0..64).fold((-1.0, 1e3), |(low, high): (f64, f64), _| {
@@ -85,8 +86,8 @@ impl Accrual {
             formula,
             threshold,
             critical,
-            pause: values.micros(3),
-            min_deviation: values.micros(4),
+            pause: values.micros("pause"),
+            min_deviation: values.micros("min_deviation"),
             gaps,
             last: None,
         }

@@ -30,8 +30,9 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
         ),
     ],
     build: |values| {
-        let period = values.duration(0);
-        let swim = Swim { period, indirect: values.count(1), suspicion: values.count(2), members: Vec::new() };
+        let values = values.by_key(ENTRY.params);
+        let period = values.duration("period");
+        let swim = Swim { period, indirect: values.count("indirect"), suspicion: values.count("suspicion"), members: Vec::new() };
         Box::new(Detector { period, method: Method::Peers(Box::new(swim)) })
     },
 };

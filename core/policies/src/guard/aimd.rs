@@ -22,8 +22,11 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         Param::millis("slow", 0, 5_000, "A call that takes longer is slow."),
     ],
     build: |values| {
-        let [limit, min, max] = [0, 1, 2].map(|place| values.count(place));
-        Box::new(Aimd { limit, min, max, backoff: values.real(3), slow_threshold: values.duration(4) })
+        let values = values.by_key(ENTRY.params);
+        let limit = values.count("initial");
+        let min = values.count("min");
+        let max = values.count("max");
+        Box::new(Aimd { limit, min, max, backoff: values.real("backoff"), slow_threshold: values.duration("slow") })
     },
 };
 

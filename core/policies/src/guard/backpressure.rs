@@ -18,7 +18,10 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         Param::integer("credits", 1, 1_000_000, 16, "Maximum number of unanswered attempts."),
         Param::integer("buffer", 0, 1_000_000, 256, "Maximum requests waiting for a credit."),
     ],
-    build: |values| Box::new(Credits { credits: values.count(0), buffer: values.count(1) }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(Credits { credits: values.count("credits"), buffer: values.count("buffer") })
+    },
 };
 
 #[derive(Clone)]

@@ -18,7 +18,10 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         Param::integer("calls", 1, 1_000_000, 25, "Maximum attempts in flight."),
         Param::millis("wait", 0, 0, "Maximum wait for a free slot: a long wait makes it a queue."),
     ],
-    build: |values| Box::new(Bulkhead { calls: values.count(0), wait: values.duration(1) }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(Bulkhead { calls: values.count("calls"), wait: values.duration("wait") })
+    },
 };
 
 #[derive(Clone)]

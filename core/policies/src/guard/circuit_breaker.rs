@@ -27,14 +27,15 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         Param::integer("trials", 1, 100_000, 10, "Calls that pass while it is half open."),
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Breaker {
-            by_time: values.choice(0) == 1,
-            size: values.count(1),
-            minimum: values.count(2),
-            thresholds: [values.real(3), values.real(4)],
-            slow_threshold: values.duration(5),
-            wait: values.duration(6),
-            trials: values.count(7),
+            by_time: values.choice("window") == 1,
+            size: values.count("size"),
+            minimum: values.count("minimum"),
+            thresholds: [values.real("failure_percent"), values.real("slow_percent")],
+            slow_threshold: values.duration("slow"),
+            wait: values.duration("wait"),
+            trials: values.count("trials"),
             ..Breaker::default()
         })
     },

@@ -53,10 +53,11 @@ pub struct Breaker {
 
 impl Breaker {
     pub fn new(values: &Values) -> Self {
-        let failures = values.count(0);
-        let wait = values.duration(1);
-        let trials = values.count(2);
-        Self { failures, wait, trials, interval: values.duration(3), ratio: values.real(4), ..Self::default() }
+        let values = values.by_key(ENTRY.params);
+        let failures = values.count("failures");
+        let wait = values.duration("wait");
+        let trials = values.count("trials");
+        Self { failures, wait, trials, interval: values.duration("interval"), ratio: values.real("ratio"), ..Self::default() }
     }
 
     pub fn advance(&mut self, now: Time) {

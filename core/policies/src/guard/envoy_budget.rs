@@ -28,7 +28,8 @@ pub struct Budget {
 
 impl Budget {
     pub fn new(values: &Values) -> Self {
-        Self { percent: values.real(0), minimum: values.count(1) }
+        let values = values.by_key(ENTRY.params);
+        Self { percent: values.real("percent"), minimum: values.count("minimum") }
     }
 
     pub fn retry_limit(&self, in_flight: u32) -> u32 {

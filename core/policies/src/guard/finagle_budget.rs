@@ -21,10 +21,11 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         Param::millis("ttl", 1, 10_000, "How long requests and retries count."),
     ],
     build: |values| {
-        let ttl = values.duration(2);
+        let values = values.by_key(ENTRY.params);
+        let ttl = values.duration("ttl");
         Box::new(Budget {
-            share: values.real(0),
-            reserve: values.real(1) * ttl.as_secs_f64(),
+            share: values.real("share"),
+            reserve: values.real("reserve") * ttl.as_secs_f64(),
             ttl,
             ..Budget::default()
         })

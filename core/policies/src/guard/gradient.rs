@@ -46,9 +46,12 @@ pub struct Gradient {
 
 impl Gradient {
     pub fn new(values: &Values) -> Self {
-        let [limit, min, max] = [0, 1, 2].map(|place| values.count(place));
-        let ideal = values.micros(3) * (1.0 + values.real(4) / 100.0);
-        Self { limit, min, max, ideal, window: values.duration(5), ..Self::default() }
+        let values = values.by_key(ENTRY.params);
+        let limit = values.count("initial");
+        let min = values.count("min");
+        let max = values.count("max");
+        let ideal = values.micros("min_rtt") * (1.0 + values.real("buffer_percent") / 100.0);
+        Self { limit, min, max, ideal, window: values.duration("window"), ..Self::default() }
     }
 
     /// The limit after a window with this response time, in microseconds.

@@ -29,7 +29,9 @@ pub struct Throttle {
 
 impl Throttle {
     pub fn new(values: &Values) -> Self {
-        let [max, ratio] = [0, 1].map(|place| floor(values.real(place) * 1e3));
+        let values = values.by_key(ENTRY.params);
+        let max = floor(values.real("tokens") * 1e3);
+        let ratio = floor(values.real("ratio") * 1e3);
         Self { tokens: max, max, ratio }
     }
 }

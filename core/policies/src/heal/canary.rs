@@ -20,10 +20,11 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
         Param::real("tolerance", 1.0, 1_000.0, 1.2, "Factor by which the canary may do worse."),
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Canary {
-            percent: values.count(0),
-            length: values.duration(1),
-            tolerance: values.real(2),
+            percent: values.count("percent"),
+            length: values.duration("length"),
+            tolerance: values.real("tolerance"),
             ..Canary::default()
         })
     },

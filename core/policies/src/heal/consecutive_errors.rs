@@ -22,7 +22,10 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
         SLOW,
         Param::integer("errors", 1, 1_000_000, 5, "Errors in a row that eject a worker."),
     ],
-    build: |values| Box::new(Consecutive { ejections: Ejections::new(values), errors: values.count(5) }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(Consecutive { ejections: Ejections::new(values), errors: values.count("errors") })
+    },
 };
 
 #[derive(Clone)]

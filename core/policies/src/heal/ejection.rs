@@ -5,7 +5,7 @@
 use super::{Context, Remedy};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Param, Values};
+use switchyard_base::policy::{KeyedValues, Param};
 
 pub(super) const INTERVAL: Param = Param::millis("interval", 1, 10_000, "The time between two sweeps.");
 pub(super) const BASE_EJECTION_TIME: Param =
@@ -37,13 +37,16 @@ pub(super) struct Ejections {
 
 impl Ejections {
     /// From values that begin with the five parameters above.
-    pub fn new(values: &Values) -> Self {
-        let [interval, base, cap, slow_threshold] = [0, 1, 2, 4].map(|place| values.duration(place));
+    pub fn new(values: KeyedValues<'_>) -> Self {
+        let interval = values.duration("interval");
+        let base = values.duration("base");
+        let cap = values.duration("cap");
+        let slow_threshold = values.duration("slow");
         Self {
             interval,
             base,
             cap,
-            percent: values.real(3),
+            percent: values.real("max_percent"),
             slow_threshold,
             hosts: Vec::new(),
             next_sweep: Time::ZERO + interval,

@@ -19,8 +19,9 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
         Param::integer("tasks", 1, 10_000, 4, "Maximum tasks moved at once."),
     ],
     build: |values| {
-        let interval = values.duration(0);
-        Box::new(Migrate { interval, gap: values.count(1), tasks: values.count(2), next: Time::ZERO + interval })
+        let values = values.by_key(ENTRY.params);
+        let interval = values.duration("interval");
+        Box::new(Migrate { interval, gap: values.count("gap"), tasks: values.count("tasks"), next: Time::ZERO + interval })
     },
 };
 

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     source: "Dean, Ghemawat: MapReduce (2004), section 4.6",
     measure: Measure::Count,
     params: &[Param::integer("strikes", 1, 1_000, 2, "Workers lost before a task is quarantined.")],
-    build: |values| Box::new(Quarantine(values.count(0))),
+    build: |values| Box::new(Quarantine(values.by_key(ENTRY.params).count("strikes"))),
 };
 
 #[derive(Clone)]

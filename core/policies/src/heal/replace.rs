@@ -20,7 +20,8 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
         Param::integer("machines", 0, 10_000, 3, "Maximum replacements per run."),
     ],
     build: |values| {
-        Box::new(Replace { after: values.duration(0), machines: values.count(1), planned: VecDeque::new() })
+        let values = values.by_key(ENTRY.params);
+        Box::new(Replace { after: values.duration("after"), machines: values.count("machines"), planned: VecDeque::new() })
     },
 };
 

@@ -23,8 +23,11 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
         Param::millis("window", 1, 600_000, "How long a restart is remembered."),
     ],
     build: |values| {
-        let [base, cap, window] = [0, 1, 3].map(|place| values.duration(place));
-        Box::new(Restart { base, cap, budget: values.count(2) as usize, window, ..Restart::default() })
+        let values = values.by_key(ENTRY.params);
+        let base = values.duration("base");
+        let cap = values.duration("cap");
+        let window = values.duration("window");
+        Box::new(Restart { base, cap, budget: values.count("restarts") as usize, window, ..Restart::default() })
     },
 };
 

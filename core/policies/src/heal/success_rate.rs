@@ -39,9 +39,10 @@ pub struct SuccessRate {
 
 impl SuccessRate {
     pub fn new(values: &Values) -> Self {
-        let volume = values.count(5).max(1);
-        let hosts = values.count(6).max(1) as usize;
-        Self { ejections: Ejections::new(values), volume, hosts, deviations: values.real(7) }
+        let values = values.by_key(ENTRY.params);
+        let volume = values.count("volume").max(1);
+        let hosts = values.count("hosts").max(1) as usize;
+        Self { ejections: Ejections::new(values), volume, hosts, deviations: values.real("deviations") }
     }
 
     /// From answers and errors by worker: the threshold in percent, and the workers below it.

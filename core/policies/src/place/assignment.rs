@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
         help: "How many waiting tasks it matches with nodes: more find better pairs and take longer.",
         kind: ParamKind::Integer { min: 1, max: 500, default: 32 },
     }],
-    build: |values| Box::new(Assignment { window: values.integer(0) as usize }),
+    build: |values| Box::new(Assignment { window: values.by_key(ENTRY.params).integer("window") as usize }),
 };
 
 /// Above the sum of all times: a pair that cannot be.

@@ -7,7 +7,7 @@ use super::{Context, NodeState, Placement, Placer, Request};
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
-use switchyard_base::policy::Values;
+use switchyard_base::policy::KeyedValues;
 
 /// What a search comes to.
 pub(super) struct Plan {
@@ -34,8 +34,8 @@ pub(super) struct BatchPlacer {
 
 impl BatchPlacer {
     /// With the values of a leaf's parameters, of which the window is the first.
-    pub fn new(values: &Values, solve: Solve) -> Self {
-        Self { window: values.integer(0) as usize, solve, batch: Batch::default() }
+    pub fn new(values: KeyedValues<'_>, solve: Solve) -> Self {
+        Self { window: values.integer("window") as usize, solve, batch: Batch::default() }
     }
 }
 

@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Fisher, Jaikumar and Van Wassenhove 1986",
     measure: Measure::Duration,
     params: PARAMS,
-    build: |values| Box::new(BatchPlacer::new(values, |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
+    build: |values| Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
 };
 
 /// Steps of one plan: some milliseconds.

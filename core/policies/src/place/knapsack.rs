@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
         help: "Number of waiting tasks considered: more give a higher total weight, but the first may wait longer.",
         kind: ParamKind::Integer { min: 1, max: 1_000, default: 64 },
     }],
-    build: |values| Box::new(Knapsack { window: values.integer(0) as usize }),
+    build: |values| Box::new(Knapsack { window: values.by_key(ENTRY.params).integer("window") as usize }),
 };
 
 /// Steps of one decision: some milliseconds.

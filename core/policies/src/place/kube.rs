@@ -39,7 +39,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
         },
     ],
     build: |values| {
-        Box::new(Kube { packs: values.choice(0) == 1, fit: values.integer(1), balanced: values.integer(2) })
+        let values = values.by_key(ENTRY.params);
+        Box::new(Kube { packs: values.choice("strategy") == 1, fit: values.integer("fit"), balanced: values.integer("balanced") })
     },
 };
 

@@ -23,7 +23,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Shmoys and Tardos 1993, section 2",
     measure: Measure::Duration,
     params: PARAMS,
-    build: |values| Box::new(BatchPlacer::new(values, |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
+    build: |values| Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
 };
 
 /// Far above what the largest window takes.

@@ -24,7 +24,7 @@ pub(super) struct Mapper {
 impl Mapper {
     /// With the values of [`PARAMS`].
     pub fn new(rule: Rule, values: &Values) -> Self {
-        Self { rule, window: values.integer(0) as usize }
+        Self { rule, window: values.by_key(PARAMS).integer("window") as usize }
     }
 }
 

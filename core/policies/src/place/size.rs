@@ -45,7 +45,8 @@ pub(super) struct TaskOrder {
 
 impl TaskOrder {
     pub fn of(values: &Values) -> Self {
-        Self { decreasing: values.flag(0), window: values.integer(1) as usize }
+        let values = values.by_key(PARAMS);
+        Self { decreasing: values.flag("decreasing"), window: values.integer("window") as usize }
     }
 
     pub fn window(self) -> usize {

@@ -20,7 +20,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         help: "Multiplier of the owner's estimate: above 1 leaves more room for backfilling.",
         kind: ParamKind::Real { min: 0.001, max: 1_000.0, default: 1.0 },
     }],
-    build: |values| Box::new(Estimate { factor: values.real(0) }),
+    build: |values| Box::new(Estimate { factor: values.by_key(ENTRY.params).real("factor") }),
 };
 
 #[derive(Clone)]

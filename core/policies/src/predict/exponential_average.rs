@@ -29,9 +29,10 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         PER,
     ],
     build: |values| {
-        let alpha = values.real(0);
-        let initial = values.duration(1);
-        Box::new(ExponentialAverage { alpha, initial, averages: PerScope::new(values.choice(2)) })
+        let values = values.by_key(ENTRY.params);
+        let alpha = values.real("alpha");
+        let initial = values.duration("initial");
+        Box::new(ExponentialAverage { alpha, initial, averages: PerScope::new(values.choice("per")) })
     },
 };
 

@@ -34,9 +34,10 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         PER,
     ],
     build: |values| {
-        let forgetting = values.real(0);
-        let initial = values.duration(1);
-        Box::new(LeastSquares { forgetting, initial, observations: PerScope::new(values.choice(2)) })
+        let values = values.by_key(ENTRY.params);
+        let forgetting = values.real("forgetting");
+        let initial = values.duration("initial");
+        Box::new(LeastSquares { forgetting, initial, observations: PerScope::new(values.choice("per")) })
     },
 };
 

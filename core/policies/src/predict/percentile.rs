@@ -37,11 +37,12 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         PER,
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Percentile {
-            percent: values.integer(0) as u64,
-            window: values.integer(1) as usize,
-            initial: values.duration(2),
-            recent: PerScope::new(values.choice(3)),
+            percent: values.integer("percent") as u64,
+            window: values.integer("window") as usize,
+            initial: values.duration("initial"),
+            recent: PerScope::new(values.choice("per")),
         })
     },
 };

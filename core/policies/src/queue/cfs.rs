@@ -32,11 +32,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Cfs {
             waiting: TaskHeap::default(),
             weights: 0,
-            latency: values.duration(0),
-            granularity: values.duration(1),
+            latency: values.duration("sched_latency"),
+            granularity: values.duration("min_granularity"),
             min_virtual_runtime: 0,
         })
     },

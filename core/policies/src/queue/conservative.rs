@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         help: "Number of waiting tasks with a reservation: 1 is EASY backfilling, more fill fewer gaps.",
         kind: ParamKind::Integer { min: 1, max: 1_000_000, default: 1_000_000 },
     }],
-    build: |values| Backfill::boxed(values.integer(0) as usize),
+    build: |values| Backfill::boxed(values.by_key(ENTRY.params).integer("reservations") as usize),
 };
 
 #[cfg(test)]

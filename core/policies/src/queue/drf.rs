@@ -27,7 +27,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         RECLAIM,
     ],
-    build: |values| TenantQueues::boxed(dominant_share, values),
+    build: |values| TenantQueues::boxed(dominant_share, values.by_key(ENTRY.params)),
 };
 
 fn dominant_share(held: &Amounts, total: &Amounts) -> Share {

@@ -24,7 +24,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         help: "Whether a task with an earlier deadline preempts a running task.",
         kind: ParamKind::Flag { default: true },
     }],
-    build: |values| KeyedQueue::boxed(|item| time_key(item.deadline), values.flag(0)),
+    build: |values| KeyedQueue::boxed(|item| time_key(item.deadline), values.by_key(ENTRY.params).flag("preemptive")),
 };
 
 #[cfg(test)]

@@ -37,10 +37,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Feedback {
-            waiting: Levels::new(values.integer(2) as usize),
-            quantum: values.duration(0),
-            growth: values.integer(1) as u64,
+            waiting: Levels::new(values.integer("num_queues") as usize),
+            quantum: values.duration("quantum"),
+            growth: values.integer("growth") as u64,
         })
     },
 };

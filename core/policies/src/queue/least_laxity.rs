@@ -38,8 +38,9 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
-        let tick = values.duration(0);
-        let hysteresis = values.duration(1);
+        let values = values.by_key(ENTRY.params);
+        let tick = values.duration("tick");
+        let hysteresis = values.duration("hysteresis");
         Box::new(LeastLaxity { waiting: KineticTournament::new(Laxity { hysteresis }), tick })
     },
 };

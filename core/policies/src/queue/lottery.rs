@@ -35,11 +35,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Lottery {
             waiting: BTreeMap::new(),
             tickets: Tickets::default(),
-            quantum: values.duration(0),
-            recorded: values.integers(1).into(),
+            quantum: values.duration("quantum"),
+            recorded: values.integers("draws").into(),
             used: 0,
             rng: Rng::stream(0, "lottery"),
             draw: None,

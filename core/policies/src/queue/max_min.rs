@@ -25,7 +25,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         RECLAIM,
     ],
-    build: |values| TenantQueues::boxed(|held, _total| Share { numerator: held[0], denominator: 1_000 }, values),
+    build: |values| TenantQueues::boxed(|held, _total| Share { numerator: held[0], denominator: 1_000 }, values.by_key(ENTRY.params)),
 };
 
 #[cfg(test)]

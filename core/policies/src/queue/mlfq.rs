@@ -83,19 +83,20 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
-        let levels = values.integer(0) as usize;
-        let order: Vec<_> = (0..levels).map(|level| LevelDiscipline::of(level, &values.0)).collect();
+        let values = values.by_key(ENTRY.params);
+        let levels = values.integer("num_queues") as usize;
+        let order: Vec<_> = (0..levels).map(|level| LevelDiscipline::of(level, values.as_slice())).collect();
         let sjf_levels = (0..levels).filter(|level| order[*level] == LevelDiscipline::Sjf);
         Box::new(Mlfq {
             by_length: sjf_levels.map(|level| (level, TaskHeap::default())).collect(),
             order,
-            preempted_to_back: values.flag(6),
+            preempted_to_back: values.flag("preempted_to_back"),
             waiting: Levels::new(levels),
-            quantum: per_level(levels, values.durations(1), Duration::SECOND),
-            allotment: per_level(levels, values.integers(2), 1),
-            period: values.duration(3),
-            stay: values.flag(4),
-            bump: values.flag(5),
+            quantum: per_level(levels, values.durations("quantum"), Duration::SECOND),
+            allotment: per_level(levels, values.integers("allotment"), 1),
+            period: values.duration("boost"),
+            stay: values.flag("stay"),
+            bump: values.flag("iobump"),
             shifts: Vec::new(),
         })
     },

@@ -64,8 +64,9 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
-        let interval = values.duration(1);
-        let step = values.integer(2);
+        let values = values.by_key(ENTRY.params);
+        let interval = values.duration("aging_interval");
+        let step = values.integer("aging_step");
         let ages = !interval.is_zero() && step > 0;
         Box::new(Priority {
             waiting: if ages {
@@ -73,10 +74,10 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             } else {
                 Waiting::Fixed(TaskHeap::default())
             },
-            preemptive: values.flag(0),
-            quantum: values.duration(3),
-            sign: if values.flag(4) { -1 } else { 1 },
-            preempted_to_back: values.flag(0) && values.flag(5),
+            preemptive: values.flag("preemptive"),
+            quantum: values.duration("quantum"),
+            sign: if values.flag("larger_first") { -1 } else { 1 },
+            preempted_to_back: values.flag("preemptive") && values.flag("preempted_to_back"),
             head: 0,
             tail: 0,
         })

@@ -36,11 +36,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(RoundRobin {
             waiting: VecDeque::new(),
-            quantum: values.duration(0),
-            context_switch: values.duration(1),
-            arrival_first: values.flag(2),
+            quantum: values.duration("quantum"),
+            context_switch: values.duration("context_switch"),
+            arrival_first: values.flag("arrival_first"),
         })
     },
 };

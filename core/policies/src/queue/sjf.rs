@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     measure: Measure::Duration,
     params: &[NEXT_BURST],
     build: |values| {
-        if values.flag(0) {
+        if values.by_key(ENTRY.params).flag("next_burst") {
             KeyedQueue::by_next_burst(false)
         } else {
             KeyedQueue::boxed(|item| item.work.0 as i64, false)

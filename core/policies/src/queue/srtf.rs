@@ -17,7 +17,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     measure: Measure::Duration,
     params: &[NEXT_BURST],
     build: |values| {
-        if values.flag(0) {
+        if values.by_key(ENTRY.params).flag("next_burst") {
             KeyedQueue::by_next_burst(true)
         } else {
             KeyedQueue::boxed(|item| item.remaining.0 as i64, true)

@@ -32,10 +32,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Stride {
             waiting: TaskHeap::default(),
-            quantum: values.duration(0),
-            stride_numerator: values.integer(1),
+            quantum: values.duration("quantum"),
+            stride_numerator: values.integer("big"),
             pass: 0,
         })
     },

@@ -12,7 +12,7 @@ use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 use switchyard_base::order::Sort as _;
-use switchyard_base::policy::{Param, ParamKind, Values};
+use switchyard_base::policy::{KeyedValues, Param, ParamKind};
 
 pub(super) const RECLAIM: Param = Param {
     key: "reclaim",
@@ -69,11 +69,11 @@ struct Tenant {
 
 impl TenantQueues {
     /// `values` are those of a leaf's parameters: `weighted` and [`RECLAIM`].
-    pub(super) fn boxed(share_of: ShareOf, values: &Values) -> Box<dyn QueueDiscipline> {
+    pub(super) fn boxed(share_of: ShareOf, values: KeyedValues<'_>) -> Box<dyn QueueDiscipline> {
         Box::new(Self {
             share_of,
-            weighted: values.flag(0),
-            reclaims: values.flag(1),
+            weighted: values.flag("weighted"),
+            reclaims: values.flag("reclaim"),
             tenants: Vec::new(),
             waiting: 0,
             machines: Vec::new(),

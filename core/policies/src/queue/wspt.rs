@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         kind: ParamKind::Flag { default: false },
     }],
     build: |values| {
-        if values.flag(0) {
+        if values.by_key(ENTRY.params).flag("preemptive") {
             KeyedQueue::boxed(|item| per_weight(item.remaining, item), true)
         } else {
             KeyedQueue::boxed(|item| per_weight(item.work, item), false)

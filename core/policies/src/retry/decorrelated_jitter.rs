@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     measure: Measure::Duration,
     params: &[ATTEMPTS, BASE, CAP],
     build: |values| {
-        Schedule::backoff(values, |&Schedule { base, cap, .. }, turn| {
+        Schedule::backoff(values.by_key(ENTRY.params), |&Schedule { base, cap, .. }, turn| {
             cap.min(base + turn.draw * (3.0 * turn.previous.unwrap_or(base) - base))
         })
     },

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: BROOKER,
     measure: Measure::Duration,
     params: BACKOFF,
-    build: |values| Schedule::backoff(values, Schedule::capped_delay),
+    build: |values| Schedule::backoff(values.by_key(ENTRY.params), Schedule::capped_delay),
 };
 
 #[cfg(test)]

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: "Bronson, Aghayev, Charapko, Zhu: Metastable Failures in Distributed Systems (2021)",
     measure: Measure::Duration,
     params: &[ATTEMPTS, BASE],
-    build: |values| Schedule::backoff(values, |schedule, _| schedule.base),
+    build: |values| Schedule::backoff(values.by_key(ENTRY.params), |schedule, _| schedule.base),
 };
 
 #[cfg(test)]

@@ -16,7 +16,10 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
         Param::integer("attempts", 1, 1_000, 2, "Maximum attempts per request, including the first."),
         Param::millis("delay", 0, 100, "Delay before each further copy is sent."),
     ],
-    build: |values| Box::new(Schedule { attempts: values.count(0), hedge: Some(values.duration(1)), ..Schedule::ONCE }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(Schedule { attempts: values.count("attempts"), hedge: Some(values.duration("delay")), ..Schedule::ONCE })
+    },
 };
 
 #[cfg(test)]

@@ -18,10 +18,11 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
         Param::real("cost", 0.0, 1.0, 0.1, "Cost of an idle spare, as a share of its price."),
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Spare {
-            takeover: values.duration(0),
-            backup: values.duration(1),
-            cost: values.real(2),
+            takeover: values.duration("takeover"),
+            backup: values.duration("backup"),
+            cost: values.real("cost"),
             wear: 0.0,
             ..Spare::default()
         })

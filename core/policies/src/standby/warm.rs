@@ -19,11 +19,12 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
         Param::real("wear", 0.0, 1.0, 0.2, "Failure rate of an idle spare, relative to a working unit."),
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Spare {
-            takeover: values.duration(0),
-            lag: values.duration(1),
-            cost: values.real(2),
-            wear: values.real(3),
+            takeover: values.duration("takeover"),
+            lag: values.duration("lag"),
+            cost: values.real("cost"),
+            wear: values.real("wear"),
             ..Spare::default()
         })
     },

@@ -63,7 +63,7 @@ fn unread_reason(cx: &Context, used: &PolicyUse, param: &str) -> Option<String> 
 
 /// The same for a feedback queue, in which no task leaves the first level that has no quantum.
 fn unread_by_levels(used: &PolicyUse, param: &str) -> Option<&'static str> {
-    let Value::Integer(count) = used.values[0] else { return None };
+    let (_, &Value::Integer(count)) = used.params().find(|(param, _)| param.key == "num_queues")? else { return None };
     let levels = (0..count as usize).map(|level| LevelDiscipline::of(level, used.values));
     let last = levels.enumerate().find(|(_, own)| *own != LevelDiscipline::RoundRobin);
     match (param, last) {

@@ -47,8 +47,8 @@ pub(super) fn check_bounds(
     let switches = context_switch.0.saturating_mul(slices + ticks + count);
     let lengths =
         jobs.iter().map(|job| held_time(policy, job.length).0).chain([io_time, switches]).fold(0, u64::saturating_add);
-    if policy.key() == "mlfq" && !policy.values().duration(3).is_zero() {
-        let boosts = lengths / policy.values().duration(3).0;
+    if policy.key() == "mlfq" && !policy.keyed_values().duration("boost").is_zero() {
+        let boosts = lengths / policy.keyed_values().duration("boost").0;
         if boosts > SLICES_MAX || boosts.saturating_mul(count) > SCAN_STEPS_MAX {
             return Err(case.problem_at("params.boost_period", format!("{boosts} boosts are too many: expected fewer")));
         }
@@ -64,7 +64,7 @@ pub(super) fn check_bounds(
 /// Whether each decision looks at all that wait.
 fn scans_queue(policy: &QueuePolicy) -> bool {
     match policy.key() {
-        "priority" => !policy.values().duration(1).is_zero(),
+        "priority" => !policy.keyed_values().duration("aging_interval").is_zero(),
         "hrrn" | "lottery" | "processor_sharing" => true,
         _ => false,
     }
@@ -72,13 +72,13 @@ fn scans_queue(policy: &QueuePolicy) -> bool {
 
 /// The shortest slice of a policy, and the parameter that says so; zero when there is none.
 fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
-    let values = policy.values();
+    let values = policy.keyed_values();
     match policy.key() {
-        "round_robin" | "feedback" | "lottery" | "stride" => ("params.quantum", values.duration(0)),
-        "priority" => ("params.quantum", values.duration(3)),
-        "cfs" => ("params.min_granularity", values.duration(1)),
+        "round_robin" | "feedback" | "lottery" | "stride" => ("params.quantum", values.duration("quantum")),
+        "priority" => ("params.quantum", values.duration("quantum")),
+        "cfs" => ("params.min_granularity", values.duration("min_granularity")),
         "mlfq" => {
-            let shortest = values.durations(1).iter().min().copied();
+            let shortest = values.durations("quantum").iter().min().copied();
             ("params.quantum_per_level_high_to_low", shortest.unwrap_or(Duration::ZERO))
         }
         _ => ("params.quantum", Duration::ZERO),
@@ -96,7 +96,7 @@ fn io(jobs: &[Job]) -> (u64, u64) {
 
 /// Every slice has its draw, and each draw looks at all tickets.
 fn check_draws(case: &JsonInput, policy: &QueuePolicy, slices: u64, jobs: u64) -> Result<(), Problem> {
-    let draws = policy.values().integers(1).len() as u64;
+    let draws = policy.keyed_values().integers("draws").len() as u64;
     if draws < slices {
         let message = format!("{draws} draws are too few: {slices} quanta are run");
         return Err(case.problem_at("params.random_draws", message));
@@ -118,7 +118,7 @@ pub(super) fn check_slices(
     if policy.key() != "least_laxity" {
         return Ok(0);
     }
-    let tick = policy.values().duration(0).0;
+    let tick = policy.keyed_values().duration("tick").0;
     let ticks: u64 = lengths.map(|length| length.0.div_ceil(tick)).fold(jobs, u64::saturating_add);
     if ticks <= SLICES_MAX && ticks.saturating_mul(jobs) <= SCAN_STEPS_MAX {
         Ok(ticks)

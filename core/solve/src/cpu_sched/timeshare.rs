@@ -50,7 +50,7 @@ fn aliased_param<'a>(params: &JsonInput<'a>, name: &str, plain: &str) -> Result<
 }
 
 fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
-    let ParamKind::Integer { max: most, .. } = policy.entry().params[0].kind else {
+    let ParamKind::Integer { max: most, .. } = policy.keyed_values().param("num_queues").kind else {
         unreachable!("levels are a number")
     };
     let required = |name: &str, plain: &str, expected: &str| match aliased_param(params, name, plain)? {
@@ -173,7 +173,7 @@ pub(super) fn read_io(params: &JsonInput, given: &[JsonInput], jobs: &mut [Job])
 pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
     match policy.key() {
         "lottery" => {
-            let quantum = policy.values().duration(0).0;
+            let quantum = policy.keyed_values().duration("quantum").0;
             Duration(length.0.div_ceil(quantum).saturating_mul(quantum))
         }
         _ => length,

@@ -15,7 +15,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let hosts = case.integer("hosts", 1, 10_000)?;
     let until = case.read("untilMs", JsonInput::as_millis)?;
     let mut clock = Time::ZERO;
-    if until.0 / policy.values().duration(0).0 > EFFORT_MAX / hosts as u64 {
+    if until.0 / policy.keyed_values().duration("interval").0 > EFFORT_MAX / hosts as u64 {
         return Err(case.problem_at("untilMs", format!("expected at most {} sweeps", EFFORT_MAX / hosts as u64)));
     }
     let signals = case.map_list("answers", |answer| {

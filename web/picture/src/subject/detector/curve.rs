@@ -18,15 +18,15 @@ const TOP: f64 = 1.25;
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &DetectorModel, area: Area) {
     let world = past::world(canvas.frame);
     let now = canvas.frame.view.now;
-    let values = watch.policy.values();
+    let values = watch.policy.keyed_values();
     let (title, text, threshold) = match watch.policy.key() {
-        "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, format_trimmed(values.real(2), 1)),
+        "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, format_trimmed(values.real("threshold"), 1)),
         "chen" => (
             Text::DetectorScheduleOf,
             Text::DetectorMargin,
-            format_seconds((watch.period + values.duration(1)).as_secs_f64()),
+            format_seconds((watch.period + values.duration("margin")).as_secs_f64()),
         ),
-        _ => (Text::DetectorSilenceOf, Text::DetectorTimeout, format_seconds(values.duration(1).as_secs_f64())),
+        _ => (Text::DetectorSilenceOf, Text::DetectorTimeout, format_seconds(values.duration("timeout").as_secs_f64())),
     };
     let room = draw_title(pen, area, &canvas.fill(title, &[&Font::bold(13.0).cut(&watch.focus.name, 60.0)]));
     let silences = world.silences(watch.focus.id);

@@ -66,7 +66,9 @@ impl<'a> DetectorModel<'a> {
             "gossip" => Method::Gossip,
             _ => Method::Heartbeats,
         };
-        Some(Self { policy, method, period: policy.values().duration(0), focus, drawn_workers, faults, verdicts })
+        let period_key = if method == Method::Heartbeats { "heartbeat" } else { "period" };
+        let period = policy.keyed_values().duration(period_key);
+        Some(Self { policy, method, period, focus, drawn_workers, faults, verdicts })
     }
 
     /// The latest failure of the worker in question.

@@ -19,7 +19,7 @@ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         (Some(batch), _) => of_batch(batch, lang),
         (None, "drf" | "max_min") => of_tenants(&policies.queue, lang),
         (None, "easy" | "conservative") if policies.predict.key() == "percentile" => {
-            let own = policies.predict.values().integer(0) as f64;
+            let own = policies.predict.keyed_values().integer("percent") as f64;
             let usual = [10.0, 50.0, 75.0, 90.0, 100.0];
             Knob::numeric(lang.translate(Text::PackingKnobPercentile), own, &usual, |percent| {
                 let percent = (percent as u32).to_string();
@@ -63,8 +63,8 @@ fn of_batch(batch: &Batch, lang: Lang) -> Knob {
 
 /// A key that ends in `+` stands for the discipline with `reclaim`.
 fn of_tenants(queue: &QueuePolicy, lang: Lang) -> Knob {
-    let own = format!("{}{}", queue.key(), if queue.values().flag(1) { "+" } else { "" });
-    let weighted = queue.values().flag(0);
+    let own = format!("{}{}", queue.key(), if queue.keyed_values().flag("reclaim") { "+" } else { "" });
+    let weighted = queue.keyed_values().flag("weighted");
     Knob::categorical(lang.translate(Text::QueueDiscipline), &own, &["max_min", "drf", "max_min+", "drf+"], |spelt| {
         let key = spelt.trim_end_matches('+');
         let reclaim = spelt.ends_with('+');

@@ -105,7 +105,7 @@ fn guard(lang: Lang, policy: &Policy<Guard>, source: Clients, place: usize) -> O
     let text = match (circuit, policy.key()) {
         (Some(Circuit::Open), _) => Text::RequestsOpenFor,
         (Some(Circuit::HalfOpen), _) => Text::RequestsTrials,
-        (Some(Circuit::Closed), "consecutive_breaker") if policy.values().real(4) == 0.0 => Text::RequestsInARow,
+        (Some(Circuit::Closed), "consecutive_breaker") if policy.keyed_values().real("ratio") == 0.0 => Text::RequestsInARow,
         (Some(Circuit::Closed), _) => Text::RequestsCallsFailed,
         (None, "grpc_budget") => Text::RequestsTokens,
         (None, "finagle_budget" | "envoy_budget") => Text::RequestsRetriesLeft,
@@ -126,13 +126,13 @@ fn admission(frame: &Frame, lang: Lang, policy: &Policy<Admit>, source: Clients,
     match policy.key() {
         "token_bucket" | "gcra" => reading(Text::RequestsTokens),
         "leaky_bucket" => reading(Text::RequestsHeldBack),
-        "red" => Some(Reading { mark: Some(policy.values().real(1)), ..reading(Text::RequestsAverage)? }),
+        "red" => Some(Reading { mark: Some(policy.keyed_values().real("min")), ..reading(Text::RequestsAverage)? }),
         "codel" => {
             let own =
                 frame.view.workers.iter().filter(|it| source.nodes().is_empty() || source.nodes().contains(&it.id));
             let heads = own.map(|worker| &worker.queue).chain([&frame.view.central]).filter_map(|it| it.tasks.first());
             let wait = heads.map(|task| frame.view.now.since(task.since)).max().unwrap_or_default().as_secs_f64();
-            let target = policy.values().duration(0).as_secs_f64();
+            let target = policy.keyed_values().duration("target").as_secs_f64();
             let reading = Reading::new(lang, Text::RequestsOldest, [wait, target]);
             Some(Reading { level: [wait, (5.0 * target).max(wait)], mark: Some(target), ..reading })
         }

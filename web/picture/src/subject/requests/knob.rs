@@ -82,9 +82,9 @@ fn numeric(label: &str, path: &str, value: &Value, usual: &[f64]) -> Option<Knob
 
 fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
     JITTERS[1..].contains(&policy.key()).then(|| {
-        let attempts = policy.values().integer(0);
-        let base = policy.values().duration(1);
-        let cap = policy.values().duration(2);
+        let attempts = policy.keyed_values().integer("attempts");
+        let base = policy.keyed_values().duration("base");
+        let cap = policy.keyed_values().duration("cap");
         Knob::categorical(lang.translate(Text::RetryFamily), policy.key(), &JITTERS, |key| {
             let name = RetryPolicy::new(key).map_or("", |other| policy_name::<Retry>(lang, other.entry()));
             Choice::new(
