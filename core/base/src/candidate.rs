@@ -1,26 +1,26 @@
-//! The candidates of a decision: policies name them, and the trace keeps them.
+//! The candidates of a scheduling decision. Policies report them, and the trace records them.
 
 use crate::ids::{ContainerId, NodeId, TaskId};
 use serde::{Serialize, Serializer};
 
-/// The most candidates that are kept for one decision.
+/// Maximum number of candidates recorded for one decision.
 pub const CANDIDATES: usize = 8;
 
-/// Something a decision weighed.
+/// An option that a policy considered in a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Candidate {
-    /// What it was.
+    /// The task, node or container that was considered.
     pub who: CandidateId,
-    /// The number it was compared by; what it means is the policy's [`crate::policy::Measure`].
-    #[serde(serialize_with = "whole")]
+    /// The value that candidates were compared by. The policy's [`crate::policy::Measure`] defines its meaning.
+    #[serde(serialize_with = "serialize_score")]
     pub score: i64,
-    /// How it fared.
+    /// The outcome for this candidate.
     pub verdict: Verdict,
 }
 
-/// To the last digit where people read; elsewhere the nearest number of those that every program has.
-fn whole<S: Serializer>(number: &i64, serializer: S) -> Result<S::Ok, S::Error> {
+/// Serializes a score exactly in human-readable formats, and otherwise as the nearest `f64`, which every consumer can represent.
+fn serialize_score<S: Serializer>(number: &i64, serializer: S) -> Result<S::Ok, S::Error> {
     if serializer.is_human_readable() {
         serializer.serialize_i64(*number)
     } else {
@@ -28,7 +28,7 @@ fn whole<S: Serializer>(number: &i64, serializer: S) -> Result<S::Ok, S::Error> 
     }
 }
 
-/// What a candidate was.
+/// The identity of a candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Who"))]
 #[serde(rename_all = "snake_case")]
@@ -37,59 +37,58 @@ pub enum CandidateId {
     Task(TaskId),
     Node(NodeId),
     Container(ContainerId),
-    /// No candidate but the bound of a search: what no plan is better than. The score of what was chosen is then that of
-    /// the plan which it is part of, and the difference is how far the plan may be from the best.
+    /// A pseudo-candidate for the bound of a search, which no plan can beat. The chosen candidate's score is then the score of the plan that contains it, and the difference is the optimality gap.
     Bound,
 }
 
-/// How a candidate fared.
+/// The outcome of a decision for one candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// It was chosen.
+    /// The candidate was chosen.
     Chosen,
-    /// It could have been chosen, and another was.
+    /// The candidate was eligible, but another was chosen.
     Passed,
-    /// It was ruled out: the node is believed to be down or was removed.
+    /// Ruled out: the node is believed to be down or was removed.
     Down,
-    /// It was ruled out: the task needs more than is free there.
+    /// Ruled out: the task needs more resources than are free on the node.
     NoRoom,
-    /// It was ruled out: the task needs more than the node has in all.
+    /// Ruled out: the task needs more than the node's total capacity.
     TooSmall,
-    /// It was ruled out: the node is being drained.
+    /// Ruled out: the node is being drained.
     Cordoned,
-    /// It was ruled out: the node has a taint that the container does not tolerate.
+    /// Ruled out: the node has a taint that the container does not tolerate.
     Tainted,
-    /// It was ruled out: the node's labels are not what the container asks for.
+    /// Ruled out: the node's labels do not match the container's requirements.
     Unmatched,
-    /// It was ruled out: no container that it wants to be near is there.
+    /// Ruled out by affinity: no container that this one must be near is present.
     Apart,
-    /// It was ruled out: a container that it must not be near is there.
+    /// Ruled out by anti-affinity: a container that this one must not be near is present.
     TooClose,
-    /// It was ruled out: there would be too many alike in one place.
+    /// Ruled out by topology spread: one domain would hold too many matching containers.
     Skewed,
-    /// The bound of a search that is reached: no plan is better.
+    /// The search reached its bound, so no plan is better.
     Proved,
-    /// The bound of a search that gave up before it was reached, or ruled out: a better plan may exist.
+    /// The search gave up before it reached its bound or ruled the bound out, so a better plan may exist.
     Unproved,
-    /// It was ruled out: the node is ejected, a spare, of another layer, or has a copy of the task.
+    /// Ruled out: the node is ejected, is a spare, belongs to another layer, or has a copy of the task.
     Excluded,
 }
 
 impl Candidate {
-    /// The score of the one that a decision chose.
+    /// Returns the score of the chosen candidate, if there is one.
     #[doc(hidden)]
     pub fn chosen_score<'a>(candidates: impl IntoIterator<Item = &'a Self>) -> Option<i64> {
-        candidates.into_iter().find(|it| it.verdict == Verdict::Chosen).map(|it| it.score)
+        candidates.into_iter().find(|candidate| candidate.verdict == Verdict::Chosen).map(|candidate| candidate.score)
     }
 
-    /// A node that was weighed; the caller marks the chosen one.
+    /// Creates a node candidate with [`Verdict::Passed`]. The caller marks the chosen one.
     pub fn node(node: NodeId, score: i64) -> Self {
         Self { who: CandidateId::Node(node), score, verdict: Verdict::Passed }
     }
 
-    /// A task that was weighed; the caller marks the chosen one.
+    /// Creates a task candidate with [`Verdict::Passed`]. The caller marks the chosen one.
     pub fn task(task: TaskId, score: i64) -> Self {
         Self { who: CandidateId::Task(task), score, verdict: Verdict::Passed }
     }

@@ -1,8 +1,6 @@
-//! Simulated time: integers of microseconds, and how people write them.
+//! Simulated time in integer microseconds, with parsing and formatting.
 //!
-//! Nothing here knows the host's clock. A [`Time`] is a point since the start of the run, a [`Duration`] the
-//! distance between two. Both print and parse as readers write them: `250ms`, `1.5s`, `2m`, `1h`; a bare number
-//! is seconds. So are they written where no person reads: a number of seconds, infinite for [`Time::NEVER`].
+//! Nothing here reads the host's clock. A [`Time`] is an instant since the start of the run, and a [`Duration`] is the distance between two instants. Both use a text form such as `250ms`, `1.5s`, `2m` or `1h`; a bare number means seconds. Formats that are not human-readable store a number of seconds, which is infinite for [`Time::NEVER`].
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
@@ -13,7 +11,7 @@ use std::str::FromStr;
 /// Microseconds in one second.
 pub const SECOND: u64 = 1_000_000;
 
-/// The longest time a scenario may name: about 285 years, so that sums of two never overflow.
+/// The longest time allowed in a scenario, in microseconds: about 285 years, so that the sum of two times never overflows.
 pub const LONGEST: u64 = 9_000_000_000_000_000;
 
 /// A point in simulated time, in microseconds since the start of the run.
@@ -27,55 +25,55 @@ pub struct Duration(pub u64);
 impl Time {
     /// The start of every run.
     pub const ZERO: Self = Self(0);
-    /// Later than anything that happens.
+    /// A time later than every event.
     pub const NEVER: Self = Self(u64::MAX);
 
-    /// The time from `earlier` to here, zero when `earlier` is not earlier.
+    /// Returns the time elapsed since `earlier`, or zero if `earlier` is later than `self`.
     pub fn since(self, earlier: Self) -> Duration {
         Duration(self.0.saturating_sub(earlier.0))
     }
 
-    /// Seconds since the start.
+    /// Returns the seconds since the start of the run.
     pub fn as_secs_f64(self) -> f64 {
         Duration(self.0).as_secs_f64()
     }
 }
 
 impl Duration {
-    /// No time at all.
+    /// A duration of zero.
     pub const ZERO: Self = Self(0);
-    /// The longest that a scenario can say.
+    /// The longest duration allowed in a scenario.
     pub const LONGEST: Self = Self(LONGEST);
     /// One second.
     pub const SECOND: Self = Self(SECOND);
 
-    /// A whole number of seconds.
+    /// Creates a duration from whole seconds.
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs * SECOND)
     }
 
-    /// A whole number of milliseconds.
+    /// Creates a duration from whole milliseconds.
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis * 1_000)
     }
 
-    /// The nearest number of microseconds to `secs` seconds; `None` when negative, not finite or beyond [`LONGEST`].
+    /// Rounds `secs` to the nearest microsecond. Returns `None` if it is negative, not finite or beyond [`LONGEST`].
     pub fn from_secs_f64(secs: f64) -> Option<Self> {
         let micros = secs * SECOND as f64;
         (micros >= 0.0 && micros <= LONGEST as f64).then_some(Self((micros + 0.5) as u64))
     }
 
-    /// The length in seconds.
+    /// Returns the duration in seconds.
     pub fn as_secs_f64(self) -> f64 {
         self.0 as f64 / SECOND as f64
     }
 
-    /// True for no time at all.
+    /// Returns whether the duration is zero.
     pub fn is_zero(self) -> bool {
         self.0 == 0
     }
 
-    /// The difference, zero when `other` is longer.
+    /// Returns `self - other`, or zero if `other` is longer.
     #[must_use]
     pub fn saturating_sub(self, other: Self) -> Self {
         Self(self.0.saturating_sub(other.0))
@@ -121,7 +119,7 @@ impl Sum for Duration {
     }
 }
 
-/// What is wrong with a written time.
+/// An error from parsing a time or duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadDuration {
     text: String,
@@ -129,7 +127,7 @@ pub struct BadDuration {
 }
 
 impl BadDuration {
-    /// `secs` is what the text says, if it is a number.
+    /// Creates the error for `text`. `secs` is its value in seconds, if it could be parsed.
     fn new(text: &str, secs: Option<f64>) -> Self {
         Self { text: text.chars().take(40).collect(), is_too_long: secs.is_some_and(|secs| secs > 0.0) }
     }
@@ -150,7 +148,7 @@ impl fmt::Display for BadDuration {
 
 impl std::error::Error for BadDuration {}
 
-/// Seconds in one of a unit, by its name in small letters.
+/// Returns the number of seconds in the time unit `name`, which must be in lower case.
 pub fn unit(name: &str) -> Option<f64> {
     Some(match name {
         "us" | "µs" | "μs" | "usec" | "microsecond" | "microseconds" => 1e-6,
@@ -166,22 +164,21 @@ pub fn unit(name: &str) -> Option<f64> {
 /// A number, and the seconds in its unit if it has one.
 type Term = (f64, Option<f64>);
 
-/// Seconds in a time of one or more terms, such as `90s`, `1h30m` or `1d 2h`, each of which `term` reads. Of several terms each
-/// needs a unit that is smaller than the one before: `1h30` and `1m 5m` are slips.
+/// Parses a time of one or more terms, such as `90s`, `1h30m` or `1d 2h`, into seconds. `parse_term` parses each term, and a lone number without a unit is multiplied by `default_unit`. If there are several terms, each needs a smaller unit than the previous one, so `1h30` and `1m 5m` are rejected.
 #[doc(hidden)]
-pub fn sum_of_terms(text: &str, bare: f64, term: &dyn Fn(&str) -> Option<Term>) -> Option<f64> {
+pub fn sum_of_terms(text: &str, default_unit: f64, parse_term: &dyn Fn(&str) -> Option<Term>) -> Option<f64> {
     let mut rest = text.trim();
     let mut sum = 0.0;
     let mut last_unit = None;
     loop {
         let ends_unit = |before: &str| {
-            let is_exponent = before.strip_suffix(['e', 'E']).is_some_and(|it| !it.ends_with(char::is_alphabetic));
+            let is_exponent = before.strip_suffix(['e', 'E']).is_some_and(|mantissa| !mantissa.ends_with(char::is_alphabetic));
             !is_exponent && before.trim_end().ends_with(char::is_alphabetic)
         };
-        let mut digits = rest.match_indices(|letter: char| letter.is_ascii_digit()).map(|(index, _)| index);
+        let mut digits = rest.match_indices(|ch: char| ch.is_ascii_digit()).map(|(index, _)| index);
         let (first, next) = rest.split_at(digits.find(|index| ends_unit(&rest[..*index])).unwrap_or(rest.len()));
-        match term(first.trim_end())? {
-            (number, unit) if last_unit.is_none() && next.is_empty() => return Some(number * unit.unwrap_or(bare)),
+        match parse_term(first.trim_end())? {
+            (number, unit) if last_unit.is_none() && next.is_empty() => return Some(number * unit.unwrap_or(default_unit)),
             (number, Some(unit)) if number >= 0.0 && last_unit.is_none_or(|last| unit < last) => {
                 rest = next;
                 sum += number * unit;
@@ -219,7 +216,7 @@ impl FromStr for Time {
 }
 
 impl fmt::Display for Duration {
-    /// The shortest exact form: `0s`, `250us`, `12.5ms`, `1.5s`, and seconds for anything longer.
+    /// Formats the duration in the shortest exact form: `0s`, `250us`, `12.5ms`, `1.5s`, and seconds for anything longer.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (unit, size, mut digits) = match self.0 {
             0 => return f.write_str("0s"),
@@ -227,16 +224,16 @@ impl fmt::Display for Duration {
             1_000..SECOND => ("ms", 1_000, 3),
             _ => ("s", SECOND, 6),
         };
-        let whole = self.0 / size;
-        let mut rest = self.0 % size;
-        if rest == 0 {
-            return write!(f, "{whole}{unit}");
+        let integer_part = self.0 / size;
+        let mut fraction = self.0 % size;
+        if fraction == 0 {
+            return write!(f, "{integer_part}{unit}");
         }
-        while rest.is_multiple_of(10) {
-            rest = rest / 10;
+        while fraction.is_multiple_of(10) {
+            fraction /= 10;
             digits -= 1;
         }
-        write!(f, "{whole}.{rest:0digits$}{unit}")
+        write!(f, "{integer_part}.{fraction:0digits$}{unit}")
     }
 }
 
@@ -247,13 +244,15 @@ impl fmt::Display for Time {
 }
 
 macro_rules! time_serde {
-    ($type:ident, $what:literal) => {
+    ($type:ident, $expected:literal) => {
         impl Serialize for $type {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                match serializer.is_human_readable() {
-                    true => serializer.collect_str(self),
-                    false if self.0 == u64::MAX => serializer.serialize_f64(f64::INFINITY),
-                    false => serializer.serialize_f64(self.as_secs_f64()),
+                if serializer.is_human_readable() {
+                    serializer.collect_str(self)
+                } else if self.0 == u64::MAX {
+                    serializer.serialize_f64(f64::INFINITY)
+                } else {
+                    serializer.serialize_f64(self.as_secs_f64())
                 }
             }
         }
@@ -264,7 +263,7 @@ macro_rules! time_serde {
                 impl de::Visitor<'_> for Visitor {
                     type Value = $type;
                     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                        f.write_str($what)
+                        f.write_str($expected)
                     }
                     fn visit_str<E: de::Error>(self, text: &str) -> Result<$type, E> {
                         text.parse().map_err(E::custom)
@@ -296,7 +295,7 @@ mod tests {
 
     #[test]
     fn durations_read_back_as_written() {
-        for (text, micros, shown) in [
+        for (text, micros, formatted) in [
             ("250us", 250, "250us"),
             ("12.5ms", 12_500, "12.5ms"),
             ("1.5", 1_500_000, "1.5s"),
@@ -311,13 +310,13 @@ mod tests {
         ] {
             let parsed: Duration = text.parse().unwrap();
             assert_eq!(parsed.0, micros, "{text}");
-            assert_eq!(parsed.to_string().as_str(), shown, "{text}");
-            assert_eq!(shown.parse(), Ok(parsed), "{text}");
+            assert_eq!(parsed.to_string().as_str(), formatted, "{text}");
+            assert_eq!(formatted.parse(), Ok(parsed), "{text}");
         }
     }
 
     #[test]
-    fn nonsense_is_refused() {
+    fn malformed_durations_are_rejected() {
         for text in
             ["", "-1s", "NaN", "inf", "1e400", "s", "1 parsec", "1e30h", "1h30", "1m 5m", "5s 1m", "-1h 70m", "1h -5m"]
         {
@@ -326,10 +325,10 @@ mod tests {
     }
 
     #[test]
-    fn a_time_that_is_too_long_is_told_the_bound() {
-        let said = |text: &str| text.parse::<Duration>().unwrap_err().to_string();
+    fn error_for_too_long_a_duration_states_the_limit() {
+        let error_message = |text: &str| text.parse::<Duration>().unwrap_err().to_string();
         assert!("104166d".parse::<Duration>().is_ok());
-        assert!(said("104167d").contains("expected at most 104166d"));
-        assert!(said("-104167d").contains("is not a time"));
+        assert!(error_message("104167d").contains("expected at most 104166d"));
+        assert!(error_message("-104167d").contains("is not a time"));
     }
 }

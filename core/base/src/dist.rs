@@ -1,8 +1,6 @@
 //! Distributions: samplers of durations and arrival times, bit-identical on every host.
 //!
-//! A [`Sampler`] is made once from a checked [`Distribution`] and keeps what a draw needs ready: scaled to
-//! microseconds, tables at hand. An exponential, the commonest, is one random word, one comparison and one product.
-//! Nothing here uses the host's elementary functions, only `libm`'s.
+//! A [`Sampler`] is built once from a validated [`Distribution`]. It stores the parameters scaled to microseconds and a reference to any lookup tables. An exponential draw, the most common kind, takes one random word, one comparison and one multiplication. Elementary functions come from `libm`, never from the host.
 
 mod arrival;
 mod key;
@@ -19,14 +17,14 @@ use crate::clock::{Duration, LONGEST, Time};
 use crate::rng::Rng;
 use ziggurat::Ziggurat;
 
-/// The largest σ of a lognormal: beyond it nearly every draw is zero or the longest time there is.
+/// Maximum σ of a lognormal distribution. Above it, nearly every draw is zero or [`LONGEST`].
 const SIGMA_MAX: f64 = 20.0;
 
-/// Draws lengths of time from one distribution.
+/// A sampler of durations from one distribution.
 #[derive(Clone, Debug)]
 pub struct Sampler(Shape);
 
-/// Lengths are in microseconds.
+/// A distribution prepared for sampling. Durations are in microseconds.
 #[derive(Clone, Debug)]
 enum Shape {
     Fixed(Duration),
@@ -42,7 +40,7 @@ enum Shape {
     Skewed(Skewed),
 }
 
-/// The shapes with long tails. Their draws are too much code to be inlined with the others.
+/// The long-tailed distributions, whose sampling code is too large to inline with the others.
 #[derive(Clone, Debug)]
 enum Skewed {
     Lognormal { mu: f64, sigma: f64 },
@@ -52,10 +50,10 @@ enum Skewed {
 }
 
 impl Sampler {
-    /// A sampler of `distribution`.
+    /// Creates a sampler for `distribution`.
     ///
     /// # Errors
-    /// What [`Distribution::check`] says.
+    /// Returns an error if [`Distribution::check`] fails.
     pub fn new(distribution: &Distribution) -> Result<Self, String> {
         distribution.check().map_err(|(_, message)| message)?;
         let tables = Ziggurat::tables();
@@ -75,7 +73,7 @@ impl Sampler {
         }))
     }
 
-    /// One draw: the nearest microsecond, at most [`LONGEST`].
+    /// Draws a duration, rounded to the nearest microsecond and capped at [`LONGEST`].
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn sample(&self, rng: &mut Rng) -> Duration {
         match self.0 {
@@ -92,7 +90,7 @@ impl Skewed {
     fn sample(&self, rng: &mut Rng) -> Duration {
         match *self {
             Self::Lognormal { mu, sigma } => micros(libm::exp(mu + sigma * normal(rng))),
-            // The logarithm of a Pareto variable, less that of its scale, is exponential with mean 1 / shape.
+            // If X is Pareto, ln(X / scale) is exponential with mean 1 / shape.
             Self::Pareto { scale, inverse_shape, tables } => {
                 micros(scale * libm::exp(inverse_shape * tables.exponential(rng)))
             }
@@ -105,13 +103,13 @@ impl Skewed {
     }
 }
 
-/// The nearest whole number of microseconds, at most [`LONGEST`].
+/// Rounds `length` to whole microseconds, capped at [`LONGEST`].
 #[inline]
 fn micros(length: f64) -> Duration {
     Duration(((length + 0.5) as i64 as u64).min(LONGEST))
 }
 
-/// A standard normal variable: Marsaglia's polar method, whose second value is thrown away so that no state is kept.
+/// Draws a standard normal variable by Marsaglia's polar method. The second value is discarded so that no state is needed.
 fn normal(rng: &mut Rng) -> f64 {
     loop {
         let x = 2.0 * rng.unit() - 1.0;
@@ -124,10 +122,10 @@ fn normal(rng: &mut Rng) -> f64 {
 }
 
 impl Distribution {
-    /// Whether its parameters make sense.
+    /// Validates the distribution's parameters.
     ///
     /// # Errors
-    /// Names the first parameter that does not, and says what was expected.
+    /// Returns an error if a parameter is invalid, with the name of the first such parameter and what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
             Self::Fixed(length) => check_bounds("", length),
@@ -159,12 +157,12 @@ impl Distribution {
         }
     }
 
-    /// Its mean; the longest time there is for a tail so heavy that it has none.
+    /// Returns the mean, or [`LONGEST`] if the tail is too heavy for a finite mean.
     pub fn mean(&self) -> Duration {
         self.mean_micros().map_or(Duration(LONGEST), micros)
     }
 
-    /// Its mean in microseconds and parts of them; `None` for a tail so heavy that it has none.
+    /// Returns the unrounded mean in microseconds, or `None` if the tail is too heavy for a finite mean.
     pub fn mean_micros(&self) -> Option<f64> {
         Some(match *self {
             Self::Fixed(length) => length.0 as f64,
@@ -177,21 +175,21 @@ impl Distribution {
     }
 }
 
-/// The heaviest tail: below it nearly every draw is the longest time there is.
+/// Minimum Pareto shape, which gives the heaviest tail. Below it, nearly every draw is [`LONGEST`].
 const SHAPE_MIN: f64 = 0.01;
 
-/// A parameter that makes no sense, and what was expected; the parameter is empty when there is only one.
+/// The name of an invalid parameter and a message with what was expected. The name is empty if there is only one parameter.
 pub type Fault = (&'static str, String);
 
 fn fault(param: &'static str, message: String) -> Result<(), Fault> {
     Err((param, message))
 }
 
-fn check_positive(what: &'static str, length: Duration) -> Result<(), Fault> {
+fn check_positive(param: &'static str, length: Duration) -> Result<(), Fault> {
     if length.is_zero() {
-        fault(what, format!("{what} is 0: expected a length of time above 0"))
+        fault(param, format!("{param} is 0: expected a length of time above 0"))
     } else {
-        check_bounds(what, length)
+        check_bounds(param, length)
     }
 }
 
@@ -203,11 +201,11 @@ fn check_ordered(low: Duration, high: Duration) -> Result<(), Fault> {
     }
 }
 
-fn check_bounds(what: &'static str, length: Duration) -> Result<(), Fault> {
+fn check_bounds(param: &'static str, length: Duration) -> Result<(), Fault> {
     if length.0 <= LONGEST {
         Ok(())
     } else {
-        fault(what, format!("{length} is too long: expected at most {}", Time(LONGEST)))
+        fault(param, format!("{length} is too long: expected at most {}", Time(LONGEST)))
     }
 }
 
@@ -223,7 +221,7 @@ mod tests {
         (0..DRAWS).map(|_| sampler.sample(&mut rng).as_secs_f64()).collect()
     }
 
-    /// The largest distance between the share of draws up to x and the chance of one (Kolmogorov and Smirnov).
+    /// Returns the Kolmogorov-Smirnov distance between the empirical distribution of `draws` and `cdf`.
     fn distance(mut draws: Vec<f64>, cdf: impl Fn(f64) -> f64) -> f64 {
         draws.sort_by(f64::total_cmp);
         let n = draws.len() as f64;
@@ -270,25 +268,25 @@ mod tests {
         for (distribution, mean, variance, cdf) in theory() {
             let draws = draws(&distribution);
             let n = DRAWS as f64;
-            let seen_mean = draws.iter().sum::<f64>() / n;
-            let seen_variance = draws.iter().map(|x| (x - seen_mean) * (x - seen_mean)).sum::<f64>() / n;
-            assert!((seen_mean - mean).abs() < 4.0 * (variance / n).sqrt(), "{distribution:?}: mean {seen_mean}");
-            assert!((seen_variance / variance - 1.0).abs() < 0.1, "{distribution:?}: variance {seen_variance}");
-            // One run in a thousand of a right sampler lies beyond 1.95; the seed is fixed.
-            let far = distance(draws, cdf) * n.sqrt();
-            assert!(far < 1.95, "{distribution:?}: {far}");
+            let sample_mean = draws.iter().sum::<f64>() / n;
+            let sample_variance = draws.iter().map(|x| (x - sample_mean) * (x - sample_mean)).sum::<f64>() / n;
+            assert!((sample_mean - mean).abs() < 4.0 * (variance / n).sqrt(), "{distribution:?}: mean {sample_mean}");
+            assert!((sample_variance / variance - 1.0).abs() < 0.1, "{distribution:?}: variance {sample_variance}");
+            // A correct sampler exceeds 1.95 in one run out of a thousand; the seed is fixed.
+            let statistic = distance(draws, cdf) * n.sqrt();
+            assert!(statistic < 1.95, "{distribution:?}: {statistic}");
             assert!((distribution.mean().as_secs_f64() - mean).abs() < 1e-6, "{distribution:?}");
         }
     }
 
     #[test]
     fn a_seed_gives_the_same_draws_on_every_host() {
-        let all = theory().into_iter().map(|(distribution, ..)| {
+        let samples = theory().into_iter().map(|(distribution, ..)| {
             let sampler = Sampler::new(&distribution).unwrap();
             let mut rng = Rng::stream(42, "golden");
             [(); 4].map(|()| sampler.sample(&mut rng).0)
         });
-        assert_eq!(all.collect::<Vec<_>>(), GOLDEN);
+        assert_eq!(samples.collect::<Vec<_>>(), GOLDEN);
     }
 
     const GOLDEN: [[u64; 4]; 5] = [
@@ -317,27 +315,27 @@ mod tests {
     }
 
     #[test]
-    fn senseless_parameters_are_refused() {
-        let one = Duration::SECOND;
+    fn invalid_parameters_are_rejected() {
+        let one_second = Duration::SECOND;
         for (distribution, message) in [
             (Distribution::Exponential { mean: Duration::ZERO }, "mean is 0: expected a length of time above 0"),
             (
-                Distribution::Uniform { low: one, high: Duration::ZERO },
+                Distribution::Uniform { low: one_second, high: Duration::ZERO },
                 "low is 1s and high is 0s: expected low to be at most high",
             ),
-            (Distribution::Lognormal { mean: one, sigma: f64::NAN }, "sigma is NaN: expected a number from 0 to 20"),
-            (Distribution::Lognormal { mean: one, sigma: -1.0 }, "sigma is -1: expected a number from 0 to 20"),
-            (Distribution::Pareto { scale: one, shape: 0.0 }, "shape is 0: expected a number from 0.01 up"),
+            (Distribution::Lognormal { mean: one_second, sigma: f64::NAN }, "sigma is NaN: expected a number from 0 to 20"),
+            (Distribution::Lognormal { mean: one_second, sigma: -1.0 }, "sigma is -1: expected a number from 0 to 20"),
+            (Distribution::Pareto { scale: one_second, shape: 0.0 }, "shape is 0: expected a number from 0.01 up"),
             (
                 Distribution::Pareto { scale: Duration::ZERO, shape: 2.0 },
                 "scale is 0: expected a length of time above 0",
             ),
             (
-                Distribution::Hyperexponential { p: 1.5, mean1: one, mean2: one },
+                Distribution::Hyperexponential { p: 1.5, mean1: one_second, mean2: one_second },
                 "p is 1.5: expected a probability from 0 to 1",
             ),
             (
-                Distribution::Hyperexponential { p: 0.5, mean1: one, mean2: Duration::ZERO },
+                Distribution::Hyperexponential { p: 0.5, mean1: one_second, mean2: Duration::ZERO },
                 "mean2 is 0: expected a length of time above 0",
             ),
             (

@@ -11,32 +11,32 @@ pub enum Failure {
     BreakerOpen,
     /// The client's retry budget is spent: nothing was sent.
     BudgetSpent,
-    /// The client has as many calls in flight as it allows itself: nothing was sent.
+    /// The client has reached its limit of calls in flight: nothing was sent.
     ConcurrencyLimit,
-    /// The way to the gateway is cut, or every worker is down.
+    /// The network path to the gateway is cut, or every worker is down.
     Unreachable,
     /// Workers are up, but each of them is ejected or a spare.
     Ejected,
     /// No answer came in time. The work may have been done.
     Timeout,
-    /// The server refused it to keep its queue short.
+    /// The server rejected the attempt to keep its queue short.
     Shed,
-    /// The server refused it by a rate limit.
+    /// The server rejected the attempt because of a rate limit.
     RateLimited,
-    /// The deadline of the whole request is over.
+    /// The deadline of the whole request has passed.
     Deadline,
     /// The service answered with an error. The work may have been done.
     Error,
     /// The call to the next layer failed.
     Downstream,
-    /// Too many workers were lost while they ran it.
+    /// Too many workers were lost while running the request.
     Quarantined,
-    /// The client withdrew it.
+    /// The client cancelled the request.
     Cancelled,
 }
 
 impl Failure {
-    /// All of them in their order, each as files spell it.
+    /// All variants in declaration order, each with its serialized name.
     pub const ALL: [(Self, &'static str); 13] = [
         (Self::BreakerOpen, "breaker_open"),
         (Self::BudgetSpent, "budget_spent"),
@@ -53,9 +53,9 @@ impl Failure {
         (Self::Cancelled, "cancelled"),
     ];
 
-    /// False for the client's own refusals, and where another attempt is of no use.
+    /// Returns whether this failure may be retried. Client-side rejections are not, nor are failures for which another attempt is useless.
     pub fn is_retried(self) -> bool {
-        let own = matches!(self, Self::BreakerOpen | Self::BudgetSpent | Self::ConcurrencyLimit);
-        !own && !matches!(self, Self::Deadline | Self::Quarantined | Self::Cancelled)
+        let is_client_side = matches!(self, Self::BreakerOpen | Self::BudgetSpent | Self::ConcurrencyLimit);
+        !is_client_side && !matches!(self, Self::Deadline | Self::Quarantined | Self::Cancelled)
     }
 }

@@ -1,33 +1,32 @@
 //! The dependency graph of tasks: a directed acyclic graph in two flat tables.
 //!
-//! A vertex is a task written out in a scenario, numbered in the order of the sources and of the tasks in them. Drawn
-//! tasks have no dependencies and no vertex.
+//! A vertex is a task listed explicitly in a scenario, numbered by source and then by position in the source. Randomly generated tasks have no dependencies and no vertex.
 
 use crate::hint::hint;
 use std::collections::BTreeMap;
 
-/// The most edges of one graph.
+/// Maximum number of edges in a graph.
 pub const EDGES: usize = 1_000_000;
 
-/// Why a graph cannot be made: the vertex whose `after` is at fault, and what is wrong with it.
+/// An error in the dependency list (`after`) of a vertex.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// Which vertex.
+    /// Index of the vertex.
     pub vertex: usize,
-    /// What is wrong.
+    /// Description of the error.
     pub message: String,
 }
 
-/// Who comes before and after whom. Both tables hold vertices in the order in which they are named.
+/// A task dependency graph. The predecessor and successor lists hold vertices in the order of the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Graph {
     predecessors: Table,
     successors: Table,
-    /// Every vertex after all those that come before it; among several the lowest number first.
+    /// Topological order, with ties broken by the lowest index.
     order: Vec<u32>,
 }
 
-/// Lists of vertices, one after the other. Invariant: `starts` has one more entry than there are lists.
+/// Adjacency lists, concatenated into one vector. Invariant: `starts` has one more entry than there are lists.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Table {
     starts: Vec<u32>,
@@ -35,7 +34,7 @@ struct Table {
 }
 
 impl Table {
-    fn of(lists: &[Vec<u32>]) -> Self {
+    /*>>from_lists*/ fn of(lists: &[Vec<u32>]) -> Self {
         let mut starts = vec![0];
         starts.extend(lists.iter().scan(0, |sum, list| {
             *sum += list.len() as u32;
@@ -50,33 +49,32 @@ impl Table {
 }
 
 impl Graph {
-    /// The graph of vertices with names (or none), each with the names of those it waits for.
+    /// Builds a graph from vertices, each given as an optional name and the names of its predecessors.
     ///
     /// # Errors
-    /// A name of no vertex or of several, a vertex that waits for itself, by way of others or at once, or more
-    /// than [`EDGES`] edges.
+    /// Returns an error if a dependency's name is unknown or ambiguous, if a vertex depends on itself directly or indirectly, or if there are more than [`EDGES`] edges.
     pub fn new(vertices: &[(Option<&str>, &[String])]) -> Result<Self, Fault> {
         let fault = |vertex: usize, message: String| Err(Fault { vertex, message });
         // A name that two vertices have maps to `None`.
-        let mut known: BTreeMap<&str, Option<u32>> = BTreeMap::new();
+        let mut index_by_name: BTreeMap<&str, Option<u32>> = BTreeMap::new();
         for (vertex, (name, _)) in vertices.iter().enumerate() {
             if let Some(name) = name {
-                known.entry(name).and_modify(|place| *place = None).or_insert(Some(vertex as u32));
+                index_by_name.entry(name).and_modify(|index| *index = None).or_insert(Some(vertex as u32));
             }
         }
-        let mut before: Vec<Vec<u32>> = Vec::with_capacity(vertices.len());
+        let mut predecessors: Vec<Vec<u32>> = Vec::with_capacity(vertices.len());
         let mut edges = 0;
-        // By vertex, the last one that was found to wait for it: who is named twice counts once.
-        let mut named_by = vec![None; vertices.len()];
+        // The last dependent seen for each vertex, so that a dependency listed twice counts once.
+        let mut last_dependent = vec![None; vertices.len()];
         for (vertex, (_, names)) in vertices.iter().enumerate() {
             let mut list = Vec::with_capacity(names.len());
             for name in *names {
-                match known.get(name.as_str()) {
-                    Some(Some(place)) if named_by[*place as usize].replace(vertex) == Some(vertex) => {}
-                    Some(Some(place)) => list.push(*place),
+                match index_by_name.get(name.as_str()) {
+                    Some(Some(index)) if last_dependent[*index as usize].replace(vertex) == Some(vertex) => {}
+                    Some(Some(index)) => list.push(*index),
                     Some(None) => return fault(vertex, format!("more than one task is called {name:?}")),
                     None => {
-                        let names: Vec<_> = known.keys().copied().collect();
+                        let names: Vec<_> = index_by_name.keys().copied().collect();
                         return fault(vertex, format!("there is no task {name:?}{}", hint(name, &names)));
                     }
                 }
@@ -85,94 +83,93 @@ impl Graph {
             if edges > EDGES {
                 return fault(vertex, format!("more than {EDGES} dependencies in all"));
             }
-            before.push(list);
+            predecessors.push(list);
         }
-        let mut after = vec![Vec::new(); vertices.len()];
-        for (vertex, list) in before.iter().enumerate() {
-            list.iter().for_each(|other| after[*other as usize].push(vertex as u32));
+        let mut successors = vec![Vec::new(); vertices.len()];
+        for (vertex, list) in predecessors.iter().enumerate() {
+            list.iter().for_each(|other| successors[*other as usize].push(vertex as u32));
         }
-        let order = topological_order(&before, &after);
+        let order = topological_order(&predecessors, &successors);
         if order.len() < vertices.len() {
-            let cycle = find_cycle(&before, &order);
+            let cycle = find_cycle(&predecessors, &order);
             let name = |vertex: &u32| vertices[*vertex as usize].0.unwrap_or_default().to_owned();
             let names: Vec<_> = cycle.iter().chain(cycle.first()).map(name).collect();
             return fault(cycle[0] as usize, format!("tasks wait for each other: {}", names.join(" after ")));
         }
-        Ok(Self { predecessors: Table::of(&before), successors: Table::of(&after), order })
+        Ok(Self { predecessors: Table::of(&predecessors), successors: Table::of(&successors), order })
     }
 
-    /// How many vertices there are.
+    /// Returns the number of vertices.
     pub fn len(&self) -> usize {
         self.order.len()
     }
 
-    /// True when there are none.
+    /// Returns whether the graph has no vertices.
     pub fn is_empty(&self) -> bool {
         self.order.is_empty()
     }
 
-    /// Those that a vertex waits for.
+    /// Returns the direct predecessors of `vertex`, which it waits for.
     pub fn before(&self, vertex: usize) -> &[u32] {
         self.predecessors.get(vertex)
     }
 
-    /// Those that wait for a vertex.
+    /// Returns the direct successors of `vertex`, which wait for it.
     pub fn after(&self, vertex: usize) -> &[u32] {
         self.successors.get(vertex)
     }
 
-    /// Every vertex after all those that come before it; among several the lowest number first.
+    /// Returns the vertices in topological order, with ties broken by the lowest index.
     pub fn order(&self) -> &[u32] {
         &self.order
     }
 
-    /// Of all ways through the graph the one whose vertices weigh most together, from its first to its last; of several
-    /// as heavy the one that ends, and at each step comes from, the lowest number.
+    /// Returns the path with the largest total vertex weight, from its first vertex to its last. Ties go to the lowest index, both for the last vertex and for each predecessor.
     ///
     /// # Panics
-    /// When there is not a weight for each vertex.
-    pub fn heaviest(&self, weights: &[u64]) -> Vec<u32> {
+    /// Panics unless there is exactly one weight per vertex.
+    /*>>critical_path*/ pub fn heaviest(&self, weights: &[u64]) -> Vec<u32> {
         assert_eq!(weights.len(), self.len(), "a weight for each");
         let mut sums = vec![0_u64; self.len()];
-        let mut from: Vec<Option<u32>> = vec![None; self.len()];
+        let mut best_predecessor: Vec<Option<u32>> = vec![None; self.len()];
         let heavier = |a: &u32, b: &u32, sums: &[u64]| sums[*a as usize].cmp(&sums[*b as usize]).then(b.cmp(a));
         for vertex in &self.order {
-            let place = *vertex as usize;
-            from[place] = self.before(place).iter().copied().max_by(|a, b| heavier(a, b, &sums));
-            sums[place] = weights[place].saturating_add(from[place].map_or(0, |other| sums[other as usize]));
+            let index = *vertex as usize;
+            best_predecessor[index] = self.before(index).iter().copied().max_by(|a, b| heavier(a, b, &sums));
+            sums[index] = weights[index].saturating_add(best_predecessor[index].map_or(0, |other| sums[other as usize]));
         }
-        let mut at = (0..self.len() as u32).max_by(|a, b| heavier(a, b, &sums));
+        let mut current = (0..self.len() as u32).max_by(|a, b| heavier(a, b, &sums));
         let mut path = Vec::new();
-        while let Some(vertex) = at {
+        while let Some(vertex) = current {
             path.push(vertex);
-            at = from[vertex as usize];
+            current = best_predecessor[vertex as usize];
         }
         path.reverse();
         path
     }
 
-    /// The depth of each vertex: the longest chain of predecessors, 0 without any.
+    /// Returns the depth of each vertex: the length of its longest chain of predecessors, or 0 if it has none.
     pub fn levels(&self) -> Vec<u32> {
         let mut levels = vec![0; self.len()];
         for vertex in &self.order {
-            let before = self.before(*vertex as usize).iter();
-            levels[*vertex as usize] = before.map(|other| levels[*other as usize] + 1).max().unwrap_or(0);
+            let predecessors = self.before(*vertex as usize).iter();
+            levels[*vertex as usize] = predecessors.map(|other| levels[*other as usize] + 1).max().unwrap_or(0);
         }
         levels
     }
 }
 
-/// Kahn's topological order, lowest ready vertex first. Vertices on a cycle, or after one, are left out.
-fn topological_order(before: &[Vec<u32>], after: &[Vec<u32>]) -> Vec<u32> {
-    let mut open: Vec<usize> = before.iter().map(Vec::len).collect();
-    let free = (0..before.len() as u32).filter(|vertex| open[*vertex as usize] == 0);
-    let mut ready: std::collections::BTreeSet<u32> = free.collect();
-    let mut order = Vec::with_capacity(before.len());
+/// Sorts topologically by Kahn's algorithm, lowest ready vertex first. Vertices on or after a cycle are omitted.
+fn topological_order(predecessors: &[Vec<u32>], successors: &[Vec<u32>]) -> Vec<u32> {
+    let mut in_degree: Vec<usize> = predecessors.iter().map(Vec::len).collect();
+    let roots = (0..predecessors.len() as u32).filter(|vertex| in_degree[*vertex as usize] == 0);
+    let mut ready: std::collections::BTreeSet<u32> = roots.collect();
+    let mut order = Vec::with_capacity(predecessors.len());
     while let Some(vertex) = ready.pop_first() {
         order.push(vertex);
-        for next in &after[vertex as usize] {
-            open[*next as usize] -= 1;
-            if open[*next as usize] == 0 {
+        for next in &successors[vertex as usize] {
+            in_degree[*next as usize] -= 1;
+            if in_degree[*next as usize] == 0 {
                 ready.insert(*next);
             }
         }
@@ -180,20 +177,20 @@ fn topological_order(before: &[Vec<u32>], after: &[Vec<u32>]) -> Vec<u32> {
     order
 }
 
-/// A cycle among the vertices that are not in `order`, each before the one that it waits for.
-fn find_cycle(before: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
-    let mut stuck = vec![true; before.len()];
+/// Returns a cycle among the vertices missing from `order`. Each vertex is followed by the one it waits for.
+fn find_cycle(predecessors: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
+    let mut stuck = vec![true; predecessors.len()];
     order.iter().for_each(|vertex| stuck[*vertex as usize] = false);
     // Every stuck vertex has a stuck predecessor.
-    let next = |vertex: u32| before[vertex as usize].iter().copied().find(|other| stuck[*other as usize]);
+    let next = |vertex: u32| predecessors[vertex as usize].iter().copied().find(|other| stuck[*other as usize]);
     let mut path = Vec::new();
-    let mut seen = vec![false; before.len()];
-    let mut at = (0..before.len() as u32).find(|vertex| stuck[*vertex as usize]);
-    while let Some(vertex) = at.filter(|vertex| !std::mem::replace(&mut seen[*vertex as usize], true)) {
+    let mut seen = vec![false; predecessors.len()];
+    let mut current = (0..predecessors.len() as u32).find(|vertex| stuck[*vertex as usize]);
+    while let Some(vertex) = current.filter(|vertex| !std::mem::replace(&mut seen[*vertex as usize], true)) {
         path.push(vertex);
-        at = next(vertex);
+        current = next(vertex);
     }
-    let start = path.iter().position(|vertex| Some(*vertex) == at).unwrap_or(0);
+    let start = path.iter().position(|vertex| Some(*vertex) == current).unwrap_or(0);
     path.split_off(start)
 }
 
@@ -201,7 +198,7 @@ fn find_cycle(before: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
 mod tests {
     use super::*;
 
-    /// `a b:a c:a,b`: names, each with those it waits for.
+    /// Parses a graph such as `a b:a c:a,b`, where each name is followed by its predecessors.
     fn graph(text: &str) -> Result<Graph, Fault> {
         let vertices: Vec<(&str, Vec<String>)> = text
             .split(' ')
@@ -224,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn the_heaviest_way_is_the_one_with_the_most_weight() {
+    fn critical_path_has_the_largest_total_weight() {
         let diamond = graph("d:b,c b:a c:a a").unwrap();
         assert_eq!(diamond.heaviest(&[1, 3, 2, 1]), [3, 1, 0]);
         assert_eq!(diamond.heaviest(&[1, 2, 3, 1]), [3, 2, 0]);
@@ -234,14 +231,14 @@ mod tests {
     }
 
     #[test]
-    fn a_cycle_is_named() {
+    fn cycle_error_lists_its_tasks() {
         let fault = graph("a x:a b:d,a c:b d:c e:d").unwrap_err();
         assert_eq!(fault.message, "tasks wait for each other: b after d after c after b");
         assert_eq!(graph("a:a").unwrap_err().message, "tasks wait for each other: a after a");
     }
 
     #[test]
-    fn names_must_be_somebodys_and_only_one_ones() {
+    fn dependency_names_must_match_exactly_one_task() {
         assert_eq!(graph("prepare run:prepar").unwrap_err().vertex, 1);
         assert!(graph("prepare run:prepar").unwrap_err().message.contains("prepare"));
         assert_eq!(graph("a a b:a").unwrap_err().message, "more than one task is called \"a\"");

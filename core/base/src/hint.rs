@@ -1,31 +1,30 @@
 //! Helpers for error messages: "did you mean" suggestions, and truncation of long texts.
 
-/// ` (did you mean "x"?)` for the word of `known` that is a slip for each three letters away from `word`, and two at
-/// most; else nothing.
-pub fn hint(word: &str, known: &[&str]) -> String {
-    nearest_word(word, known).map(|other| format!(" (did you mean {other:?}?)")).unwrap_or_default()
+/// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none is close. One edit is allowed per three letters of the candidate, and two at most.
+pub fn hint(word: &str, candidates: &[&str]) -> String {
+    nearest_word(word, candidates).map(|candidate| format!(" (did you mean {candidate:?}?)")).unwrap_or_default()
 }
 
-/// The word that [`hint`] suggests.
+/// Returns the candidate that [`hint`] would suggest.
 #[doc(hidden)]
-pub fn nearest_word<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
-    // Longer than any known word by more than two slips: not worth comparing.
+pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
+    // A word this long is more than two edits from every candidate.
     if word.len() > 64 {
         return None;
     }
-    let slips = |other: &str| strsim::osa_distance(&word.to_ascii_lowercase(), other);
-    let (slips, other) = known.iter().map(|other| (slips(other), *other)).min()?;
-    (slips <= (other.len() / 3).min(2)).then_some(other)
+    let distance = |candidate: &str| strsim::osa_distance(&word.to_ascii_lowercase(), candidate);
+    let (distance, candidate) = candidates.iter().map(|candidate| (distance(candidate), *candidate)).min()?;
+    (distance <= (candidate.len() / 3).min(2)).then_some(candidate)
 }
 
-/// What a message shows of a text that may be long.
+/// Truncates `text` to 40 characters and an ellipsis, for quoting in a message.
 pub fn short(text: &str) -> String {
     cut(text, 40)
 }
 
-/// The first `shown` characters of a text, and whether there were more.
-pub fn cut(text: &str, shown: usize) -> String {
-    match text.char_indices().nth(shown) {
+/// Returns the first `max_chars` characters of `text`, followed by `...` if there were more.
+pub fn cut(text: &str, max_chars: usize) -> String {
+    match text.char_indices().nth(max_chars) {
         Some((end, _)) => format!("{}...", &text[..end]),
         None => text.to_owned(),
     }

@@ -1,5 +1,4 @@
-//! Identifiers: small integers. Names live beside them in the scenario and in the world; the trace
-//! and the policies only see these.
+//! Identifiers, which are small integers. The scenario and the world store the matching names; the trace and the policies see only the identifiers.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -13,14 +12,14 @@ macro_rules! id {
         pub struct $name(pub $inner);
 
         impl $name {
-            /// The position in the table that belongs to this id.
+            /// Returns the ID as a table index.
             pub fn index(self) -> usize {
                 self.0 as usize
             }
         }
 
         impl fmt::Display for $name {
-            /// The default name, counted from 1.
+            /// Formats the default name, whose number counts from 1.
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 write!(f, concat!($prefix, "{}"), u64::from(self.0) + 1)
             }
@@ -54,7 +53,7 @@ id!(
 );
 
 id!(
-    /// A service: containers alike.
+    /// A service: a set of identical containers.
     ServiceId, u16, "service"
 );
 id!(
@@ -93,39 +92,39 @@ pub struct Resources {
 }
 
 impl Resources {
-    /// Processors, memory and disk, in a type that can hold sums and differences.
+    /// Returns `[cpu, memory, disk]`, converted to a type that can hold sums and differences.
     #[inline]
     pub fn amounts<T: From<u32>>(&self) -> [T; 3] {
         [self.cpu, self.memory, self.disk].map(T::from)
     }
 
-    /// True when `need` can be taken out of `self`.
+    /// Returns whether `self` has at least `need` of every resource.
     pub fn fits(&self, need: &Self) -> bool {
         need.cpu <= self.cpu && need.memory <= self.memory && need.disk <= self.disk
     }
 
-    /// The same, of no processor.
+    /// Returns a copy with `cpu` set to 0.
     #[must_use]
     pub fn without_cpu(self) -> Self {
         Self { cpu: 0, ..self }
     }
 
-    /// Takes `need` out. The caller has checked [`Resources::fits`].
+    /// Subtracts `need`. The caller must have checked [`Resources::fits`].
     pub fn take(&mut self, need: &Self) {
         self.cpu -= need.cpu;
         self.memory -= need.memory;
         self.disk -= need.disk;
     }
 
-    /// Puts `back` back.
-    pub fn give(&mut self, back: &Self) {
-        self.cpu += back.cpu;
-        self.memory += back.memory;
-        self.disk += back.disk;
+    /// Adds the `released` resources.
+    pub fn give(&mut self, released: &Self) {
+        self.cpu += released.cpu;
+        self.memory += released.memory;
+        self.disk += released.disk;
     }
 }
 
-/// Work per time of a worker, in thousandths: 1000 does one second of work in one second.
+/// The speed of a worker, in thousandths: at 1000 it does one second of work per second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Speed(pub u32);
 

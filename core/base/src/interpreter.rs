@@ -1,8 +1,6 @@
-//! The seam between scripted policies and the interpreter that runs them: plain data in, plain data out.
+//! The interface between scripted policies and the interpreter that runs them. Only plain data crosses it.
 //!
-//! A request lends the interpreter the state, and the reply gives it back with the edits that were made. So the interpreter
-//! remembers nothing that matters, state is cloned with the world, and the interpreter may be another wasm program that is
-//! loaded lazily ([`remote`]).
+//! A request passes the script's state to the interpreter, and the reply returns it with a list of the edits. The interpreter therefore holds no essential state, script state is cloned with the world, and the interpreter can be a separate, lazily loaded wasm program ([`remote`]).
 
 mod state;
 pub mod remote;
@@ -15,19 +13,19 @@ use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 use std::sync::OnceLock;
 
-/// Answers a request.
+/// A function that handles a [`Request`].
 pub type Interpreter = fn(Request<'_>) -> Reply;
 
 /// The deadline of a task without one, in seconds: after the end of every run. It is finite, because Rhai compares real numbers
 /// by their relative difference, which infinity does not have.
 pub const NEVER: f64 = 1e10;
 
-/// The most lines that a run keeps of what its scripts print.
+/// Maximum number of lines of script output that a run retains.
 pub const PRINTED_MAX: usize = 1_000;
 
 static INSTALLED: OnceLock<Interpreter> = OnceLock::new();
 
-/// Makes `interpreter` the one of this program, unless there is one.
+/// Installs `interpreter` for the whole process, unless one is already installed.
 pub fn install(interpreter: Interpreter) {
     INSTALLED.get_or_init(|| interpreter);
 }
@@ -40,14 +38,14 @@ pub fn ask(request: Request<'_>) -> Reply {
     }
 }
 
-/// A script, and what to do with it.
+/// A request to compile a script or to call one of its functions.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Request<'a> {
-    /// Its text.
+    /// Source text of the script.
     pub source: &'a str,
-    /// The values of its parameters, where they are not the defaults.
+    /// Parameter values that override the script's defaults.
     pub params: Cow<'a, [(String, f64)]>,
-    /// `None` asks for its [`Outline`].
+    /// The call to make, or `None` to request the [`ScriptOutline`].
     #[serde(borrow)]
     pub call: Option<Call<'a>>,
 }
@@ -55,16 +53,16 @@ pub struct Request<'a> {
 /// A call of a function of a script.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Call<'a> {
-    /// Its name.
+    /// Name of the function.
     pub function: &'a str,
-    /// Its arguments.
+    /// Arguments of the call.
     pub arguments: Vec<Datum>,
-    /// The values of the top-level variables, in the order of [`Outline::state`].
+    /// The values of the top-level variables, in the order of [`ScriptOutline::state`].
     #[serde(skip)]
     pub state: State,
     /// The seed of `random`. Without one the call is pure: it can neither draw random numbers nor change the state.
-    pub chance: Option<u64>,
-    /// The most operations that it may take.
+    /*>>random_seed*/ pub chance: Option<u64>,
+    /// Maximum number of operations that the call may execute.
     pub operations: u64,
 }
 
@@ -81,18 +79,18 @@ pub enum Reply {
     Failed(Fault),
 }
 
-/// What a script declares.
+/// The declarations of a script.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct ScriptOutline {
-    /// Its functions, in the order of their lines.
+    /// The script's functions, in source order.
     pub functions: Vec<Function>,
-    /// Its parameters.
+    /// The script's parameters.
     pub sliders: Vec<Slider>,
-    /// The first values of its top-level variables.
+    /// Initial values of the top-level variables.
     pub state: Vec<Datum>,
-    /// The lines that its top level prints.
+    /// Lines printed by the top-level code.
     pub printed: Vec<String>,
-    /// Its functions and top-level names that it never uses itself, in the order of their lines.
+    /// Functions and top-level names that the script itself never uses, in source order.
     pub unused: Vec<UnusedName>,
     /// The first line with the operator `^`, which is often mistaken for a power.
     pub xor_line: Option<u32>,
@@ -103,20 +101,20 @@ pub struct ScriptOutline {
 pub struct UnusedName {
     /// The name.
     pub name: String,
-    /// The line that defines it.
+    /// Line of the definition.
     pub line: u32,
-    /// False for a variable or a constant.
+    /// Whether the name is a function, as opposed to a variable or constant.
     pub is_function: bool,
 }
 
 /// A function that a script defines.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Function {
-    /// Its name.
+    /// Name of the function.
     pub name: String,
-    /// How many arguments it takes.
+    /// Number of arguments.
     pub arguments: usize,
-    /// The line of its `fn`.
+    /// Line of the `fn` keyword.
     pub line: u32,
 }
 
@@ -126,13 +124,13 @@ pub struct Function {
 pub struct Slider {
     /// The name of the constant.
     pub name: String,
-    /// Its present value.
+    /// Current value.
     pub value: f64,
-    /// Its lowest value.
+    /// Minimum value.
     pub min: f64,
-    /// Its highest value.
+    /// Maximum value.
     pub max: f64,
-    /// True when it was declared with whole numbers alone: a slider then moves in steps of 1.
+    /// Whether the parameter was declared with integers only, so that its slider moves in steps of 1.
     pub is_whole: bool,
 }
 
@@ -146,22 +144,22 @@ impl Slider {
 /// The result of a call.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct CallResult {
-    /// The function's value.
+    /// The function's return value.
     pub value: Datum,
-    /// The state afterwards.
+    /// The script's state after the call.
     #[serde(skip)]
     pub state: State,
-    /// How the state came to that, in order.
+    /// The edits that the call made to the state, in order.
     pub edits: Vec<Edit>,
-    /// What a pure call has read of the state. Its value holds until an edit changes one of these.
+    /// The parts of the state that a pure call read. Its result stays valid until an edit changes one of them.
     pub reads: Vec<CellHash>,
-    /// The lines of `print` and `debug`.
+    /// Lines written by `print` and `debug`.
     pub printed: Vec<String>,
     /// The line that ran last, which gave the value.
     pub line: u32,
-    /// How many operations it took.
+    /// Number of operations executed.
     pub operations: u64,
-    /// Whether it read its last argument. A key that does not read `now` holds while its task waits.
+    /// Whether the call read its last argument. A queue's sort key that does not read `now` stays valid while its task waits.
     pub read_last: bool,
 }
 
@@ -176,11 +174,11 @@ pub enum Datum {
     Text(String),
     List(VecDeque<Datum>),
     Map(BTreeMap<String, Datum>),
-    /// The values of [`Record::fields`], in their order.
+    /// The values of [`RecordKind::fields`], in that order.
     Record(RecordKind, Vec<Datum>),
 }
 
-/// Equal values are those that no script can tell apart, so 0 differs from −0.
+/// Values are equal only if no script can distinguish them, so 0 differs from −0.
 impl PartialEq for Datum {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
@@ -197,7 +195,7 @@ impl PartialEq for Datum {
     }
 }
 
-/// The kinds of things that the simulation shows to a script.
+/// The kinds of records that the simulation passes to a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub enum RecordKind {
@@ -207,10 +205,10 @@ pub enum RecordKind {
 }
 
 impl RecordKind {
-    /// All of them.
+    /// All record kinds.
     pub const ALL: [Self; 3] = [Self::Task, Self::Node, Self::Metrics];
 
-    /// What a script usually calls it.
+    /// Returns the conventional variable name for this record in a script.
     pub fn name(self) -> &'static str {
         match self {
             Self::Task => "task",
@@ -219,7 +217,7 @@ impl RecordKind {
         }
     }
 
-    /// The names of its fields.
+    /// Returns the names of the record's fields.
     pub fn fields(self) -> &'static [&'static str] {
         match self {
             Self::Task => &[
@@ -261,32 +259,32 @@ impl RecordKind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Fault {
-    /// Counted from 1; 0 for an error about the whole script.
+    /// Line number, counted from 1; 0 for an error about the whole script.
     pub line: u32,
-    /// Counted from 1, in characters; 0 for an error about the whole line.
+    /// Column in characters, counted from 1; 0 for an error about the whole line.
     pub column: u32,
-    /// What is wrong.
+    /// Description of the error.
     pub message: String,
-    /// A wrong word of the line, and the word that was probably meant.
+    /// A misspelt word on the line, and its suggested replacement.
     pub fix: Option<(String, String)>,
 }
 
 impl Fault {
-    /// An error about a whole line.
+    /// Creates an error about a whole line.
     pub fn new(line: u32, message: impl Into<String>) -> Self {
         Self { line, column: 0, message: message.into(), fix: None }
     }
 
-    /// The message with its suggestion.
+    /// Returns the message followed by the suggestion, if there is one.
     pub fn sentence(&self) -> String {
-        let hint = self.fix.as_ref().map(|(_, meant)| format!(" (did you mean {meant:?}?)"));
+        let hint = self.fix.as_ref().map(|(_, suggestion)| format!(" (did you mean {suggestion:?}?)"));
         self.message.clone() + &hint.unwrap_or_default()
     }
 
-    /// The same with a suggestion, if there is one.
+    /// Returns this error with `suggestion`, if any, as the replacement for `misspelt`.
     #[must_use]
-    pub fn fixing(self, wrong: &str, meant: Option<&str>) -> Self {
-        Self { fix: meant.map(|meant| (wrong.to_owned(), meant.to_owned())), ..self }
+    pub fn fixing(self, misspelt: &str, suggestion: Option<&str>) -> Self {
+        Self { fix: suggestion.map(|suggestion| (misspelt.to_owned(), suggestion.to_owned())), ..self }
     }
 }
 

@@ -1,9 +1,8 @@
-//! Time, identifiers, random streams, distributions, the event queue, and what tables of policies have in common.
+//! Time, identifiers, random streams, distributions, the event queue, and the types shared by all policy tables.
 //!
-//! It must not know any policy, protocol or scenario.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! The crate must not depend on any policy, protocol or scenario. Programs use it through the crate `switchyard`, which has an overview of all crates; on its own it promises no compatibility.
 
-/// The text of a file below the folder `static`, which the calling crate's `build.rs` finds.
+/// Includes the text of a file under the `static` folder, which the calling crate's `build.rs` locates.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! static_text {

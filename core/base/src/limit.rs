@@ -1,4 +1,4 @@
 //! Limits that several crates share.
 
-/// The longest link that is read, in characters.
+/// Maximum length of a shared link that is accepted, in characters.
 pub const LINK_LIMIT: usize = 4_000_000;

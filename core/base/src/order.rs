@@ -1,8 +1,6 @@
-//! Sorting, an ordered map and a queue, in little code.
+//! Sorting, an ordered map and a queue, all designed for small compiled size.
 //!
-//! The library's sort is fast and large, and the page carries it once for every type that is sorted and every way to
-//! compare. So nothing here sorts things: it sorts their places, or numbers that are made of a key and a place, and then
-//! moves the things there.
+//! The standard sort is fast but large, and the wasm binary contains a copy for every element type and comparator. The functions here therefore sort indices, or integers that pack a key with an index, and then permute the elements.
 
 mod ascending;
 mod slice_queue;
@@ -15,31 +13,30 @@ use crate::ids::TaskId;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-/// `collect` for ordered maps and sets, by insertion. Their own `collect` sorts first, with a copy of the library's sort for
-/// each place where it is called.
+/// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts first, which instantiates the standard sort at each call site.
 pub trait Gather: Iterator + Sized {
     fn gather<C: Default + Extend<Self::Item>>(self) -> C {
-        let mut all = C::default();
-        all.extend(self);
-        all
+        let mut collection = C::default();
+        collection.extend(self);
+        collection
     }
 
-    /// Stops at the first error.
+    /// Collects `Result` items, stopping at the first error.
     fn try_gather<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
     where
         Self: Iterator<Item = Result<T, E>>,
     {
-        let mut all = C::default();
+        let mut collection = C::default();
         for item in self {
-            all.extend([item?]);
+            collection.extend([item?]);
         }
-        Ok(all)
+        Ok(collection)
     }
 }
 
 impl<I: Iterator> Gather for I {}
 
-/// The stable sorts of the library, compiled once for all types.
+/// The standard library's stable sorts, compiled once for all types.
 pub trait Sort<T> {
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
 
@@ -57,36 +54,36 @@ impl<T> Sort<T> for [T] {
 
 #[inline(never)]
 fn sorted_indices(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<u32> {
-    let mut places: Vec<u32> = (0..count as u32).collect();
-    places.sort_by(|a, b| compare(*a as usize, *b as usize));
-    places
+    let mut indices: Vec<u32> = (0..count as u32).collect();
+    indices.sort_by(|a, b| compare(*a as usize, *b as usize));
+    indices
 }
 
-/// Sorts by a key of two parts, faster than [`Sort`]; what has the same key stays in its order.
+/// Sorts stably by a two-part key. This is faster than [`Sort`].
 pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u32)) {
     let keys = items.iter().map(key).zip(0_u32..);
     let keys =
-        keys.map(|((first, second), place)| u128::from(first) << 64 | u128::from(second) << 32 | u128::from(place));
+        keys.map(|((first, second), index)| u128::from(first) << 64 | u128::from(second) << 32 | u128::from(index));
     permute(items, permutation(keys.collect()));
 }
 
-/// Moves to each place what stands at its source.
+/// Moves the item at index `sources[i]` to index `i`, for every `i`.
 fn permute<T>(items: &mut [T], mut sources: Vec<u32>) {
-    // Each cycle of the permutation is walked once; a place that is done is its own source.
+    // Each cycle of the permutation is walked once; a finished index becomes its own source.
     for start in 0..items.len() {
-        let mut place = start;
+        let mut index = start;
         loop {
-            let source = std::mem::replace(&mut sources[place], place as u32) as usize;
+            let source = std::mem::replace(&mut sources[index], index as u32) as usize;
             if source == start {
                 break;
             }
-            items.swap(place, source);
-            place = source;
+            items.swap(index, source);
+            index = source;
         }
     }
 }
 
-/// Where what belongs at each place stands now.
+/// Sorts `keys` and returns the original indices, which are packed in their low 32 bits.
 fn permutation(mut keys: Vec<u128>) -> Vec<u32> {
     sort(&mut keys);
     keys.into_iter().map(|key| key as u32).collect()
@@ -97,22 +94,22 @@ pub fn sort(numbers: &mut [u128]) {
     numbers.sort_unstable();
 }
 
-/// The sign of a key turned over, so that smaller keys are smaller numbers.
+/// Flips the sign bit of `key`, which maps it to a `u64` with the same ordering.
 pub fn unsigned_key(key: i64) -> u64 {
     key as u64 ^ 1 << 63
 }
 
-/// What a discipline compares of a task: its key, then its arrival, then its number.
+/// The sort key of a queued task: the queue discipline's key, then the arrival time, then the task ID.
 pub type QueueKey = (i64, Time, TaskId);
 
-/// Claims with the places they came from, those that are served last first.
-pub fn sort_last_first(claims: Vec<(QueueKey, usize)>) -> Vec<(QueueKey, usize)> {
-    let mut claims = BinaryHeap::from(claims).into_sorted_vec();
-    claims.reverse();
-    claims
+/// Sorts pairs of a key and its original index in descending order, so the task served last comes first.
+pub fn sort_last_first(entries: Vec<(QueueKey, usize)>) -> Vec<(QueueKey, usize)> {
+    let mut entries = BinaryHeap::from(entries).into_sorted_vec();
+    entries.reverse();
+    entries
 }
 
-/// The rank of a percentile among `count` sorted values, from 1: the first with at least `percent` % of them at or below it.
+/// Returns the nearest rank of a percentile among `count` sorted values, counted from 1: the first value with at least `percent` % of all values at or below it.
 pub fn nearest_rank(count: u64, percent: u64) -> u64 {
     (count * percent).div_ceil(100).max(1)
 }
@@ -123,10 +120,10 @@ mod tests {
     use crate::rng::Rng;
 
     #[test]
-    fn it_is_the_stable_sort_of_the_library() {
+    fn sorts_match_the_standard_stable_sort() {
         let mut rng = Rng::stream(1, "order");
         for length in 0..200 {
-            let mut items: Vec<_> = (0..length).map(|place| ((rng.unit() * 20.0) as i64 - 10, place)).collect();
+            let mut items: Vec<_> = (0..length).map(|index| ((rng.unit() * 20.0) as i64 - 10, index)).collect();
             let mut expected = items.clone();
             expected.sort_by_key(|(key, _)| *key);
             let mut compared = items.clone();

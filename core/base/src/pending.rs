@@ -1,13 +1,10 @@
 //! The event queue (pending event set): all future events, earliest first.
 //!
-//! Entries due at the same moment come out by [`Rank`], then in the order in which they went in, so ties never depend on the shape of
-//! the heap. An entry that may be cancelled holds a slot; cancelling takes the slot away, and entries without their slot are skipped
-//! when they surface and swept out when they are the majority.
+//! Entries due at the same time are popped by [`Rank`], then in insertion order, so ties never depend on the shape of the heap. A cancellable entry owns a slot, and cancelling frees the slot. Entries that have lost their slot are skipped when they reach the top, and removed in bulk when they are the majority.
 //!
-//! Messages are most of the events of a replicated system, and are due nearly in the order in which they are sent. They stand in
-//! sorted queues beside the heap, where adding and removing take constant time. The order of removal is the same.
+//! Messages are most of the events of a replicated system, and are due nearly in the order in which they are sent. They are stored in sorted queues (lanes) outside the heap, where adding and removing take constant time. This does not affect the order of removal.
 //!
-//! There is no decrease-key: setting a timer to an earlier moment is a cancel and a push.
+//! There is no decrease-key: moving a timer to an earlier time is a cancel and a push.
 
 mod heap;
 
@@ -15,24 +12,24 @@ use crate::clock::Time;
 use crate::order::SliceQueue;
 use heap::{Entry, Heap};
 
-// The released name.
+// `Pending` is the name used by earlier releases.
 pub use self::EventQueue as Pending;
 
-/// What comes first among things due at the same moment.
+/// The tie-breaking order of events that are due at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Rank {
-    /// What a person or a script does.
+    /// An action of a user or a script.
     Input = 0,
     /// The end of a slice, for disciplines that queue the preempted task before one that arrives at that instant.
     EarlySlice,
-    /// What changes the order of a queue by itself.
+    /// An event that reorders a queue by itself, such as a priority boost.
     Boost,
     /// Arrivals and messages.
     Arrival,
     /// Ends of I/O.
     Unblock,
-    /// Ends of tasks, and where they leave for an I/O.
+    /// Ends of tasks, and of CPU bursts before an I/O.
     Completion,
     /// Ends of slices.
     Slice,
@@ -52,7 +49,7 @@ pub enum Lane {
 }
 
 impl Lane {
-    /// The rank of all its entries.
+    /// Returns the rank shared by all entries of this lane.
     const fn rank(self) -> Rank {
         match self {
             Self::Transit => Rank::Arrival,
@@ -61,16 +58,16 @@ impl Lane {
     }
 }
 
-/// Names an entry that can be cancelled: the order of its push, which no other push has.
+/// A handle to a cancellable entry. It holds the entry's unique tie-breaking key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerId(u64);
 
 impl TimerId {
-    /// Names nothing; cancelling it does nothing.
+    /// A handle to no timer. Cancelling it does nothing.
     pub const NONE: Self = Self(u64::MAX);
 }
 
-/// An order is the rank, the number of the push, and the slot: ranks and numbers decide, the slot rides along.
+/// Bit offset of the rank in an entry's `order`. From high to low bits, `order` packs the rank, the insertion number and the slot. The slot never decides a comparison.
 const RANK_SHIFT: u32 = 61;
 const PUSH_SHIFT: u32 = 24;
 const SLOT_MASK: u64 = (1 << PUSH_SHIFT) - 1;
@@ -78,16 +75,16 @@ const SLOT_MASK: u64 = (1 << PUSH_SHIFT) - 1;
 /// The slot of entries that will not be cancelled.
 const NO_SLOT: u64 = SLOT_MASK;
 
-/// An entry that belongs before so many others of its lane costs less in the heap.
+/// Limit on the insertion scan in a lane. An entry that belongs before this many others is cheaper to put in the heap.
 const LANE_SCAN_MAX: usize = 32;
 
 /// The timer that holds a slot.
 #[derive(Clone, Copy, Debug, Default)]
 struct SlotOwner {
-    /// When it is due, and its order; all 0 in a free slot.
+    /// The timer's due time. Like all other fields, it is 0 in a free slot.
     at: u64,
     order: u64,
-    /// The same of its entry in the heap. Invariant: that is not later, and it is the same unless the timer was reset.
+    /// Due time of the timer's heap entry. Invariant: `(queued_at, queued_order)` is not later than `(at, order)`, and equals it unless the timer was reset.
     queued_at: u64,
     queued_order: u64,
 }
@@ -97,22 +94,22 @@ fn slot_of(order: u64) -> usize {
     (order & SLOT_MASK) as usize
 }
 
-/// A set of things due at moments.
+/// A priority queue of items, ordered by due time.
 #[derive(Clone, Debug)]
 pub struct EventQueue<T> {
-    /// Invariant: its top is alive and was not reset.
+    /// Invariant: the top entry has been neither cancelled nor reset.
     heap: Heap<T>,
-    /// By [`Lane`]. Invariant: each ascends.
+    /// One queue per [`Lane`]. Invariant: each is sorted in ascending order.
     lanes: [SliceQueue<Entry<T>>; 2],
-    /// The lane of the entry that [`EventQueue::peek`] showed last; `None` for the heap.
+    /// The lane of the entry last found by [`EventQueue::peek`]; `None` for the heap.
     peeked_lane: Option<Lane>,
-    /// How many entries are alive.
+    /// Number of pending entries, excluding cancelled ones.
     len: usize,
-    /// How many there were, at their place in an order.
+    /// Number of insertions so far, shifted left by `PUSH_SHIFT`.
     pushes: u64,
-    /// By slot. Invariant: an entry with a slot is alive if and only if its holder has queued it.
+    /// The owner of each slot. Invariant: an entry with a slot is live if and only if its `order` is the owner's `queued_order`.
     owners: Vec<SlotOwner>,
-    free: Vec<u32>,
+    /*>>free_slots*/ free: Vec<u32>,
     cancelled_count: usize,
 }
 
@@ -134,34 +131,34 @@ impl<T: Copy> Default for EventQueue<T> {
 }
 
 impl<T: Copy> EventQueue<T> {
-    /// Adds something that will not be cancelled.
+    /// Adds an item that will not be cancelled.
     #[inline]
     pub fn push(&mut self, at: Time, rank: Rank, item: T) {
         let order = self.next_order(rank) | NO_SLOT;
         self.heap.insert(Entry { at: at.0, order, item });
     }
 
-    /// The same as [`EventQueue::push`], and faster when the entries of a lane come nearly in the order in which they are due.
+    /// Adds an item like [`EventQueue::push`], but faster if the entries of `lane` are added nearly in the order of their due times.
     #[doc(hidden)]
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push_in(&mut self, lane: Lane, at: Time, item: T) {
         let entry = Entry { at: at.0, order: self.next_order(lane.rank()) | NO_SLOT, item };
-        // It has the rank of the others and is newer, so times alone decide.
+        // The new entry has the same rank as the others and is newer, so only times need comparing.
         let is_later = |other: &Entry<T>| other.at > at.0;
         let lane = &mut self.lanes[lane as usize];
         if lane.len() > LANE_SCAN_MAX && lane.get(lane.len() - LANE_SCAN_MAX).is_some_and(is_later) {
             return self.heap.insert(entry);
         }
         lane.push(entry);
-        let Some((mut free, others)) = lane.split_last_mut() else { return };
+        let Some((mut hole, others)) = lane.split_last_mut() else { return };
         for later in others.iter_mut().rev().take_while(|other| is_later(other)) {
-            *free = *later;
-            free = later;
+            *hole = *later;
+            hole = later;
         }
-        *free = entry;
+        *hole = entry;
     }
 
-    /// Takes back every entry with this item that was pushed, and so has no [`TimerId`]. It looks at all entries.
+    /// Removes every entry that holds `item` and has no [`TimerId`]. This scans all entries.
     #[doc(hidden)]
     pub fn withdraw(&mut self, item: T)
     where
@@ -174,7 +171,7 @@ impl<T: Copy> EventQueue<T> {
         self.len = self.heap.len() + self.lanes.iter().map(SliceQueue::len).sum::<usize>();
     }
 
-    /// Adds something that may be cancelled. At most 16 million such may be pending at once.
+    /// Adds a cancellable item. At most 16 million of them may be pending at once.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
         let slot = self.free.pop().unwrap_or_else(|| {
@@ -188,31 +185,30 @@ impl<T: Copy> EventQueue<T> {
         TimerId(order)
     }
 
-    /// The same as [`EventQueue::cancel`] and [`EventQueue::set`] with the rank and item that `id` was set with. A timeout that is put off
-    /// again and again stays where it is in the heap, until it surfaces there.
+    /// Reschedules a timer, like [`EventQueue::cancel`] followed by [`EventQueue::set`]. `rank` and `item` must be those that `id` was set with. A timeout that is postponed repeatedly does not move in the heap until it reaches the top.
     #[doc(hidden)]
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
-        let Some(queued) = self.owner(id).filter(|holder| holder.queued_at <= at.0).map(|holder| holder.queued_order)
+        let Some(queued) = self.owner(id).filter(|owner| owner.queued_at <= at.0).map(|owner| owner.queued_order)
         else {
             self.cancel(id);
             return self.set(at, rank, item);
         };
         self.len -= 1;
         let order = self.next_order(rank) | id.0 & SLOT_MASK;
-        let holder = &mut self.owners[slot_of(order)];
-        holder.at = at.0;
-        holder.order = order;
+        let owner = &mut self.owners[slot_of(order)];
+        owner.at = at.0;
+        owner.order = order;
         if self.heap.top().is_some_and(|top| top.order == queued) {
             self.settle_top();
         }
         TimerId(order)
     }
 
-    /// Takes something back; true when it was still pending.
+    /// Cancels a timer, and returns whether it was still pending.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn cancel(&mut self, id: TimerId) -> bool {
-        let Some(queued) = self.owner(id).map(|holder| holder.queued_order) else { return false };
+        let Some(queued) = self.owner(id).map(|owner| owner.queued_order) else { return false };
         self.free_slot(id.0);
         self.len -= 1;
         self.cancelled_count += 1;
@@ -224,7 +220,7 @@ impl<T: Copy> EventQueue<T> {
         true
     }
 
-    /// The moment of the earliest.
+    /// Returns the due time of the earliest entry.
     #[inline]
     pub fn peek(&mut self) -> Option<Time> {
         let mut earliest = self.heap.top();
@@ -240,14 +236,14 @@ impl<T: Copy> EventQueue<T> {
         earliest.map(|entry| Time(entry.at))
     }
 
-    /// Takes out the earliest.
+    /// Removes and returns the earliest entry.
     #[inline]
     pub fn pop(&mut self) -> Option<(Time, T)> {
         self.peek()?;
         Some(self.pop_seen())
     }
 
-    /// Takes out what [`EventQueue::peek`] just showed; panics when it showed nothing.
+    /// Removes and returns the entry that [`EventQueue::peek`] just found. Panics if `peek` returned `None`.
     #[inline]
     pub fn pop_seen(&mut self) -> (Time, T) {
         self.len -= 1;
@@ -262,17 +258,17 @@ impl<T: Copy> EventQueue<T> {
         (Time(top.at), top.item)
     }
 
-    /// How many are pending.
+    /// Returns the number of pending entries.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// True when nothing is pending.
+    /// Returns whether nothing is pending.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Counts a new entry, and gives its order without a slot.
+    /// Counts a new entry, and returns its `order` without the slot bits.
     #[inline]
     fn next_order(&mut self, rank: Rank) -> u64 {
         self.pushes += 1 << PUSH_SHIFT;
@@ -283,26 +279,26 @@ impl<T: Copy> EventQueue<T> {
 
     #[inline]
     fn owner(&self, id: TimerId) -> Option<&SlotOwner> {
-        self.owners.get(slot_of(id.0)).filter(|holder| holder.order == id.0)
+        self.owners.get(slot_of(id.0)).filter(|owner| owner.order == id.0)
     }
 
-    /// Frees the slot that this order holds.
+    /// Frees the slot encoded in `order`.
     #[inline]
     fn free_slot(&mut self, order: u64) {
         self.owners[slot_of(order)] = SlotOwner::default();
         self.free.push(slot_of(order) as u32);
     }
 
-    /// Removes cancelled entries from the top of the heap, and moves those that were reset to their places.
+    /// Removes cancelled entries from the top of the heap, and requeues reset ones at their new times.
     #[inline]
     fn settle_top(&mut self) {
         while let Some(&top) = self.heap.top()
-            && let Some(holder) = self.owners.get_mut(slot_of(top.order)).filter(|holder| holder.order != top.order)
+            && let Some(owner) = self.owners.get_mut(slot_of(top.order)).filter(|owner| owner.order != top.order)
         {
-            if holder.queued_order == top.order {
-                let SlotOwner { at, order, .. } = *holder;
-                holder.queued_at = at;
-                holder.queued_order = order;
+            if owner.queued_order == top.order {
+                let SlotOwner { at, order, .. } = *owner;
+                owner.queued_at = at;
+                owner.queued_order = order;
                 self.heap.replace_top(Entry { at, order, ..top });
             } else {
                 self.cancelled_count -= 1;
@@ -316,7 +312,7 @@ impl<T: Copy> EventQueue<T> {
     fn sweep(&mut self) {
         let owners = &self.owners;
         self.heap
-            .retain(|entry| owners.get(slot_of(entry.order)).is_none_or(|holder| holder.queued_order == entry.order));
+            .retain(|entry| owners.get(slot_of(entry.order)).is_none_or(|owner| owner.queued_order == entry.order));
         self.cancelled_count = 0;
         self.settle_top();
     }
@@ -343,7 +339,7 @@ mod tests {
         assert_eq!(order, "abcde");
     }
 
-    /// Random pushes, cancels and pops agree with a sorted list of what is alive, in the heap and in the lanes.
+    /// Checks random pushes, cancels and pops, in the heap and in the lanes, against a list of the live entries.
     #[test]
     fn agrees_with_a_sorted_list() {
         let mut rng = Rng::stream(1, "pending");
@@ -352,7 +348,7 @@ mod tests {
         let mut ids = Vec::new();
         let rank_of = |item: u32| [Rank::Arrival, Rank::Timer][item as usize % 2];
         for item in 0..20_000_u32 {
-            // The queue fills and runs empty in turns.
+            // The queue alternately fills and drains.
             match rng.below(if item % 4_000 < 2_000 { 10 } else { 30 }) {
                 4..=6 => {
                     let lane = [Lane::Transit, Lane::Retransmission][rng.below(2) as usize];
@@ -362,10 +358,10 @@ mod tests {
                     alive.push(((at, lane.rank()), item));
                 }
                 8 if !ids.is_empty() => {
-                    let place = ids.len() - 1 - rng.below(ids.len().min(20) as u64) as usize;
-                    let (earlier, id) = ids[place];
+                    let index = ids.len() - 1 - rng.below(ids.len().min(20) as u64) as usize;
+                    let (earlier, id) = ids[index];
                     let at = rng.below(1_000) + u64::from(item) / 10;
-                    ids[place].1 = pending.reset(id, Time(at), rank_of(earlier), earlier);
+                    ids[index].1 = pending.reset(id, Time(at), rank_of(earlier), earlier);
                     assert!(!pending.cancel(id), "a timer that is reset has a new id");
                     alive.retain(|entry| entry.1 != earlier);
                     alive.push(((at, rank_of(earlier)), earlier));

@@ -1,8 +1,6 @@
-//! Policy tables: entries that describe themselves, parameters with bounds and help,
-//! and a policy as a person chose it.
+//! Policy tables: self-describing entries, parameters with bounds and help texts, and configured policies.
 //!
-//! A family (queue disciplines, balancers, ...) is a marker type that names one `const` table. Choosers on the page,
-//! `switchyard list`, scenario parsing, the schema, the docs and the tests all read that table and nothing else.
+//! A family (queue disciplines, balancers, ...) is a marker type with one `const` table. The web page's menus, `switchyard list`, scenario parsing, the schema, the docs and the tests all read that table and nothing else.
 
 mod keyed;
 mod param;
@@ -25,33 +23,32 @@ use serde::{Serialize, Serializer};
 use std::fmt;
 use std::marker::PhantomData;
 
-/// A table of policies with one kind of object behind it.
+/// A table of policies that all build the same type of object.
 pub trait Family: 'static {
-    /// What the policies of this family are to the world.
+    /// The type through which the simulation uses the policies of this family.
     type Object: ?Sized;
-    /// The family's name, as `switchyard list` and the scenario spell it.
+    /// The family's name in `switchyard list` and in scenario files.
     const NAME: &'static str;
-    /// Every policy of the family, in the order in which choosers show them.
+    /// Every policy of the family, in menu order.
     const TABLE: &'static [Entry<Self::Object>];
-    /// How it takes scripts, if it does.
+    /// The family's support for scripted policies, if any.
     #[doc(hidden)]
     const SCRIPTED: Option<&'static ScriptSupport<Self::Object>> = None;
 
-    /// Parameters that its policies have gained since a release. They are written only where they are not the default, so that
-    /// the files, links and codes of earlier runs stay the same.
+    /// Keys of parameters that were added after a release. They are serialized only if they differ from the default, so that the files, links and codes of earlier runs stay the same.
     #[doc(hidden)]
     const LATER_PARAMS: &'static [&'static str] = &[];
 
-    /// Abbreviations that input may use, each with its key. Output has the key.
+    /// Pairs of an abbreviation accepted in input and its policy key. Output always uses the key.
     #[doc(hidden)]
     const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[];
 
-    /// The entry of the policy with this [`Policy::index`], that of a script included.
+    /// Returns the entry with this [`Policy::index`], which may be the entry for scripts.
     fn entry_at(index: usize) -> Option<&'static Entry<Self::Object>> {
         Self::TABLE.get(index).or_else(|| Some(&Self::SCRIPTED.filter(|_| index == script::INDEX)?.entry))
     }
 
-    /// The entry of the policy with this key, that of a script included.
+    /// Returns the entry with this key, which may be the entry for scripts.
     fn entry_of(key: &str) -> Option<&'static Entry<Self::Object>> {
         Self::TABLE.iter().chain(Self::entry_at(script::INDEX)).find(|entry| entry.key == key)
     }
@@ -59,30 +56,30 @@ pub trait Family: 'static {
 
 /// One policy of a family.
 pub struct Entry<T: ?Sized> {
-    /// How scenarios spell it.
+    /// The policy's key in scenario files.
     pub key: &'static str,
-    /// The field's standard name.
+    /// The policy's standard name in the literature.
     pub name: &'static str,
-    /// One sentence for the chooser.
+    /// A one-sentence description for menus.
     pub summary: &'static str,
-    /// Where it comes from: paper or book, with its section.
+    /// The paper or book that describes the policy, with its section.
     pub source: &'static str,
-    /// What its decisions compare, for the reasons it gives.
+    /// The quantity that the policy compares, used to explain its decisions.
     pub measure: Measure,
-    /// What a person can set.
+    /// The configurable parameters.
     pub params: &'static [Param],
-    /// Makes it from the values of `params`, in their order.
+    /// The constructor, which takes the values of `params` in declaration order. [`Values::by_key`] reads them by key.
     pub build: fn(&Values) -> Box<T>,
 }
 
-/// What the numbers in a decision's reason are.
+/// The meaning of the scores in the explanation of a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
     /// A point in time, microseconds.
     Time,
     /// A length of time, microseconds.
     Duration,
-    /// A length of time with its sign turned, microseconds: the longest is the smallest.
+    /// A negated duration in microseconds, so that the longest has the smallest score.
     Longest,
     /// Time to spare, microseconds; negative when it is too late already.
     Laxity,
@@ -94,60 +91,58 @@ pub enum Measure {
     Ratio,
     /// A priority: the smaller number goes first.
     Priority,
-    /// A level and a turn on it; `queue::level_of` tells the level, 0 is the highest.
+    /// A queue level and a position within it. `queue::level_of` extracts the level, where 0 is the highest.
     Level,
-    /// A share, its sign turned so that the largest is the smallest.
+    /// A negated share, so that the largest has the smallest score.
     Share,
-    /// A response ratio in thousandths, its sign turned so that the highest is the smallest.
+    /// A negated response ratio in thousandths, so that the highest has the smallest score.
     ResponseRatio,
     /// A virtual runtime, microseconds.
     VirtualTime,
     /// The pass of stride scheduling.
     Pass,
-    /// A position in a turn or an order.
+    /// A position in a rotation or an order.
     Turn,
     /// Kilometres.
     Distance,
-    /// Which of its own policies decided, counted from 1.
+    /// The bandit arm (inner policy) that made the decision, counted from 1.
     Arm,
-    /// How long a task has waited, microseconds; with its sign turned where the longest goes first.
+    /// A task's waiting time in microseconds, negated if the longest wait goes first.
     Wait,
 }
 
-/// A policy of family `F` with its parameters, as a scenario or a person chose it.
+/// A policy of family `F` with the parameter values that a scenario or a user chose.
 ///
-/// Invariant: the family has an entry at `index`, and `values` are allowed by its parameters, one for one.
+/// Invariant: the family has an entry at `index`, and `values` holds one valid value for each of its parameters.
 pub struct Policy<F: Family> {
     index: usize,
     values: Values,
-    /// Its source at [`script::INDEX`]; at any other index a rider, which it only carries.
+    /// The policy's script if `index` is [`script::INDEX`]. Otherwise an unrelated script that is only stored here; see [`Policy::script_slot`].
     script: Option<Script>,
     family: PhantomData<F>,
 }
 
 impl<F: Family> Policy<F> {
-    /// The policy called `key` with the defaults of all its parameters; `None` when the table has no such key.
+    /// Creates the policy `key` with default parameters. Returns `None` if the table has no such key.
     pub fn new(key: &str) -> Option<Self> {
         let index = F::TABLE.iter().position(|entry| entry.key == key)?;
         let values = Values(F::TABLE[index].params.iter().map(|param| param.kind.default()).collect());
         Some(Self { index, values, script: None, family: PhantomData })
     }
 
-    /// The policy that a script describes; `None` when the family takes no scripts. A script with an error stops the run
-    /// when it is first called.
+    /// Creates a scripted policy, or returns `None` if the family does not support scripts. A script with an error stops the run when it is first called.
     pub fn scripted(script: Script) -> Option<Self> {
         let index = script::INDEX;
         let values = Values(Vec::new());
         F::SCRIPTED.map(|_| Self { index, values, script: Some(script), family: PhantomData })
     }
 
-    /// Its script, if it is one.
+    /// Returns the script, if this is a scripted policy.
     pub fn script(&self) -> Option<&Script> {
         self.script.as_ref().filter(|_| self.index == script::INDEX)
     }
 
-    /// The script that it is or carries. The released types of a scenario can gain no field, so a script for which they have
-    /// none rides in a policy of a family that takes no scripts.
+    /// Returns the stored script, even if it does not implement this policy. The released scenario types cannot gain fields, so a script that has no field of its own is stored in a policy whose family does not support scripts.
     #[doc(hidden)]
     pub fn script_slot(&self) -> Option<&Script> {
         self.script.as_ref()
@@ -158,7 +153,7 @@ impl<F: Family> Policy<F> {
         &mut self.script
     }
 
-    /// Its parameters, each with its value.
+    /// Returns each parameter with its value.
     #[doc(hidden)]
     pub fn params(&self) -> impl Iterator<Item = (&'static Param, &Value)> + Clone {
         self.entry().params.iter().zip(&self.values.0)
@@ -167,54 +162,54 @@ impl<F: Family> Policy<F> {
     /// Sets one parameter.
     ///
     /// # Errors
-    /// When there is no such parameter, or when it does not take this value; the error says what it takes.
+    /// Returns an error if there is no such parameter or `value` is invalid for it. The message describes what is accepted.
     pub fn set(&mut self, key: &str, value: Value) -> Result<(), String> {
-        let place = self.position(key)?;
-        let kind = self.entry().params[place].kind;
+        let index = self.position(key)?;
+        let kind = self.entry().params[index].kind;
         if !kind.allows(&value) {
             return Err(format!("{key} of {} takes {kind}", self.key()));
         }
-        self.values.0[place] = value;
+        self.values.0[index] = value;
         Ok(())
     }
 
-    /// Where the parameter called `key` stands among its parameters, or an error that says which there are.
+    /// Returns the index of the parameter `key`, or an error that lists the valid keys.
     fn position(&self, key: &str) -> Result<usize, String> {
         let params = self.entry().params;
         params.iter().position(|param| param.key == key).ok_or_else(|| {
-            let known: Vec<_> = params.iter().map(|param| param.key).collect();
-            if known.is_empty() {
+            let valid_keys: Vec<_> = params.iter().map(|param| param.key).collect();
+            if valid_keys.is_empty() {
                 format!("{} has no parameters, so not {key:?}", self.key())
             } else {
-                let hint = hint(key, &known);
-                format!("{} has no parameter {key:?}: expected one of {}{hint}", self.key(), known.join(", "))
+                let hint = hint(key, &valid_keys);
+                format!("{} has no parameter {key:?}: expected one of {}{hint}", self.key(), valid_keys.join(", "))
             }
         })
     }
 
-    /// The same, for policies written in the program itself.
+    /// Returns this policy with one parameter set. It is meant for hard-coded policies, and panics if [`Policy::set`] fails.
     #[must_use]
     pub fn with(mut self, key: &str, value: Value) -> Self {
         self.set(key, value).expect("the program sets parameters that exist to values they take");
         self
     }
 
-    /// Its table entry.
+    /// Returns the policy's table entry.
     pub fn entry(&self) -> &'static Entry<F::Object> {
         F::entry_at(self.index).expect("a policy is made of an entry")
     }
 
-    /// Its place in the table; 255 for a script.
+    /// Returns the policy's index in the family's table, or 255 for a script.
     pub fn index(&self) -> usize {
         self.index
     }
 
-    /// How scenarios spell it.
+    /// Returns the policy's key in scenario files.
     pub fn key(&self) -> &'static str {
         self.entry().key
     }
 
-    /// Its parameters' values, in the order of the table entry.
+    /// Returns the parameter values, in the order of the table entry.
     pub fn values(&self) -> &Values {
         &self.values
     }
@@ -224,7 +219,7 @@ impl<F: Family> Policy<F> {
         self.values.by_key(self.entry().params)
     }
 
-    /// Makes it.
+    /// Builds the object that implements the policy.
     pub fn build(&self) -> Box<F::Object> {
         match F::SCRIPTED.zip(self.script()) {
             Some((scripted, script)) => (scripted.build)(script),
@@ -247,19 +242,19 @@ impl<F: Family> PartialEq for Policy<F> {
 
 impl<F: Family> fmt::Debug for Policy<F> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut shown = f.debug_struct(self.key());
+        let mut debug = f.debug_struct(self.key());
         for (param, value) in self.params() {
-            shown.field(param.key, value);
+            debug.field(param.key, value);
         }
         if let Some(script) = &self.script {
-            shown.field(script::KEY, script);
+            debug.field(script::KEY, script);
         }
-        shown.finish()
+        debug.finish()
     }
 }
 
 impl<F: Family> Serialize for Policy<F> {
-    /// The bare key when it has no parameters, else `{key: {param: value, ...}}`.
+    /// Serializes the bare key if there are no parameters to write, and otherwise `{key: {param: value, ...}}`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if let Some(script) = self.script() {
             return serializer.collect_map([(script::KEY, script)]);
@@ -283,8 +278,8 @@ impl Serialize for ParamsOut<'_> {
         let mut map = serializer.serialize_map(Some(self.0.len()))?;
         for &(param, value) in &self.0 {
             match (&param.kind, value) {
-                (ParamKind::Choice { options, .. }, Value::Choice(place)) => {
-                    map.serialize_entry(param.key, options[*place])?;
+                (ParamKind::Choice { options, .. }, Value::Choice(index)) => {
+                    map.serialize_entry(param.key, options[*index])?;
                 }
                 _ => map.serialize_entry(param.key, value)?,
             }

@@ -5,13 +5,13 @@ use crate::yaml::{Value, lenient_number};
 use serde::de::{self, Deserializer, Unexpected};
 use std::fmt;
 
-/// A rate per second: a number, or a number per unit of time such as `200/h`.
+/// Parses a rate per second from a bare number, or from a count per time unit such as `200/h`.
 pub fn parse_rate(text: &str) -> Option<f64> {
     let Some((count, unit)) = text.split_once('/') else { return parse_number(text) };
     Some(parse_number(count)? / clock::unit(unit.trim())?)
 }
 
-/// A rate, a share of 1 such as `99.9%`, or the seconds of a duration.
+/// Parses a rate, a percentage such as `99.9%` (as a fraction of 1), or a duration (as seconds).
 pub fn parse_any(text: &str) -> Option<f64> {
     let share = || parse_number(&format!("{}e-2", text.trim_end().strip_suffix('%')?.trim_end()));
     parse_rate(text).or_else(share).or_else(|| Some(text.parse::<Duration>().ok()?.as_secs_f64()))
@@ -26,19 +26,19 @@ fn parse_number(text: &str) -> Option<f64> {
     }
 }
 
-/// Reads a field by [`parse_rate`].
+/// Deserializes a field with [`parse_rate`].
 pub fn deserialize_rate<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
     deserializer
         .deserialize_any(Visitor { expected: "a number per second, or a rate such as 200/h", parse: parse_rate })
 }
 
-/// Reads a field by [`parse_any`].
+/// Deserializes a field with [`parse_any`].
 pub fn deserialize_any<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
     deserializer
         .deserialize_any(Visitor { expected: "a number, or one with a unit such as 200ms or 99%", parse: parse_any })
 }
 
-/// The schema of such a field, which is always written as a number.
+/// Returns the schema of a field that accepts a unit on input and is always serialized as a number.
 #[cfg(feature = "schema")]
 pub fn schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
     if generator.contract().is_serialize() {

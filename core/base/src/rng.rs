@@ -1,51 +1,50 @@
 //! Random numbers: named streams of one portable generator.
 //!
-//! Every part of the world draws from its own stream, named after the part, so a draw more in one place never moves
-//! a draw elsewhere: change the balancer and the same tasks still arrive at the same moments.
+//! Every part of the simulation draws from its own named stream, so an extra draw in one part never affects another. For example, the same tasks arrive at the same times whichever balancer is used.
 
 use rand_core::{Rng as _, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
-/// One stream of random numbers. Cloning it copies its place: both copies go on alike.
+/// A stream of random numbers. A clone continues with the same sequence as the original.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rng(Xoshiro256PlusPlus);
 
 /// The offset basis of FNV-1a.
 pub(crate) const FNV_START: u64 = 0xcbf2_9ce4_8422_2325;
 
-/// One step of FNV-1a.
+/// Performs one step of FNV-1a.
 pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
     (hash ^ part).wrapping_mul(0x0000_0100_0000_01b3)
 }
 
 impl Rng {
-    /// The stream called `name` of the run with this seed.
+    /// Creates the stream called `name` for the run with this `seed`.
     pub fn stream(seed: u64, name: &str) -> Self {
         // FNV-1a over the name, then the generator's own SplitMix64 spreads seed and name over its 256 bits.
         let name = name.bytes().map(u64::from).fold(FNV_START, fnv);
         Self(Xoshiro256PlusPlus::seed_from_u64(seed ^ name.rotate_left(32)))
     }
 
-    /// The stream that belongs to a place and a moment, whatever was drawn before.
+    /// Creates a stream determined only by `seed` and `key`, such as a location and a time, regardless of earlier draws.
     #[inline(never)]
     pub fn at(seed: u64, key: [u64; 2]) -> Self {
         let seeded = |seed| Self(Xoshiro256PlusPlus::seed_from_u64(seed));
         key.into_iter().fold(seeded(seed), |mut rng, part| seeded(rng.bits() ^ part))
     }
 
-    /// 64 random bits.
+    /// Returns 64 random bits.
     #[inline]
     pub fn bits(&mut self) -> u64 {
         self.0.next_u64()
     }
 
-    /// A number in [0, 1), a multiple of 2⁻⁵³.
+    /// Returns a uniform number in [0, 1) that is a multiple of 2⁻⁵³.
     #[inline]
     pub fn unit(&mut self) -> f64 {
         (self.bits() >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
     }
 
-    /// A number in 0..n, each equally likely (Lemire's multiplication with rejection). `n` must not be 0.
+    /// Returns a uniform number in `0..n`, by Lemire's multiplication with rejection. `n` must not be 0.
     #[inline]
     pub fn below(&mut self, n: u64) -> u64 {
         assert!(n > 0, "a choice among nothing");
@@ -79,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn choices_are_even() {
+    fn below_is_uniform() {
         let mut rng = Rng::stream(7, "test");
         let mut counts = [0_u32; 3];
         for _ in 0..30_000 {

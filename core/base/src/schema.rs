@@ -1,4 +1,4 @@
-//! The JSON Schemas of times and policies, whose text differs from their types. They come from the tables that reading uses.
+//! JSON Schemas of times and policies, whose serialized form differs from their Rust types. The schemas are generated from the tables that deserialization uses.
 
 use crate::clock::{Duration, Time};
 use crate::order::Gather as _;
@@ -7,9 +7,9 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
 use std::borrow::Cow;
 
-fn time_schema(what: &str) -> Schema {
+fn time_schema(description: &str) -> Schema {
     json_schema!({
-        "description": what,
+        "description": description,
         "anyOf": [
             {"type": "number", "minimum": 0},
             {"type": "string", "pattern": r"^\s*([0-9.]+\s*(ms|s|m|h|d)\s*)*[0-9.]+([eE][+-]?[0-9]+)?\s*(us|µs|ms|s|m|h|d)?\s*$"},
@@ -45,10 +45,11 @@ impl JsonSchema for policy::Value {
     }
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        let one = [generator.subschema_for::<Duration>().to_value(), json!({"type": ["number", "boolean"]})];
+        let duration = generator.subschema_for::<Duration>().to_value();
+let scalar = json!({"type": ["number", "boolean"]});
         json_schema!({
             "description": "Value of a policy parameter; for a choice, the index of the option.",
-            "anyOf": [one[0], one[1], {"type": "array", "items": one[0]}, {"type": "array", "items": {"type": "number"}}],
+            "anyOf": [duration, scalar, {"type": "array", "items": duration}, {"type": "array", "items": {"type": "number"}}],
         })
     }
 }
@@ -62,9 +63,9 @@ impl<F: Family> JsonSchema for Policy<F> {
         let keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
         let bare = json!({"description": "Policy key alone: all parameters have their defaults.", "enum": keys});
         let full = F::TABLE.iter().map(|entry| with_params(entry, generator));
-        let mut ways: Vec<_> = std::iter::once(bare).chain(full).collect();
+        let mut forms: Vec<_> = std::iter::once(bare).chain(full).collect();
         if let Some(Entry { key, name, summary, .. }) = F::entry_at(policy::script::INDEX) {
-            ways.push(json!({
+            forms.push(json!({
                 "title": name,
                 "description": summary,
                 "type": "object",
@@ -73,8 +74,8 @@ impl<F: Family> JsonSchema for Policy<F> {
                 "additionalProperties": false,
             }));
         }
-        ways.retain(|way| way["enum"] != json!([]));
-        json_schema!({"description": format!("Policy of the `{}` family: its key, or a map from its key to its parameters.", F::NAME), "oneOf": ways})
+        forms.retain(|form| form["enum"] != json!([]));
+        json_schema!({"description": format!("Policy of the `{}` family: its key, or a map from its key to its parameters.", F::NAME), "oneOf": forms})
     }
 }
 
@@ -104,8 +105,8 @@ fn param(param: &Param, generator: &mut SchemaGenerator) -> Value {
     schema
 }
 
-fn one_or_many(one: Value) -> Value {
-    json!({"anyOf": [one, {"type": "array", "items": one, "maxItems": LIST_MAX}]})
+fn one_or_many(item: Value) -> Value {
+    json!({"anyOf": [item, {"type": "array", "items": item, "maxItems": LIST_MAX}]})
 }
 
 impl<F: Family> JsonSchema for policy::Stack<F> {
@@ -114,10 +115,10 @@ impl<F: Family> JsonSchema for policy::Stack<F> {
     }
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        let one = generator.subschema_for::<Policy<F>>().to_value();
+        let single = generator.subschema_for::<Policy<F>>().to_value();
         json_schema!({
             "description": "One policy, a list of policies that apply together, or `none`.",
-            "anyOf": [one, {"type": "array", "items": one, "maxItems": policy::STACK_MAX}, {"const": "none"}],
+            "anyOf": [single, {"type": "array", "items": single, "maxItems": policy::STACK_MAX}, {"const": "none"}],
         })
     }
 }

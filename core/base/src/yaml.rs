@@ -1,9 +1,6 @@
 //! YAML parsing, into a tree of values with their source positions.
 //!
-//! The parser is a library; this file makes a tree of its events under the core schema of YAML 1.2, so that one
-//! tree serves reading, overriding by path, and finding the place of a problem that shows only later. Bounded in
-//! depth and size, so that a few lines of aliases cannot grow into gigabytes. A scenario has no use for tags, merge
-//! keys and documents after the first, and is told so; files of other programs may have them ([`documents`]).
+//! The parser is an external crate. This module builds a tree from its events under the YAML 1.2 core schema. The tree serves for deserializing, overriding by path, and locating errors that are found later. Its depth and size are bounded, so that a few lines of aliases cannot expand to gigabytes. Tags, merge keys and further documents are errors in a scenario, but allowed in files of other programs ([`documents`]).
 
 mod block;
 mod de;
@@ -18,14 +15,14 @@ use granit_parser::{Event, Options, Parser, ScalarStyle, Span, StrInput};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
 
-/// Where something stands in a text, both counted from 1; 0 for what does not stand in it.
+/// A source position. Line and column count from 1, and are 0 for a value that is not from the text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mark {
     pub line: u32,
     pub column: u32,
 }
 
-/// A value and its place.
+/// A value and its source position.
 #[derive(Clone, Debug)]
 pub struct Node<'a> {
     pub mark: Mark,
@@ -41,7 +38,7 @@ pub enum Value<'a> {
     Real(f64),
     Text(Cow<'a, str>),
     List(Vec<Node<'a>>),
-    /// In the order of the text. Invariant: no key twice.
+    /// Key-value pairs in source order. Invariant: keys are unique.
     Map(Vec<Pair<'a>>),
 }
 
@@ -53,7 +50,7 @@ pub struct Pair<'a> {
 }
 
 impl<'a> Node<'a> {
-    /// The value of `key`, when this is a map that has it.
+    /// Returns the value of `key`, if this node is a map that contains it.
     pub fn get(&self, key: &str) -> Option<&Node<'a>> {
         match &self.value {
             Value::Map(pairs) => pairs.iter().find(|pair| pair.key == key).map(|pair| &pair.node),
@@ -61,39 +58,39 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// Where in this map or list `path` begins, and what of the path is left. Keys may have dots in them.
+    /// Returns the index of the child that the dotted `path` starts with, and the rest of the path. Keys may contain dots.
     pub fn split_path<'p>(&self, path: &'p str) -> Option<(usize, &'p str)> {
         let after = |key: &str| {
             let rest = path.strip_prefix(key)?;
             if rest.is_empty() { Some(rest) } else { rest.strip_prefix('.') }
         };
         match &self.value {
-            Value::Map(pairs) => pairs.iter().enumerate().find_map(|(place, pair)| Some((place, after(&pair.key)?))),
+            Value::Map(pairs) => pairs.iter().enumerate().find_map(|(index, pair)| Some((index, after(&pair.key)?))),
             Value::List(items) => {
                 let (first, rest) = path.split_once('.').unwrap_or((path, ""));
-                let place = first.parse().ok().filter(|place| *place < items.len())?;
-                Some((place, rest))
+                let index = first.parse().ok().filter(|index| *index < items.len())?;
+                Some((index, rest))
             }
             _ => None,
         }
     }
 
-    /// The place of what `path` names, or of the nearest thing around it that stands in the text.
+    /// Returns the source position of the node at `path`, or of its nearest ancestor that appears in the text.
     pub fn mark_at(&self, mut path: &str) -> Mark {
-        let mut here = self;
-        while let Some((place, rest)) = here.split_path(path) {
-            let next = match &here.value {
-                Value::Map(pairs) => &pairs[place].node,
-                Value::List(items) => &items[place],
+        let mut current = self;
+        while let Some((index, rest)) = current.split_path(path) {
+            let next = match &current.value {
+                Value::Map(pairs) => &pairs[index].node,
+                Value::List(items) => &items[index],
                 _ => unreachable!("steps lead into maps and lists"),
             };
             if next.mark.line == 0 {
                 break;
             }
-            here = next;
+            current = next;
             path = rest;
         }
-        here.mark
+        current.mark
     }
 }
 
@@ -112,35 +109,34 @@ impl Serialize for Node<'_> {
     }
 }
 
-/// The deepest nesting that is read.
+/// Maximum nesting depth.
 const DEPTH_MAX: u32 = 64;
-/// The most values in one text, those that aliases repeat counted each time.
+/// Maximum number of values in one text, counting every expansion of an alias.
 const VALUES_MAX: u32 = 6_000_000;
-/// The most entries of one map: keys are compared with each other.
+/// Maximum number of entries in one map, because the check for duplicate keys is quadratic.
 const KEYS_MAX: usize = 512;
 
-/// Reads the one document of `text`.
+/// Parses `text`, which must contain exactly one document.
 pub fn parse(text: &str) -> Result<Node<'_>, ReadError> {
     Builder::new(text, VALUES_MAX, Dialect::Own).document()
 }
 
-/// The same with a bound that grows with the text: a value takes 2 bytes or more, unless an alias repeats it.
+/// Parses like [`parse`], with a value limit that grows with the text. Each value takes at least 2 bytes, unless an alias repeats it.
 pub fn parse_long(text: &str) -> Result<Node<'_>, ReadError> {
     Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES_MAX), Dialect::Own).document()
 }
 
-/// Reads what this program wrote itself, however much it is.
-pub fn parse_own(json: &str) -> Node<'_> {
+/// Parses JSON that this program generated, without a limit on the number of values.
+/*>>parse_trusted*/ pub fn parse_own(json: &str) -> Node<'_> {
     Builder::new(json, u32::MAX, Dialect::Own).document().expect("JSON is YAML")
 }
 
-/// Reads every document of a text that another program wrote: merge keys are followed, and tags are not looked at but
-/// for the one that makes a text of anything. Empty documents are left out.
+/// Parses every document of a text that another program wrote. Merge keys are applied, and tags are ignored except for `!!str` and Compose's `!reset` and `!override`. Empty documents are omitted.
 pub fn documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
     Builder::new(text, VALUES_MAX, Dialect::Foreign).documents()
 }
 
-/// The keys of the first document that has any, as far as the text can be read: enough to see what it is.
+/// Returns the top-level keys of the first document that has any, up to the first syntax error. They suffice to detect the file's format.
 pub fn top_keys(text: &str) -> Vec<String> {
     let mut depth = 0;
     let mut is_key = true;
@@ -153,7 +149,7 @@ pub fn top_keys(text: &str) -> Vec<String> {
             Event::DocumentEnd { .. } if !keys.is_empty() => break,
             _ => {}
         }
-        // What ended at this depth was a key, or the value of one.
+        // Nodes that end at depth 1 alternate between keys and values.
         match (depth, &event.0) {
             (1, Event::MappingStart { .. }) => is_key = true,
             (1, Event::Scalar { .. } | Event::Alias { .. } | Event::MappingEnd { .. } | Event::SequenceEnd { .. }) => {
@@ -165,22 +161,22 @@ pub fn top_keys(text: &str) -> Vec<String> {
     keys
 }
 
-/// True when the parser finds no mistake.
+/// Returns whether `text` is syntactically valid YAML.
 pub fn is_yaml(text: &str) -> bool {
     parser(text).all(|event| event.is_ok())
 }
 
-/// The events of a text. Keys may be long: names of other programs are.
+/// Creates an event parser for `text`. It allows long keys, which occur in other programs' files.
 fn parser(text: &str) -> Parser<'_, StrInput<'_>> {
     let mut options = Options::default();
     options.simple_key_max_lookahead = 100_000;
     Parser::new_from_str_with_options(text, options)
 }
 
-/// Whose text is read.
+/// The origin of a text: this program's own formats, or another program's.
 #[derive(Clone, Copy, PartialEq)]
 enum Dialect {
-    Own,
+    /*>>Native*/ Own,
     Foreign,
 }
 
@@ -188,18 +184,18 @@ struct Builder<'a> {
     text: &'a str,
     parser: Parser<'a, StrInput<'a>>,
     dialect: Dialect,
-    /// Anchored values, by the parser's numbers.
+    /// Anchored values, each with the parser's anchor ID.
     anchors: Vec<Anchored<'a>>,
     values: u32,
-    /// The most values.
+    /// Maximum number of values.
     max: u32,
 }
 
 struct Anchored<'a> {
     id: usize,
-    /// How many values it holds, itself included.
+    /// Number of values in `node`, including itself.
     values: u32,
-    /// How deep they lie in it.
+    /// Nesting depth of `node`.
     depth: u32,
     node: Node<'a>,
 }
@@ -244,24 +240,24 @@ impl<'a> Builder<'a> {
         match self.parser.next() {
             Some(Ok(next)) => Ok(next),
             Some(Err(error)) => {
-                let place = Mark { line: error.marker().line() as u32, column: error.marker().col() as u32 + 1 };
+                let position = Mark { line: error.marker().line() as u32, column: error.marker().col() as u32 + 1 };
                 let info = error.info();
-                Err(match info.contains("tab").then(|| self.tab_from(place.line)).flatten() {
+                Err(match info.contains("tab").then(|| self.tab_from(position.line)).flatten() {
                     Some(tab) => {
                         ReadError::at(tab, "a tab indents this line, and others have blanks: indent all with blanks")
                     }
-                    None => ReadError::at(place, format!("this is not YAML: {info}")),
+                    None => ReadError::at(position, format!("this is not YAML: {info}")),
                 })
             }
             None => Err(ReadError::unlocated("the text ends here")),
         }
     }
 
-    /// The first tab before a line from `line` on. The parser names the place where it began to read what the tab ends.
+    /// Returns the position of the first indenting tab at or after `line`. The parser only reports the start of the token that the tab interrupts.
     fn tab_from(&self, line: u32) -> Option<Mark> {
         let lines = self.text.lines().zip(1..).skip(line.saturating_sub(1) as usize);
         let mut tabs = lines.filter_map(|(text, line)| {
-            let column = text.find(|letter: char| letter != ' ').filter(|place| text[*place..].starts_with('\t'))?;
+            let column = text.find(|ch: char| ch != ' ').filter(|index| text[*index..].starts_with('\t'))?;
             Some(Mark { line, column: column as u32 + 1 })
         });
         tabs.next()
@@ -306,15 +302,15 @@ impl<'a> Builder<'a> {
     }
 
     fn alias(&mut self, id: usize, mark: Mark, depth: u32) -> Result<Node<'a>, ReadError> {
-        let Some(place) = self.anchors.iter().rposition(|anchored| anchored.id == id) else {
+        let Some(index) = self.anchors.iter().rposition(|anchored| anchored.id == id) else {
             return Err(ReadError::at(mark, "this alias is inside its own anchor"));
         };
-        let Anchored { values, depth: inner, .. } = self.anchors[place];
+        let Anchored { values, depth: inner, .. } = self.anchors[index];
         if depth + inner > DEPTH_MAX {
             return Err(ReadError::at(mark, format!("nested more than {DEPTH_MAX} deep, by way of aliases")));
         }
         self.count(values, mark)?;
-        Ok(self.anchors[place].node.clone())
+        Ok(self.anchors[index].node.clone())
     }
 
     fn list(&mut self, depth: u32) -> Result<Vec<Node<'a>>, ReadError> {
@@ -323,8 +319,8 @@ impl<'a> Builder<'a> {
             match self.next()? {
                 (Event::SequenceEnd { .. }, _) => return Ok(items),
                 (event, span) => {
-                    let place = items.len();
-                    items.push(self.node(event, &span, depth + 1).map_err(|error| error.within_list(place))?);
+                    let index = items.len();
+                    items.push(self.node(event, &span, depth + 1).map_err(|error| error.within_list(index))?);
                 }
             }
         }
@@ -366,22 +362,22 @@ impl<'a> Builder<'a> {
         }
     }
 
-    fn count(&mut self, more: u32, mark: Mark) -> Result<(), ReadError> {
-        self.values = self.values.saturating_add(more);
+    fn count(&mut self, added: u32, mark: Mark) -> Result<(), ReadError> {
+        self.values = self.values.saturating_add(added);
         if self.values > self.max { Err(ReadError::at(mark, format!("more than {} values", self.max))) } else { Ok(()) }
     }
 }
 
-/// The tags by which Compose files say how a value is merged: `!reset x` is read as the map `{"!reset": x}`.
+/// The tags that control merging in Compose files. `!reset x` is read as the map `{"!reset": x}`.
 const MERGE_TAGS: [&str; 2] = ["reset", "override"];
-/// The key whose value is a map, or several, that say what this one does not.
+/// The YAML merge key. Its value is one or more maps that supply defaults for the enclosing map.
 const MERGE_KEY: &str = "<<";
 
 fn merge<'a>(pairs: &mut Vec<Pair<'a>>, defaults: Node<'a>) -> Result<(), ReadError> {
     match defaults.value {
-        Value::Map(more) => {
-            for pair in more {
-                if !pairs.iter().any(|known| known.key == pair.key) {
+        Value::Map(default_pairs) => {
+            for pair in default_pairs {
+                if !pairs.iter().any(|existing| existing.key == pair.key) {
                     pairs.push(pair);
                 }
             }
@@ -391,16 +387,16 @@ fn merge<'a>(pairs: &mut Vec<Pair<'a>>, defaults: Node<'a>) -> Result<(), ReadEr
                 Ok(())
             }
         }
-        Value::List(all) => all.into_iter().try_for_each(|node| merge(pairs, node)),
+        Value::List(maps) => maps.into_iter().try_for_each(|node| merge(pairs, node)),
         _ => Err(ReadError::at(defaults.mark, "a map was expected here, or a list of maps").within(MERGE_KEY)),
     }
 }
 
-/// How many values a node has, itself included, and how deep they lie in it.
+/// Returns the number of values in `node`, including itself, and its nesting depth.
 fn size(node: &Node) -> (u32, u32) {
     let add = |(values, depth): (u32, u32), inner: &Node| {
-        let (more, below) = size(inner);
-        (values + more, depth.max(below + 1))
+        let (child_values, child_depth) = size(inner);
+        (values + child_values, depth.max(child_depth + 1))
     };
     match &node.value {
         Value::List(items) => items.iter().fold((1, 0), add),
@@ -413,7 +409,7 @@ fn mark(span: &Span) -> Mark {
     Mark { line: span.start.line() as u32, column: span.start.col() as u32 + 1 }
 }
 
-/// The core schema: what a plain scalar is. Quoted and block scalars are text.
+/// Resolves a scalar under the core schema. Quoted and block scalars are always text.
 fn scalar(text: Cow<'_, str>, style: ScalarStyle) -> Value<'_> {
     if !matches!(style, ScalarStyle::Plain { .. }) {
         return Value::Text(text);
@@ -433,7 +429,7 @@ fn plain_scalar(text: Cow<'_, str>) -> Value<'_> {
     }
 }
 
-/// The number that a text is where one was expected: in quotes, with zeros before it, or with `_` between its digits.
+/// Parses text where a number is expected, accepting numbers that were quoted, have leading zeros, or have `_` between digits.
 pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
     let text = text.trim().replace('_', "");
     let unpadded = text.trim_start_matches('0');
@@ -441,7 +437,7 @@ pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
         .or_else(|| (!text.is_empty() && unpadded.is_empty()).then_some(Value::Unsigned(0)))
 }
 
-/// The number that a plain scalar is, if it is one. `007` is a name as often, so it stays a text until a number is asked for.
+/// Parses a plain scalar as a number. `007` is just as likely a name, so it remains text until a number is requested.
 fn number<'a>(text: &str) -> Option<Value<'a>> {
     if text.len() > 1 && text.starts_with('0') && text.bytes().all(|digit| digit.is_ascii_digit()) {
         return None;

@@ -1,8 +1,6 @@
-//! Arrivals: the moments at which the tasks of one source come.
+//! Sampling of the arrival times of a source's tasks.
 //!
-//! An [`ArrivalSampler`] walks along the time axis. Where gaps are real numbers, they are rounded to a fraction of a
-//! microsecond, and what an arrival is rounded down by is carried to the next, so that the rate is met however small
-//! the gaps are.
+//! An [`ArrivalSampler`] advances along the time axis. Real-valued interarrival gaps are rounded to a fraction of a microsecond. The remainder from rounding an arrival down is carried to the next one, so the rate is met however small the gaps are.
 
 use super::Arrivals;
 use super::ziggurat::Ziggurat;
@@ -10,16 +8,16 @@ use super::{Fault, check_bounds, check_ordered, check_positive, fault};
 use crate::clock::{Duration, LONGEST, SECOND, Time};
 use crate::rng::Rng;
 
-/// The highest rate: one task a microsecond.
+/// Maximum arrival rate per second: one task per microsecond.
 const RATE_MAX: f64 = 1e6;
 
-/// The fewest tasks of a mean burst: with fewer, looking for a burst that has one takes too long.
+/// Minimum mean number of tasks per burst. With fewer, finding a burst that is not empty takes too long.
 const BURST_MIN: f64 = 1e-3;
 
-/// The most tasks of a period: with more, getting through the trough of a full swing takes too long.
+/// Maximum number of tasks per diurnal period. With more, thinning through the trough at full amplitude takes too long.
 const PERIOD_TASKS_MAX: f64 = 1e10;
 
-/// Draws the moments of arrival of one source, one after the other.
+/// A sampler of the successive arrival times of one source.
 #[derive(Clone, Debug)]
 pub struct ArrivalSampler(Process);
 
@@ -47,29 +45,29 @@ enum Process {
     },
 }
 
-/// Exponential gaps.
+/// A sampler of exponentially distributed gaps.
 #[derive(Clone, Debug)]
 struct Gaps {
-    /// In parts of a microsecond.
+    /// Mean gap, in units of 1 / `TICKS_PER_MICRO` microseconds.
     mean: f64,
-    /// What was rounded off so far. Invariant: carry < PARTS.
+    /// Remainder carried over from rounding. Invariant: `carry < TICKS_PER_MICRO`.
     carry: u64,
     tables: &'static Ziggurat,
 }
 
-/// Parts of a microsecond: as many as let the longest time fit in 63 bits.
-const PARTS: u64 = 1_024;
+/// Fixed-point subdivisions of a microsecond: the most for which [`LONGEST`] still fits in 63 bits.
+/*>>TICKS_PER_MICRO*/ const PARTS: u64 = 1_024;
 
 impl Gaps {
-    /// Gaps of so many microseconds on average.
-    fn of_mean(mean: f64) -> Self {
+    /// Creates a sampler whose gaps average `mean` microseconds.
+    /*>>with_mean*/ fn of_mean(mean: f64) -> Self {
         Self { mean: mean * PARTS as f64, carry: 0, tables: Ziggurat::tables() }
     }
 
-    /// The moment one gap after `now`; [`Time::NEVER`] when that is beyond [`LONGEST`].
+    /// Returns `now` plus one random gap, or [`Time::NEVER`] if that is beyond [`LONGEST`].
     #[inline]
     fn after(&mut self, now: Time, rng: &mut Rng) -> Time {
-        // Carried as an integer, the rounding does not hold up the next draw.
+        // The carry is an integer, so the next draw does not have to wait for floating-point rounding.
         let gap = (self.mean * self.tables.exponential(rng) + 0.5) as i64 as u64 + self.carry;
         self.carry = gap % PARTS;
         clamp_to_longest(now.0.saturating_add(gap / PARTS))
@@ -77,29 +75,28 @@ impl Gaps {
 }
 
 impl ArrivalSampler {
-    /// A sampler of `arrivals`.
+    /// Creates a sampler for `arrivals`.
     ///
     /// # Errors
-    /// What [`Arrivals::check`] says.
+    /// Returns an error if [`Arrivals::check`] fails.
     pub fn new(arrivals: &Arrivals) -> Result<Self, String> {
         arrivals.check().map_err(|(_, message)| message)?;
-        let of_rate = |rate: f64| Gaps::of_mean(SECOND as f64 / rate);
-        let of_mean = |mean: Duration| Gaps::of_mean(mean.0 as f64);
+        let gaps_with_rate = |rate: f64| Gaps::of_mean(SECOND as f64 / rate);
+        let gaps_with_mean = |mean: Duration| Gaps::of_mean(mean.0 as f64);
         Ok(Self(match *arrivals {
-            Arrivals::Poisson { rate } => Process::Poisson(of_rate(rate)),
+            Arrivals::Poisson { rate } => Process::Poisson(gaps_with_rate(rate)),
             Arrivals::Deterministic { every } => Process::Deterministic { every },
             Arrivals::Uniform { low, high } => Process::Uniform { low: low.0, span: high.0 - low.0 + 1 },
             Arrivals::Bursty { rate, on, off } => {
-                Process::Bursty { gaps: of_rate(rate), on: of_mean(on), off: of_mean(off), burst_end: None }
+                Process::Bursty { gaps: gaps_with_rate(rate), on: gaps_with_mean(on), off: gaps_with_mean(off), burst_end: None }
             }
             Arrivals::Diurnal { rate, swing, period } => {
-                Process::Diurnal { gaps: of_rate(rate * (1.0 + swing)), swing, period }
+                Process::Diurnal { gaps: gaps_with_rate(rate * (1.0 + swing)), swing, period }
             }
         }))
     }
 
-    /// The arrival after the one at `now`, or the first of a source that starts at `now`; [`Time::NEVER`] when it
-    /// would be beyond [`LONGEST`].
+    /// Returns the arrival after the one at `now`, or the first arrival of a source that starts at `now`. Returns [`Time::NEVER`] if it would be beyond [`LONGEST`].
     #[inline]
     pub fn next(&mut self, now: Time, rng: &mut Rng) -> Time {
         match &mut self.0 {
@@ -112,7 +109,7 @@ impl ArrivalSampler {
     }
 }
 
-/// A source begins with a burst. What is left of a gap when a burst ends is forgotten: a Poisson process has no memory.
+/// Returns the next arrival of an on-off process, which begins with a burst. The rest of a gap is discarded when a burst ends, because a Poisson process is memoryless.
 fn next_in_bursts(
     gaps: &mut Gaps,
     on: &mut Gaps,
@@ -138,8 +135,7 @@ fn next_in_bursts(
     next
 }
 
-/// Lewis and Shedler (1979): candidates come at the highest rate, and each is kept with the share that the rate of
-/// its moment has of the highest.
+/// Returns the next arrival by thinning (Lewis and Shedler, 1979). Candidates arrive at the peak rate, and each is accepted with probability current rate / peak rate.
 fn next_by_thinning(gaps: &mut Gaps, swing: f64, period: Duration, now: Time, rng: &mut Rng) -> Time {
     let mut next = now;
     loop {
@@ -157,10 +153,10 @@ fn clamp_to_longest(micros: u64) -> Time {
 }
 
 impl Arrivals {
-    /// Whether its parameters make sense.
+    /// Validates the parameters of the arrival process.
     ///
     /// # Errors
-    /// Names the first parameter that does not, and says what was expected.
+    /// Returns an error if a parameter is invalid, with the name of the first such parameter and what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
             Self::Poisson { rate } => check_rate(rate),
@@ -199,7 +195,7 @@ impl Arrivals {
         }
     }
 
-    /// The same with so many times as many tasks: rates grow, gaps shrink. Bursts, silences and days keep their lengths.
+    /// Returns this process with its arrival rate multiplied by `factor`. Bursts, pauses and diurnal periods keep their lengths.
     #[must_use]
     pub fn times(&self, factor: f64) -> Self {
         let shorter = |gap: Duration| Duration((gap.0 as f64 / factor + 0.5) as u64);
@@ -212,7 +208,7 @@ impl Arrivals {
         }
     }
 
-    /// Tasks per second in the long run.
+    /// Returns the long-run arrival rate, in tasks per second.
     pub fn mean_rate(&self) -> f64 {
         match *self {
             Self::Poisson { rate } | Self::Diurnal { rate, .. } => rate,
@@ -235,7 +231,7 @@ fn check_rate(rate: f64) -> Result<(), Fault> {
 mod tests {
     use super::*;
 
-    /// The arrivals of a source that starts at 0, until `end` seconds.
+    /// Returns the arrival times from 0 to `end` seconds.
     fn arrivals(arrivals: &Arrivals, end: u64) -> Vec<Time> {
         let mut sampler = ArrivalSampler::new(arrivals).unwrap();
         let mut rng = Rng::stream(1, "arrivals");
@@ -260,40 +256,40 @@ mod tests {
     #[test]
     fn every_kind_keeps_its_rate_in_the_long_run() {
         for kind in kinds() {
-            let seen = arrivals(&kind, 20_000).len() as f64 / 20_000.0;
+            let observed = arrivals(&kind, 20_000).len() as f64 / 20_000.0;
             assert!((kind.mean_rate() - 5.0).abs() < 1e-9, "{kind:?}");
-            assert!((seen / 5.0 - 1.0).abs() < 0.05, "{kind:?}: {seen} a second");
+            assert!((observed / 5.0 - 1.0).abs() < 0.05, "{kind:?}: {observed} a second");
         }
     }
 
     #[test]
-    fn twice_as_many_tasks_come_in_the_same_bursts_and_days() {
+    fn scaling_changes_the_rate_but_not_bursts_or_periods() {
         for kind in kinds() {
             let twice = kind.times(2.0);
             assert!((twice.mean_rate() - 10.0).abs() < 1e-9, "{twice:?}");
             assert_eq!(twice.times(0.5), kind);
         }
-        // The same draws: every gap of a Poisson stream is half as long, but for rounding.
+        // Both runs use the same draws, so every Poisson gap is halved, apart from rounding.
         let [once, twice] = [1.0, 2.0].map(|factor| arrivals(&kinds()[0].times(factor), 100));
         assert!(once.iter().zip(&twice).all(|(once, twice)| once.0.abs_diff(2 * twice.0) <= 2));
     }
 
     #[test]
     fn a_microsecond_is_not_too_coarse_for_the_highest_rate() {
-        let seen = arrivals(&Arrivals::Poisson { rate: RATE_MAX }, 1).len();
-        assert!((996_000..1_004_000).contains(&seen), "{seen}");
+        let observed = arrivals(&Arrivals::Poisson { rate: RATE_MAX }, 1).len();
+        assert!((996_000..1_004_000).contains(&observed), "{observed}");
     }
 
     #[test]
     fn bursts_leave_silences() {
-        let seen = arrivals(&kinds()[3], 20_000);
-        let long = seen.windows(2).filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1)).count() as f64;
+        let observed = arrivals(&kinds()[3], 20_000);
+        let long_gaps = observed.windows(2).filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1)).count() as f64;
         // A cycle of on and off takes 4 s, and a silence longer than 1 s ends about e^(-1/3) of them.
-        assert!((long / (20_000.0 / 4.0 * 0.72) - 1.0).abs() < 0.1, "{long}");
+        assert!((long_gaps / (20_000.0 / 4.0 * 0.72) - 1.0).abs() < 0.1, "{long_gaps}");
     }
 
     #[test]
-    fn the_day_follows_a_sine() {
+    fn diurnal_rate_follows_a_sine() {
         let mut quarters = [0_u32; 4];
         for at in arrivals(&kinds()[4], 20_000) {
             quarters[(at.0 / SECOND % 100 / 25) as usize] += 1;
@@ -320,8 +316,8 @@ mod tests {
     ];
 
     #[test]
-    fn senseless_parameters_are_refused() {
-        let one = Duration::SECOND;
+    fn invalid_parameters_are_rejected() {
+        let one_second = Duration::SECOND;
         for (arrivals, message) in [
             (
                 Arrivals::Poisson { rate: 0.0 },
@@ -337,10 +333,10 @@ mod tests {
                 "high is 0: expected a length of time above 0",
             ),
             (
-                Arrivals::Bursty { rate: 1e-6, on: one, off: one },
+                Arrivals::Bursty { rate: 1e-6, on: one_second, off: one_second },
                 "a mean burst has 0.000001 tasks (rate × on): expected at least 0.001",
             ),
-            (Arrivals::Diurnal { rate: 1.0, swing: 1.5, period: one }, "swing is 1.5: expected a number from 0 to 1"),
+            (Arrivals::Diurnal { rate: 1.0, swing: 1.5, period: one_second }, "swing is 1.5: expected a number from 0 to 1"),
             (
                 Arrivals::Diurnal { rate: 1e6, swing: 1.0, period: Duration(LONGEST) },
                 "a period has 9000000000000000 tasks (rate × period): expected at most 10000000000",
@@ -351,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rate_next_to_nothing_ends_in_never() {
+    fn tiny_rates_eventually_return_never() {
         for kind in [
             Arrivals::Poisson { rate: 1e-300 },
             Arrivals::Deterministic { every: Duration(LONGEST) },

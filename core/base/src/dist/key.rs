@@ -4,16 +4,16 @@ use super::Keys;
 use crate::rng::Rng;
 use std::sync::Arc;
 
-/// Draws the numbers of keys, counted from 0.
+/// A sampler of key indices, counted from 0.
 #[derive(Clone, Debug)]
 pub struct KeySampler {
     count: u32,
-    /// For each key, the chance of it or one before it, up to a factor; empty when all are alike.
+    /// Unnormalised cumulative probability of each key; empty for a uniform distribution.
     cumulative: Arc<[f64]>,
 }
 
 impl KeySampler {
-    /// A sampler of checked `keys`.
+    /// Creates a sampler for `keys`, which must have been validated.
     pub fn new(keys: &Keys) -> Self {
         let mut sum = 0.0;
         let mut next = |rank: u32| {
@@ -24,7 +24,7 @@ impl KeySampler {
         Self { count: keys.count, cumulative }
     }
 
-    /// One draw.
+    /// Draws a key index.
     pub fn sample(&self, rng: &mut Rng) -> u32 {
         let Some(total) = self.cumulative.last() else { return rng.below(self.count.into()) as u32 };
         let drawn = rng.unit() * total;
@@ -38,14 +38,14 @@ mod tests {
 
     #[test]
     fn popularity_falls_with_the_rank() {
-        for (skew, chances) in [(0.0, [1.0, 1.0, 1.0]), (1.0, [1.0, 0.5, 1.0 / 3.0]), (2.0, [1.0, 0.25, 1.0 / 9.0])] {
+        for (skew, weights) in [(0.0, [1.0, 1.0, 1.0]), (1.0, [1.0, 0.5, 1.0 / 3.0]), (2.0, [1.0, 0.25, 1.0 / 9.0])] {
             let sampler = KeySampler::new(&Keys { count: 3, skew });
             let mut rng = Rng::stream(1, "test");
             let mut seen = [0_u32; 3];
             (0..30_000).for_each(|_| seen[sampler.sample(&mut rng) as usize] += 1);
-            let total: f64 = chances.iter().sum();
-            for (seen, chance) in seen.iter().zip(chances) {
-                assert!((f64::from(*seen) / 30_000.0 - chance / total).abs() < 0.011, "{seen} {chance}");
+            let total: f64 = weights.iter().sum();
+            for (seen, weight) in seen.iter().zip(weights) {
+                assert!((f64::from(*seen) / 30_000.0 - weight / total).abs() < 0.011, "{seen} {weight}");
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Service times that the released [`super::Distribution`] has no variant for: normal ones, and measured ones.
+//! Normal and empirical service times. They are separate because [`super::Distribution`] is released and cannot gain variants.
 //!
 //! Between two percentiles the logarithm of the time is linear in the normal score, so two of them give a log-normal distribution.
 //! Straight lines between the times themselves would put the mean far too high.
@@ -12,9 +12,9 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The most samples.
+/// Maximum number of measured samples.
 const SAMPLES_MAX: usize = 1_000_000;
-/// Normal scores lie between minus this and this, but for 2 in a billion.
+/// Bound on the absolute z-score. Only 2 in a billion normal draws exceed it.
 const SCORE_MAX: f64 = 6.0;
 
 /// Further distributions of a source's service time.
@@ -37,7 +37,7 @@ pub enum ServiceTime {
     Percentiles(BTreeMap<String, Duration>),
 }
 
-/// What a draw needs, in microseconds.
+/// A service time distribution prepared for sampling. Times are in microseconds.
 #[derive(Debug)]
 pub(super) enum Prepared {
     Normal { mean: f64, deviation: f64 },
@@ -47,7 +47,7 @@ pub(super) enum Prepared {
 
 #[derive(Debug)]
 pub(super) struct Quantiles {
-    /// Normal scores and logarithms of times. Invariant: at least 2, in ascending order.
+    /// Interpolation points as `[z-score, ln(time)]`. Invariant: at least 2, in ascending order.
     knots: Vec<[f64; 2]>,
     min: f64,
     max: f64,
@@ -58,7 +58,7 @@ impl ServiceTime {
     #[doc(hidden)]
     pub const KINDS: &'static [&'static str] = &["normal", "samples", "percentiles"];
 
-    /// Its key in a scenario.
+    /// Returns the key of this variant in a scenario file.
     #[doc(hidden)]
     pub fn kind(&self) -> &'static str {
         match self {
@@ -68,15 +68,15 @@ impl ServiceTime {
         }
     }
 
-    /// Its sampler.
+    /// Creates a sampler for this distribution.
     ///
     /// # Errors
-    /// The first parameter that makes no sense, and what was expected.
+    /// Returns an error if a parameter is invalid, with the name of the first such parameter and what was expected.
     pub fn sampler(&self) -> Result<Sampler, Fault> {
         Ok(Sampler(Shape::Skewed(Skewed::Prepared(Arc::new(self.prepare()?)))))
     }
 
-    /// The mean of its draws; 0 where it has no sampler.
+    /// Returns the mean of the draws, or 0 if the parameters are invalid.
     pub fn mean(&self) -> Duration {
         self.prepare().map_or(Duration::ZERO, |prepared| micros(prepared.mean()))
     }
@@ -103,7 +103,7 @@ impl Prepared {
     pub fn sample(&self, rng: &mut Rng) -> Duration {
         match self {
             Self::Normal { mean, deviation } => loop {
-                // The mean is above 0, so at least every second draw is.
+                // The mean is positive, so at least half of all draws are accepted.
                 if let time @ 0.0.. = mean + deviation * normal(rng) {
                     break micros(time);
                 }
@@ -146,10 +146,10 @@ impl Quantiles {
             check_bounds("", *time)?;
             points.push([score, time.0 as f64]);
         }
-        points.order_by(|a, b| a[0].total_cmp(&b[0]));
+        points.order_by(|[score, _], [other_score, _]| score.total_cmp(other_score));
         let inner = points.iter().filter(|[score, _]| score.is_finite());
         let knots: Vec<_> = inner.map(|&[score, time]| [score, libm::log(time.max(1.0))]).collect();
-        if knots.len() < 2 || !points.is_sorted_by(|a, b| a[0] < b[0] && a[1] <= b[1]) {
+        if knots.len() < 2 || !points.is_sorted_by(|[score, time], [next_score, next_time]| score < next_score && time <= next_time) {
             return Err(("", "expected 2 percentiles or more, and none below an earlier one".to_owned()));
         }
         let bound = |key, otherwise| times.get(key).map_or(otherwise, |time: &Duration| time.0 as f64);
@@ -157,14 +157,14 @@ impl Quantiles {
     }
 
     fn at(&self, score: f64) -> f64 {
-        let after = self.knots.partition_point(|knot| knot[0] < score).clamp(1, self.knots.len() - 1);
+        let after = self.knots.partition_point(|&[knot_score, _]| knot_score < score).clamp(1, self.knots.len() - 1);
         let [low, from] = self.knots[after - 1];
         let [high, to] = self.knots[after];
         libm::exp(from + (to - from) * (score - low) / (high - low)).clamp(self.min, self.max)
     }
 }
 
-/// Of the standard normal distribution.
+/// Returns the probability density of the standard normal distribution at `score`.
 fn density(score: f64) -> f64 {
     libm::exp(-score * score / 2.0) / std::f64::consts::TAU.sqrt()
 }
@@ -173,7 +173,7 @@ fn cdf(score: f64) -> f64 {
     libm::erfc(-score / std::f64::consts::SQRT_2) / 2.0
 }
 
-/// The inverse of [`cdf`], by bisection.
+/// Inverts [`cdf`] by bisection.
 fn score_at(probability: f64) -> f64 {
     let halves = std::iter::successors(Some(SCORE_MAX / 2.0), |step| Some(step / 2.0)).take(40);
     halves.fold(0.0, |score, step| if cdf(score) < probability { score + step } else { score - step })
@@ -183,7 +183,7 @@ fn score_at(probability: f64) -> f64 {
 mod tests {
     use super::*;
 
-    /// The time with its draws in ascending order, in seconds.
+    /// Parses a service time and returns it with sorted draws, in seconds.
     fn draws(json: &str) -> (ServiceTime, Vec<f64>) {
         let time: ServiceTime = serde_json::from_str(json).expect("a service time");
         let sampler = time.sampler().expect("a sound one");
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn percentiles_that_are_no_distribution_are_refused() {
+    fn invalid_percentiles_are_rejected() {
         for times in
             [r#"{"p50": 1}"#, r#"{"p50": 2, "p99": 1}"#, r#"{"p50": 1, "p50.0": 1}"#, r#"{"p5": 1, "p999": 2}"#]
         {

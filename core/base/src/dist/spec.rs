@@ -1,4 +1,4 @@
-//! Arrival processes and distributions, as a scenario writes them.
+//! Arrival processes and distributions as they appear in a scenario file.
 
 use crate::clock::Duration;
 use crate::quantity;
@@ -117,7 +117,7 @@ fn allow_plain_duration(schema: &mut schemars::Schema) {
 }
 
 impl Arrivals {
-    /// Its key in a scenario.
+    /// Returns the key of this variant in a scenario file.
     #[doc(hidden)]
     pub fn kind(&self) -> &'static str {
         match self {
@@ -131,7 +131,7 @@ impl Arrivals {
 }
 
 impl Distribution {
-    /// Its key in a scenario.
+    /// Returns the key of this variant in a scenario file.
     #[doc(hidden)]
     pub fn kind(&self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! Exponential variables of mean 1 by the ziggurat.
+//! Sampling of exponential variables with mean 1 by the ziggurat method.
 //!
 //! Marsaglia and Tsang, *The Ziggurat Method for Generating Random Variables* (2000), section 3. The area under
 //! e⁻ˣ is cut into 256 layers of equal area, each a rectangle from 0 to its edge; the lowest has the tail beyond its
@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 const LAYERS: usize = 256;
 
-/// Where the tail begins: the one edge for which 256 layers of equal area end at the top of the curve.
+/// Start of the tail: the only edge for which 256 layers of equal area end at the top of the curve.
 const TAIL: f64 = 7.697_117_470_131_05;
 
 /// Points along a layer are multiples of 2⁻⁵³ of its width.
@@ -21,13 +21,13 @@ const POINTS: f64 = 9_007_199_254_740_992.0;
 
 #[derive(Clone, Copy, Debug, Default)]
 struct Layer {
-    /// Points below this one are under the curve.
+    /// Threshold below which a point lies under the curve at any height.
     inside: u64,
     /// The distance between two points.
     unit: f64,
 }
 
-/// The tables, the same for every sampler.
+/// The lookup tables, shared by all samplers.
 #[derive(Debug)]
 pub(super) struct Ziggurat {
     layers: [Layer; LAYERS],
@@ -38,7 +38,7 @@ pub(super) struct Ziggurat {
 static TABLES: LazyLock<Ziggurat> = LazyLock::new(Ziggurat::new);
 
 impl Ziggurat {
-    /// The tables, computed when first asked for.
+    /// Returns the tables, computing them on first use.
     pub(super) fn tables() -> &'static Self {
         &TABLES
     }
@@ -52,7 +52,7 @@ impl Ziggurat {
         Self { layers, heights: edges.map(|edge| libm::exp(-edge)) }
     }
 
-    /// An exponential variable of mean 1.
+    /// Draws an exponential variable with mean 1.
     #[inline]
     pub(super) fn exponential(&self, rng: &mut Rng) -> f64 {
         let bits = rng.bits();
@@ -64,23 +64,23 @@ impl Ziggurat {
         self.sample_slow(bits, rng)
     }
 
-    /// Goes on from a word whose point is not left of the next edge.
+    /// Finishes a draw whose point, taken from `bits`, is not left of the next layer's edge.
     #[cold]
     fn sample_slow(&self, mut bits: u64, rng: &mut Rng) -> f64 {
         let mut start = 0.0;
         loop {
-            let place = layer_of(bits);
-            let layer = self.layers[place];
+            let index = layer_of(bits);
+            let layer = self.layers[index];
             let point = bits >> 11;
             let x = point as f64 * layer.unit;
             if point < layer.inside {
                 return start + x;
             }
-            if place == 0 {
+            if index == 0 {
                 start += TAIL;
             } else {
-                let low = self.heights[place];
-                let high = self.heights[place + 1];
+                let low = self.heights[index];
+                let high = self.heights[index + 1];
                 if low + rng.unit() * (high - low) < libm::exp(-x) {
                     return start + x;
                 }
@@ -94,15 +94,14 @@ fn layer_of(bits: u64) -> usize {
     (bits % LAYERS as u64) as usize
 }
 
-/// The right edges of the layers, from the bottom up, and 0. The bottom's is where its edge would be if it were a
-/// rectangle of the common area.
+/// Returns the right edges of the layers from the bottom up, followed by 0. The bottom layer gets the edge of a rectangle with the common area.
 fn edges() -> [f64; LAYERS + 1] {
     let mut edges = [0.0; LAYERS + 1];
     let area = (TAIL + 1.0) * libm::exp(-TAIL);
     edges[0] = area / libm::exp(-TAIL);
     edges[1] = TAIL;
-    for place in 2..LAYERS {
-        edges[place] = -libm::log(libm::exp(-edges[place - 1]) + area / edges[place - 1]);
+    for index in 2..LAYERS {
+        edges[index] = -libm::log(libm::exp(-edges[index - 1]) + area / edges[index - 1]);
     }
     edges
 }

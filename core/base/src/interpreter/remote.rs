@@ -1,39 +1,38 @@
-//! The caller's side of an interpreter that is another program, to which every request is copied.
+//! The client for an interpreter that runs as a separate program, to which every request is copied.
 //!
-//! That program caches states by version. A message names the version, and the reply lists the edits, which the caller applies
-//! to its own state. So a state crosses only on a cache miss: after a rewind, an eviction, or a restart of the program.
+//! The remote interpreter caches script states by version. A message carries the version, and the reply lists the edits, which the client applies to its own copy. A full state is therefore sent only on a cache miss: after a rewind, an eviction, or a restart of the interpreter.
 
 use super::{Datum, Reply, Request};
 use serde::{Deserialize, Serialize};
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// A request on its way to the other program.
+/// A request to the remote interpreter.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Message<'a> {
-    /// Without the state of its call.
+    /// The request, with the script state removed from its call.
     #[serde(borrow)]
     pub request: Request<'a>,
-    /// The version of that state; 0 for the script's first.
+    /// Version of the script state; 0 for the initial state.
     pub version: u64,
-    /// Its variables, after a cache miss.
+    /// The state's variables, sent only after a cache miss.
     pub variables: Option<Vec<Datum>>,
-    /// The version that it has afterwards, if the call edits it.
+    /// Version of the state after the call, if the call edits it.
     pub next: u64,
 }
 
 /// The answer to a [`Message`].
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Answer {
-    /// Without the state.
+    /// The interpreter's reply, without the script state.
     Reply(Reply),
     /// The version is not in the cache, and nothing was run.
     Miss,
 }
 
-/// No version is given twice, so the branches of a run never share one for different values.
+/// The next unused state version. Versions are never reused, so branches of a run never share one for different values.
 static NEXT_VERSION: AtomicU64 = AtomicU64::new(1);
 
-/// Passes a request through `send`; `None` when that fails.
+/// Sends `request` through `send` and returns the reply, or `None` if sending fails.
 pub fn ask(mut request: Request<'_>, mut send: impl FnMut(&Message<'_>) -> Option<Answer>) -> Option<Reply> {
     let mut state = request.call.as_mut().map(|call| std::mem::take(&mut call.state)).unwrap_or_default();
     let next = NEXT_VERSION.fetch_add(1, Ordering::Relaxed);

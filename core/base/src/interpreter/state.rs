@@ -13,7 +13,7 @@ pub struct State {
     variables: Arc<[Datum]>,
     /// Invariant: the sum of the variables' [`Datum::size`].
     size: u64,
-    /// Names these values to an interpreter in another program; 0 names the script's first state.
+    /// Identifier of these values in a remote interpreter's cache; 0 for the script's initial state.
     pub(super) version: u64,
 }
 
@@ -28,42 +28,42 @@ pub enum Key {
 /// A change of one variable or entry.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Edit {
-    /// Which one.
+    /// Path of the variable or entry.
     pub path: Vec<Key>,
-    /// What happens to it.
+    /// The operation to apply at `path`.
     pub change: Change,
 }
 
-/// What an [`Edit`] does.
+/// The operation of an [`Edit`].
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Change {
     /// Replaces the entry, or adds it to a map or to the end of a list.
     Set(Datum),
-    /// Takes it from a map or from the end of a list.
+    /// Removes the entry from a map or from the end of a list.
     Unset,
-    /// Puts it into a list, whose later entries move.
+    /// Inserts the value into a list, shifting later entries.
     Insert(Datum),
-    /// Takes it from a list, whose later entries move.
+    /// Removes the entry from a list, shifting later entries.
     Remove,
 }
 
 impl State {
-    /// With the variables in the order of their declarations.
+    /// Creates a state from `variables`, given in declaration order.
     pub fn new(variables: Vec<Datum>) -> Self {
         Self { size: variables.iter().map(Datum::size).sum(), variables: variables.into(), version: 0 }
     }
 
-    /// The values, in the order of their declarations.
+    /// Returns the variables' values in declaration order.
     pub fn variables(&self) -> &[Datum] {
         &self.variables
     }
 
-    /// The entries of all variables, as [`Datum::size`] counts them.
+    /// Returns the total [`Datum::size`] of all variables.
     pub fn size(&self) -> u64 {
         self.size
     }
 
-    /// The variable or entry at a path.
+    /// Returns the variable or entry at `path`.
     pub fn get(&self, path: &[Key]) -> Option<&Datum> {
         let [Key::Index(variable), keys @ ..] = path else { return None };
         keys.iter().try_fold(self.variables.get(*variable)?, |parent, key| match (parent, key) {
@@ -73,7 +73,7 @@ impl State {
         })
     }
 
-    /// Returns the value that the edit displaces. An edit whose path leads nowhere changes nothing.
+    /// Applies an edit and returns the value that it replaced or removed. An edit with an invalid path changes nothing.
     pub fn apply(&mut self, Edit { path, change }: Edit) -> Option<Datum> {
         let [Key::Index(variable), keys @ ..] = &path[..] else { return None };
         let variable = Arc::make_mut(&mut self.variables).get_mut(*variable)?;
@@ -110,7 +110,7 @@ fn entry_mut<'a>(parent: &'a mut Datum, key: &Key) -> Option<&'a mut Datum> {
 }
 
 impl Key {
-    /// What an entry with this key adds to [`Datum::size`], besides its value.
+    /// Returns how much an entry with this key adds to [`Datum::size`], excluding its value.
     pub fn size(&self) -> u64 {
         match self {
             Self::Index(_) => 1,
@@ -120,7 +120,7 @@ impl Key {
 }
 
 impl Datum {
-    /// Its entries at all depths. Those of a map count twice, and 8 bytes of text as 1.
+    /// Returns the number of entries at all depths. Map entries count twice, and every 8 bytes of text count as 1.
     pub fn size(&self) -> u64 {
         match self {
             Self::List(list) => list.iter().map(|entry| 1 + entry.size()).sum(),
@@ -138,13 +138,13 @@ impl Datum {
 /// result be computed again, and never keeps a stale one.
 pub type CellHash = u64;
 
-/// The cells of a read of the value at a path. The empty path reads the whole state.
+/// Returns the cells that a read of `path` depends on. The empty path reads the whole state.
 pub fn cells_read(path: &[Key]) -> impl Iterator<Item = CellHash> {
     prefix_hashes(path).enumerate().map(|(depth, content)| if depth == path.len() { content } else { !content })
 }
 
 impl Edit {
-    /// The cells that it changes.
+    /// Returns the cells that this edit changes.
     pub fn cells(&self) -> impl Iterator<Item = CellHash> {
         let moves_entries = matches!(self.change, Change::Insert(_) | Change::Remove);
         let path = &self.path[..self.path.len().saturating_sub(moves_entries.into())];
@@ -152,12 +152,15 @@ impl Edit {
     }
 }
 
-/// FNV-1a of each prefix of a path, from the empty one on.
+/// Returns the FNV-1a hash of each prefix of `path`, starting with the empty prefix.
 fn prefix_hashes(path: &[Key]) -> impl Iterator<Item = CellHash> {
-    let longer = path.iter().scan(FNV_START, |hash, key| {
+    // The tags lie outside the range of a byte, so they cannot be mistaken for part of a name.
+const INDEX_TAG: u64 = 256;
+const NAME_TAG: u64 = 257;
+let longer = path.iter().scan(FNV_START, |hash, key| {
         *hash = match key {
-            Key::Index(index) => fnv(fnv(*hash, 256), *index as u64),
-            Key::Name(name) => name.bytes().map(u64::from).fold(fnv(*hash, 257), fnv),
+            Key::Index(index) => fnv(fnv(*hash, INDEX_TAG), *index as u64),
+            Key::Name(name) => name.bytes().map(u64::from).fold(fnv(*hash, NAME_TAG), fnv),
         };
         Some(*hash)
     });

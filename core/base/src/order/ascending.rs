@@ -1,8 +1,6 @@
-//! A map for keys that mostly come in ascending order and leave soon: numbers of requests, places in a log.
+//! A map for short-lived keys that are mostly inserted in ascending order, such as request IDs and log indices.
 //!
-//! It is a sorted queue. An entry that leaves from the middle leaves a gap, which is closed when it reaches an end or when
-//! most places are gaps. A key below the greatest costs a move of the entries behind it. For such keys this is several
-//! times faster than a B-tree, and a small part of its code, which a page has to fetch for each type of entry.
+//! The map is a sorted queue. Removing an entry from the middle leaves a gap, which is closed when it reaches an end or when most slots are gaps. Inserting a key below the greatest shifts the later entries. For such keys the map is several times faster than a B-tree, and has a fraction of its code, which the web page must download for each entry type.
 
 use super::SliceQueue;
 use std::hash::{Hash, Hasher};
@@ -13,7 +11,7 @@ pub struct AscendingMap<K, V> {
     /// Invariant: keys ascend, and neither end is a gap.
     slots: SliceQueue<(K, Option<V>)>,
     len: usize,
-    /// Where the last search ended, since one event asks for its key many times. Only a hint; atomic so that the map is `Sync`.
+    /// Index found by the last search, cached because one event looks up its key many times. It is only a hint, and atomic so that the map is `Sync`.
     last_found: AtomicUsize,
 }
 
@@ -51,7 +49,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.slots[index].1.as_mut()
     }
 
-    /// Changes the value of a key, if it has one.
+    /// Applies `change` to the value of `key`, if present.
     pub fn modify(&mut self, key: K, change: impl FnOnce(&mut V)) {
         if let Some(value) = self.get_mut(key) {
             change(value);
@@ -66,7 +64,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.iter().map(|(_, value)| value)
     }
 
-    /// The entries from `key` on.
+    /// Returns the entries whose keys are at least `key`.
     #[inline]
     pub fn iter_from(&self, key: K) -> impl Iterator<Item = (K, &V)> {
         let (Ok(first) | Err(first)) = self.index(key);
@@ -105,19 +103,19 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         Some(value)
     }
 
-    /// Removes the first entry, if its key is so.
+    /// Removes and returns the first entry if its key satisfies `predicate`.
     #[inline]
-    pub fn pop_first_if(&mut self, is: impl FnOnce(K) -> bool) -> Option<(K, V)> {
-        let key = self.first_key().filter(|key| is(*key))?;
+    pub fn pop_first_if(&mut self, predicate: impl FnOnce(K) -> bool) -> Option<(K, V)> {
+        let key = self.first_key().filter(|key| predicate(*key))?;
         let value = self.slots.advance()?.1.take()?;
         self.len -= 1;
         self.skip_gaps();
         Some((key, value))
     }
 
-    /// Removes entries from the first on, as long as their keys are so.
-    pub fn remove_while(&mut self, is: impl Fn(K) -> bool) {
-        while self.pop_first_if(&is).is_some() {}
+    /// Removes entries from the front while their keys satisfy `predicate`.
+    pub fn remove_while(&mut self, predicate: impl Fn(K) -> bool) {
+        while self.pop_first_if(&predicate).is_some() {}
     }
 
     #[inline]
@@ -127,7 +125,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         }
     }
 
-    /// Where a key stands, or would stand.
+    /// Returns `Ok` with the slot index of `key`, or `Err` with its insertion point.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn index(&self, key: K) -> Result<usize, usize> {
         match &self.slots[..] {
@@ -168,7 +166,7 @@ fn entry<K: Copy, V>((key, value): &(K, Option<V>)) -> Option<(K, &V)> {
 }
 
 impl<K: Copy + Ord, V: PartialEq> PartialEq for AscendingMap<K, V> {
-    /// By its entries, wherever the gaps are.
+    /// Compares the entries, ignoring gaps.
     fn eq(&self, other: &Self) -> bool {
         self.iter().eq(other.iter())
     }
@@ -190,48 +188,48 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[test]
-    fn it_is_the_map_of_the_library() {
+    fn map_matches_btree_map() {
         let mut rng = Rng::stream(1, "ascending");
         let mut map = AscendingMap::default();
-        let mut plain = BTreeMap::new();
-        for turn in 0..4_000 {
-            let key = turn / 20 + rng.below(120);
-            let inserts = if turn % 1_000 < 400 { 90 } else { 5 };
+        let mut reference = BTreeMap::new();
+        for step in 0..4_000 {
+            let key = step / 20 + rng.below(120);
+            let insert_percent = if step % 1_000 < 400 { 90 } else { 5 };
             match rng.below(100) {
-                draw if draw < inserts => {
-                    map.insert(key, turn);
-                    plain.insert(key, turn);
+                draw if draw < insert_percent => {
+                    map.insert(key, step);
+                    reference.insert(key, step);
                 }
                 99 => {
-                    map.remove_while(|key| key < turn / 20);
-                    plain.retain(|key, _| *key >= turn / 20);
+                    map.remove_while(|key| key < step / 20);
+                    reference.retain(|key, _| *key >= step / 20);
                 }
-                _ => assert_eq!(map.remove(key), plain.remove(&key)),
+                _ => assert_eq!(map.remove(key), reference.remove(&key)),
             }
-            let other = turn / 20 + rng.below(120);
-            assert_eq!(map.get(other), plain.get(&other));
-            assert!(map.iter_from(other).eq(plain.range(other..).map(|(key, value)| (*key, value))));
-            assert_eq!(map.len(), plain.len());
-            assert_eq!(map.first_key(), plain.keys().next().copied());
+            let other = step / 20 + rng.below(120);
+            assert_eq!(map.get(other), reference.get(&other));
+            assert!(map.iter_from(other).eq(reference.range(other..).map(|(key, value)| (*key, value))));
+            assert_eq!(map.len(), reference.len());
+            assert_eq!(map.first_key(), reference.keys().next().copied());
         }
     }
 
     #[test]
-    fn gaps_take_bounded_room_and_make_no_difference() {
-        let mut worn = AscendingMap::default();
+    fn gaps_use_bounded_memory_and_do_not_affect_equality() {
+        let mut with_gaps = AscendingMap::default();
         let mut fresh = AscendingMap::default();
-        worn.insert(0, ());
+        with_gaps.insert(0, ());
         for key in 1..=1_000 {
-            worn.insert(key, ());
+            with_gaps.insert(key, ());
             if key > 1 {
-                worn.remove(key - 1);
+                with_gaps.remove(key - 1);
             }
-            assert!(worn.slots.len() <= 20);
+            assert!(with_gaps.slots.len() <= 20);
         }
         fresh.insert(1_000, ());
         fresh.insert(0, ());
-        assert_eq!(worn, fresh);
+        assert_eq!(with_gaps, fresh);
         fresh.remove(0);
-        assert_ne!(worn, fresh);
+        assert_ne!(with_gaps, fresh);
     }
 }

@@ -1,19 +1,18 @@
-//! A queue whose items are one slice.
+//! A queue whose items form one contiguous slice.
 //!
-//! A ring buffer has to wrap every index, which doubles the cost of an access. Here the front moves through a vector, and the items are
-//! moved back once most of it lies behind: on average, less than 1 move for each item.
+//! A ring buffer has to wrap every index, which doubles the cost of an access. Here the front advances through a vector, and the items are shifted back once most of the vector has been popped. That averages less than 1 move per item.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::ops::{Deref, DerefMut};
 
-/// Fewer items than these that have left are not worth a move.
+/// Minimum number of popped items that makes compaction worthwhile.
 const SLACK: usize = 32;
 
-/// An item that has left is dropped later, so it should own nothing large.
+/// A contiguous FIFO queue. Popped items are dropped late, so they should own nothing large.
 pub struct SliceQueue<T> {
     items: Vec<T>,
-    /// How many of `items` have left. Invariant: at most all.
+    /// Number of leading `items` that have been popped. Invariant: at most `items.len()`.
     popped_count: usize,
 }
 
@@ -30,15 +29,15 @@ impl<T> SliceQueue<T> {
         self.items.len() == self.popped_count
     }
 
-    /// As that of a slice, with 1 comparison for its 2.
+    /// Returns the item at `index`, with 1 bounds check instead of the 2 needed through the slice.
     #[inline]
-    pub fn get(&self, place: usize) -> Option<&T> {
-        self.items.get(self.popped_count.checked_add(place)?)
+    pub fn get(&self, index: usize) -> Option<&T> {
+        self.items.get(self.popped_count.checked_add(index)?)
     }
 
     #[inline]
-    pub fn get_mut(&mut self, place: usize) -> Option<&mut T> {
-        self.items.get_mut(self.popped_count.checked_add(place)?)
+    pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
+        self.items.get_mut(self.popped_count.checked_add(index)?)
     }
 
     #[inline]
@@ -53,19 +52,19 @@ impl<T> SliceQueue<T> {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push(&mut self, item: T) {
-        // After a loop the compiler knows that there is room, and drops the check in `push`.
+        // After the loop the compiler knows that there is spare capacity, and drops the check in `push`.
         while self.items.len() == self.items.capacity() {
             self.compact_or_grow();
         }
         self.items.push(item);
     }
 
-    pub fn insert(&mut self, place: usize, item: T) {
+    pub fn insert(&mut self, index: usize, item: T) {
         self.reserve();
-        self.items.insert(self.popped_count + place, item);
+        self.items.insert(self.popped_count + index, item);
     }
 
-    /// Removes the first item, and lends it; `None` when there is none.
+    /// Pops the first item and returns a reference to it, or `None` if the queue is empty.
     #[inline]
     pub fn advance(&mut self) -> Option<&mut T> {
         let first = self.items.get_mut(self.popped_count)?;
@@ -73,7 +72,7 @@ impl<T> SliceQueue<T> {
         Some(first)
     }
 
-    /// Keeps the first `count`.
+    /// Keeps only the first `count` items.
     #[inline]
     pub fn truncate(&mut self, count: usize) {
         self.items.truncate(self.popped_count.saturating_add(count));
@@ -156,41 +155,41 @@ mod tests {
     use std::collections::VecDeque;
 
     #[test]
-    fn it_is_the_queue_of_the_library() {
+    fn queue_matches_vec_deque() {
         let mut rng = Rng::stream(1, "slice queue");
         let mut queue = SliceQueue::EMPTY;
-        let mut plain = VecDeque::new();
+        let mut reference = VecDeque::new();
         for item in 0..5_000 {
-            let place = rng.below(plain.len() as u64 + 1) as usize;
+            let index = rng.below(reference.len() as u64 + 1) as usize;
             match rng.below(if item % 1_000 < 500 { 300 } else { 600 }) {
                 0 => {
-                    queue.truncate(place);
-                    plain.truncate(place);
+                    queue.truncate(index);
+                    reference.truncate(index);
                 }
                 1 => {
                     queue.retain(|item| item % 3 > 0);
-                    plain.retain(|item| item % 3 > 0);
+                    reference.retain(|item| item % 3 > 0);
                 }
                 2..20 => {
-                    queue.insert(place, item);
-                    plain.insert(place, item);
+                    queue.insert(index, item);
+                    reference.insert(index, item);
                 }
                 20..200 => {
                     queue.push(item);
-                    plain.push_back(item);
+                    reference.push_back(item);
                 }
-                _ => assert_eq!(queue.advance().copied(), plain.pop_front()),
+                _ => assert_eq!(queue.advance().copied(), reference.pop_front()),
             }
-            assert!(queue.iter().eq(&plain));
+            assert!(queue.iter().eq(&reference));
             assert!(queue.clone() == queue);
-            assert_eq!(queue.len(), plain.len());
-            assert_eq!(queue.first(), plain.front());
-            assert_eq!(queue.get(place), plain.get(place));
+            assert_eq!(queue.len(), reference.len());
+            assert_eq!(queue.first(), reference.front());
+            assert_eq!(queue.get(index), reference.get(index));
         }
     }
 
     #[test]
-    fn its_memory_is_bounded_by_its_length() {
+    fn capacity_is_bounded_by_the_length() {
         let mut queue = SliceQueue::EMPTY;
         for item in 0..100_000 {
             queue.push(item);

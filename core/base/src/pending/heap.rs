@@ -1,4 +1,4 @@
-//! A heap with four children a node, which has half the depth of a binary one and keeps siblings on neighbouring cache lines.
+//! A 4-ary heap, which has half the depth of a binary one and keeps siblings on neighbouring cache lines.
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry<T> {
@@ -10,13 +10,13 @@ pub(super) struct Entry<T> {
 impl<T> Entry<T> {
     #[inline]
     pub fn is_before(&self, other: &Self) -> bool {
-        // One comparison of 128 bits has no branch: which of two siblings is earlier cannot be predicted.
+        // A single 128-bit comparison avoids a branch, which would be unpredictable between siblings.
         let key = |entry: &Self| u128::from(entry.at) << 64 | u128::from(entry.order);
         key(self) < key(other)
     }
 }
 
-/// Invariant: no entry is before its parent, which stands at (place − 1) / 4.
+/// A 4-ary min-heap. Invariant: no entry is before its parent, which is at (index − 1) / 4.
 #[derive(Clone, Debug)]
 pub(super) struct Heap<T>(Vec<Entry<T>>);
 
@@ -39,7 +39,7 @@ impl<T: Copy> Heap<T> {
         self.sift_up(self.0.len() - 1, entry);
     }
 
-    /// Panics when it is empty.
+    /// Removes and returns the earliest entry. Panics if the heap is empty.
     #[inline]
     pub fn remove_top(&mut self) -> Entry<T> {
         let last = self.0.pop().expect("the heap has a top");
@@ -48,7 +48,7 @@ impl<T: Copy> Heap<T> {
         top
     }
 
-    /// Panics when it is empty.
+    /// Replaces the earliest entry with `entry`. Panics if the heap is empty.
     #[inline]
     pub fn replace_top(&mut self, entry: Entry<T>) {
         self.sift_down(0, entry);
@@ -56,30 +56,30 @@ impl<T: Copy> Heap<T> {
 
     pub fn retain(&mut self, is_wanted: impl FnMut(&Entry<T>) -> bool) {
         self.0.retain(is_wanted);
-        for place in (0..self.0.len().div_ceil(4)).rev() {
-            self.sift_down(place, self.0[place]);
+        for index in (0..self.0.len().div_ceil(4)).rev() {
+            self.sift_down(index, self.0[index]);
         }
     }
 
     #[inline]
-    fn sift_up(&mut self, mut place: usize, entry: Entry<T>) {
-        while place > 0 {
-            let parent = (place - 1) / 4;
+    fn sift_up(&mut self, mut index: usize, entry: Entry<T>) {
+        while index > 0 {
+            let parent = (index - 1) / 4;
             if !entry.is_before(&self.0[parent]) {
                 break;
             }
-            self.0[place] = self.0[parent];
-            place = parent;
+            self.0[index] = self.0[parent];
+            index = parent;
         }
-        self.0[place] = entry;
+        self.0[index] = entry;
     }
 
     #[inline]
-    fn sift_down(&mut self, mut place: usize, entry: Entry<T>) {
+    fn sift_down(&mut self, mut index: usize, entry: Entry<T>) {
         let heap = &mut self.0[..];
         loop {
-            let first = place * 4 + 1;
-            let (child, least) = match heap.get(first..first + 4) {
+            let first = index * 4 + 1;
+            let (child, child_entry) = match heap.get(first..first + 4) {
                 Some([a, b, c, d]) => {
                     earlier(earlier((first, a), (first + 1, b)), earlier((first + 2, c), (first + 3, d)))
                 }
@@ -88,17 +88,17 @@ impl<T: Copy> Heap<T> {
                     None => break,
                 },
             };
-            if !least.is_before(&entry) {
+            if !child_entry.is_before(&entry) {
                 break;
             }
-            heap[place] = *least;
-            place = child;
+            heap[index] = *child_entry;
+            index = child;
         }
-        self.0[place] = entry;
+        self.0[index] = entry;
     }
 }
 
-/// The earlier of two entries with their places.
+/// Returns the earlier of two `(index, entry)` pairs.
 #[inline]
 fn earlier<'a, T>(left: (usize, &'a Entry<T>), right: (usize, &'a Entry<T>)) -> (usize, &'a Entry<T>) {
     std::hint::select_unpredictable(right.1.is_before(left.1), right, left)

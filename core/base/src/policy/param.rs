@@ -7,16 +7,16 @@ use std::fmt;
 /// One parameter of a policy.
 #[derive(Debug)]
 pub struct Param {
-    /// How scenarios spell it.
+    /// The parameter's key in scenario files.
     pub key: &'static str,
-    /// One sentence: what it does, and which way it pulls.
+    /// One sentence on what the parameter does, and on the effect of changing it.
     pub help: &'static str,
-    /// What values it takes.
+    /// The parameter's type, bounds and default.
     pub kind: ParamKind,
 }
 
 impl Param {
-    /// A length of time without an upper bound; `min` and `default` in milliseconds.
+    /// Declares a duration parameter without an upper bound. `min` and `default` are in milliseconds.
     #[doc(hidden)]
     pub const fn millis(key: &'static str, min: u64, default: u64, help: &'static str) -> Self {
         let min = Duration::from_millis(min);
@@ -34,14 +34,14 @@ impl Param {
         Self { key, help, kind: ParamKind::Real { min, max, default } }
     }
 
-    /// The first option is the default.
+    /// Declares a choice parameter whose default is the first option.
     #[doc(hidden)]
     pub const fn choice(key: &'static str, options: &'static [&'static str], help: &'static str) -> Self {
         Self { key, help, kind: ParamKind::Choice { options, default: 0 } }
     }
 }
 
-/// The most entries of a list.
+/// Maximum number of entries in a list parameter.
 pub const LIST_MAX: usize = 100_000;
 
 /// The values a parameter takes, and its default. Bounds are inclusive; those of a list
@@ -61,24 +61,24 @@ pub enum ParamKind {
 /// A parameter's value.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// For [`ParamKind::Duration`].
+    /// A value of a [`ParamKind::Duration`] parameter.
     Duration(Duration),
-    /// For [`ParamKind::Integer`].
+    /// A value of a [`ParamKind::Integer`] parameter.
     Integer(i64),
-    /// For [`ParamKind::Real`].
+    /// A value of a [`ParamKind::Real`] parameter.
     Real(f64),
-    /// For [`ParamKind::Flag`].
+    /// A value of a [`ParamKind::Flag`] parameter.
     Flag(bool),
-    /// For [`ParamKind::Choice`]: the position among the options.
+    /// The index of the selected option of a [`ParamKind::Choice`] parameter.
     Choice(usize),
-    /// For [`ParamKind::Durations`].
+    /// A value of a [`ParamKind::Durations`] parameter.
     Durations(Vec<Duration>),
-    /// For [`ParamKind::Integers`].
+    /// A value of a [`ParamKind::Integers`] parameter.
     Integers(Vec<i64>),
 }
 
 impl ParamKind {
-    /// The default value.
+    /// Returns the default value.
     pub fn default(&self) -> Value {
         match *self {
             Self::Duration { default, .. } => Value::Duration(default),
@@ -91,7 +91,7 @@ impl ParamKind {
         }
     }
 
-    /// The same as lists and tables show it; an empty list as `none`.
+    /// Formats the default value for listings and tables. An empty list becomes `none`.
     pub fn default_text(&self) -> String {
         fn format_list(list: &[impl ToString]) -> String {
             match list {
@@ -110,7 +110,7 @@ impl ParamKind {
         }
     }
 
-    /// True when `value` is of this kind and within its bounds.
+    /// Returns whether `value` is of this kind and within its bounds.
     pub fn allows(&self, value: &Value) -> bool {
         match (self, value) {
             (Self::Duration { min, max, .. }, Value::Duration(v)) => (min..=max).contains(&v),
@@ -130,7 +130,7 @@ impl ParamKind {
 }
 
 impl fmt::Display for ParamKind {
-    /// What is expected, as error messages and help say it.
+    /// Describes the accepted values, for error messages and help.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Duration { min, max, .. } if max.0 >= LONGEST => write!(f, "a length of time from {min} up"),
@@ -153,7 +153,7 @@ impl fmt::Display for ParamKind {
 pub struct Values(pub Vec<Value>);
 
 impl Param {
-    /// True when `value` is what it has unless it is set.
+    /// Returns whether `value` is this parameter's default.
     #[doc(hidden)]
     pub fn is_default(&self, value: &Value) -> bool {
         *value == self.kind.default()
@@ -161,71 +161,71 @@ impl Param {
 }
 
 impl Values {
-    /// The length of time at `place`. Panics when the table entry says otherwise: entry and constructor stand together.
-    pub fn duration(&self, place: usize) -> Duration {
-        match self.0[place] {
+    /// Returns the duration at `index`. Panics if the parameter is of another kind, which means that the constructor disagrees with its own table entry.
+    pub fn duration(&self, index: usize) -> Duration {
+        match self.0[index] {
             Value::Duration(v) => v,
-            ref other => panic!("parameter {place} is {other:?}, not a duration"),
+            ref other => panic!("parameter {index} is {other:?}, not a duration"),
         }
     }
 
-    /// The length of time at `place`, in microseconds.
+    /// Returns the duration at `index`, in microseconds.
     #[doc(hidden)]
-    pub fn micros(&self, place: usize) -> f64 {
-        self.duration(place).0 as f64
+    pub fn micros(&self, index: usize) -> f64 {
+        self.duration(index).0 as f64
     }
 
-    /// The whole number at `place`, whose bounds fit 32 bits.
+    /// Returns the integer at `index`, whose bounds must fit in a `u32`.
     #[doc(hidden)]
-    pub fn count(&self, place: usize) -> u32 {
-        self.integer(place) as u32
+    pub fn count(&self, index: usize) -> u32 {
+        self.integer(index) as u32
     }
 
-    /// The whole number at `place`.
-    pub fn integer(&self, place: usize) -> i64 {
-        match self.0[place] {
+    /// Returns the integer at `index`.
+    pub fn integer(&self, index: usize) -> i64 {
+        match self.0[index] {
             Value::Integer(v) => v,
-            ref other => panic!("parameter {place} is {other:?}, not an integer"),
+            ref other => panic!("parameter {index} is {other:?}, not an integer"),
         }
     }
 
-    /// The number at `place`.
-    pub fn real(&self, place: usize) -> f64 {
-        match self.0[place] {
+    /// Returns the real number at `index`.
+    pub fn real(&self, index: usize) -> f64 {
+        match self.0[index] {
             Value::Real(v) => v,
-            ref other => panic!("parameter {place} is {other:?}, not a number"),
+            ref other => panic!("parameter {index} is {other:?}, not a number"),
         }
     }
 
-    /// The yes or no at `place`.
-    pub fn flag(&self, place: usize) -> bool {
-        match self.0[place] {
+    /// Returns the boolean at `index`.
+    pub fn flag(&self, index: usize) -> bool {
+        match self.0[index] {
             Value::Flag(v) => v,
-            ref other => panic!("parameter {place} is {other:?}, not a flag"),
+            ref other => panic!("parameter {index} is {other:?}, not a flag"),
         }
     }
 
-    /// The position among the options at `place`.
-    pub fn choice(&self, place: usize) -> usize {
-        match self.0[place] {
+    /// Returns the position of the option selected for the choice at `index`.
+    pub fn choice(&self, index: usize) -> usize {
+        match self.0[index] {
             Value::Choice(v) => v,
-            ref other => panic!("parameter {place} is {other:?}, not a choice"),
+            ref other => panic!("parameter {index} is {other:?}, not a choice"),
         }
     }
 
-    /// The lengths of time at `place`.
-    pub fn durations(&self, place: usize) -> &[Duration] {
-        match &self.0[place] {
+    /// Returns the list of durations at `index`.
+    pub fn durations(&self, index: usize) -> &[Duration] {
+        match &self.0[index] {
             Value::Durations(list) => list,
-            other => panic!("parameter {place} is {other:?}, not a list of durations"),
+            other => panic!("parameter {index} is {other:?}, not a list of durations"),
         }
     }
 
-    /// The whole numbers at `place`.
-    pub fn integers(&self, place: usize) -> &[i64] {
-        match &self.0[place] {
+    /// Returns the list of integers at `index`.
+    pub fn integers(&self, index: usize) -> &[i64] {
+        match &self.0[index] {
             Value::Integers(list) => list,
-            other => panic!("parameter {place} is {other:?}, not a list of integers"),
+            other => panic!("parameter {index} is {other:?}, not a list of integers"),
         }
     }
 }
@@ -246,7 +246,7 @@ impl Serialize for Value {
 
 pub(super) fn one_or_many<T: Serialize, S: Serializer>(list: &[T], serializer: S) -> Result<S::Ok, S::Error> {
     match list {
-        [one] => one.serialize(serializer),
+        [single] => single.serialize(serializer),
         list => list.serialize(serializer),
     }
 }

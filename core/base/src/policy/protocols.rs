@@ -1,5 +1,4 @@
-//! The methods of a policy that is a consensus protocol. An inherent `impl` has to stand in the crate of its type, so the family of
-//! protocols supplies them through a trait.
+//! The methods of a policy that is a consensus protocol. An inherent `impl` must be in the crate that defines its type, so the family of protocols supplies them through a trait.
 
 use super::{Family, Policy};
 
@@ -16,22 +15,22 @@ pub trait Protocols: Family + Sized {
 }
 
 impl<F: Protocols> Policy<F> {
-    /// How it numbers periods.
+    /// Returns how the protocol numbers its leadership periods, such as terms or ballots.
     pub fn numbering(&self) -> F::Numbering {
         F::numbering(self)
     }
 
-    /// What its protocol supports; `None` with one control node.
+    /// Returns the features that the protocol supports, or `None` for a single control node.
     pub fn abilities(&self) -> Option<F::Abilities> {
         F::abilities(self)
     }
 
-    /// The key of the rule that is broken on purpose.
+    /// Returns the key of the protocol rule that is deliberately violated, if any.
     pub fn mistake(&self) -> Option<&'static str> {
         F::mistake(self)
     }
 
-    /// The same protocol with the size, timers and disks of `other`, wherever it has defaults.
+    /// Returns this protocol with the cluster size, timers and disk settings of `other` in place of its own defaults.
     #[must_use]
     pub fn with_settings_of(self, other: &Self) -> Self {
         F::with_settings_of(self, other)

@@ -1,5 +1,4 @@
-//! Reading a policy: `fcfs`, or `{round_robin: {quantum: 2s}}`. Unknown names, unknown parameters and values out of
-//! bounds are errors at their own place, and each says what was expected.
+//! Deserialization of a policy, such as `fcfs` or `{round_robin: {quantum: 2s}}`. Unknown names, unknown parameters and values out of bounds are reported at their own source position, with what was expected.
 
 use super::script::{self, Script};
 use super::{Entry, Family, LIST_MAX, Param, ParamKind, Policy, Value};
@@ -28,19 +27,19 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         if key == script::KEY && F::SCRIPTED.is_some() {
             return Err(E::custom("a script needs its source: {script: {source: ...}}"));
         }
-        let number_or_text = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
-        let abbreviated = || Policy::new(F::ABBREVIATIONS.iter().find(|it| it.0.eq_ignore_ascii_case(key))?.1);
-        Policy::new(key).or_else(number_or_text).or_else(abbreviated).ok_or_else(|| {
-            let known: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
-            let meant = suggestion::<F>(key, &known);
+        let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
+        let abbreviated = || Policy::new(F::ABBREVIATIONS.iter().find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?.1);
+        Policy::new(key).or_else(normalized).or_else(abbreviated).ok_or_else(|| {
+            let valid_keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
+            let did_you_mean = suggestion::<F>(key, &valid_keys);
             let key = short(key);
-            if known.is_empty() {
+            if valid_keys.is_empty() {
                 return E::custom(format!(
                     "there is no {} policy {key:?}: expected a script, {{script: {{source: ...}}}}",
                     F::NAME
                 ));
             }
-            E::custom(format!("there is no {} policy {key:?}: expected one of {}{meant}", F::NAME, known.join(", ")))
+            E::custom(format!("there is no {} policy {key:?}: expected one of {}{did_you_mean}", F::NAME, valid_keys.join(", ")))
         })
     }
 
@@ -56,28 +55,27 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
     }
 }
 
-/// What stands before a policy's key in other programs' files.
+/// Field names that introduce a policy in other programs' files, as in `type: fcfs`.
 const LABELS: [&str; 8] = ["policy", "name", "type", "kind", "key", "algorithm", "protocol", "discipline"];
 
-/// What was meant by an unknown key: a policy whose key is near; or, where a parameter or a label stands in the place of
-/// the key, how a policy with parameters is written.
-fn suggestion<F: Family>(word: &str, known: &[&str]) -> String {
-    let near = hint(word, known);
-    if !near.is_empty() {
-        return near;
+/// Returns a "did you mean" hint for the unknown policy key `word`. It suggests a similar key or, if `word` is a parameter name or one of `LABELS`, shows the syntax of a policy with parameters.
+fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
+    let typo_hint = hint(word, valid_keys);
+    if !typo_hint.is_empty() {
+        return typo_hint;
     }
     let lower = word.to_ascii_lowercase();
-    // The policy that the parameter matters most to.
+    // Prefer the policy that lists the parameter earliest, since it matters most there.
     let position = |entry: &Entry<F::Object>| entry.params.iter().position(|param| param.key == lower);
-    let of_param =
+    let with_param =
         F::TABLE.iter().filter_map(|entry| Some((position(entry)?, entry))).min_by_key(|(position, _)| *position);
     let labelled = || F::TABLE.iter().find(|entry| !entry.params.is_empty() && LABELS.contains(&lower.as_str()));
-    let Some((position, entry)) = of_param.or_else(|| Some((0, labelled()?))) else { return String::new() };
+    let Some((position, entry)) = with_param.or_else(|| Some((0, labelled()?))) else { return String::new() };
     let param = &entry.params[position];
     format!(" (did you mean {{{}: {{{}: {}}}}}?)", entry.key, param.key, param.kind.default_text())
 }
 
-/// Reads a key where it stands, so that an unknown one is an error at that place.
+/// A deserializer of a policy's key, which reports an unknown key at its own source position.
 struct PolicyKey<F>(PhantomData<F>);
 
 impl<'de, F: Family> DeserializeSeed<'de> for PolicyKey<F> {
@@ -104,7 +102,7 @@ struct Params<F: Family>(Policy<F>);
 
 impl<'de, F: Family> DeserializeSeed<'de> for Params<F> {
     type Value = Policy<F>;
-    /// A script is compiled where it is read, so its errors have a place wherever a policy can stand.
+    /// Deserializes the parameters, or a script. A script is compiled here, so its errors have a source position wherever a policy can appear.
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Policy<F>, D::Error> {
         let Some(scripted) = F::SCRIPTED.filter(|_| self.0.script.is_some()) else {
             return deserializer.deserialize_any(self);
@@ -135,7 +133,7 @@ impl<'de, F: Family> Visitor<'de> for Params<F> {
     }
 }
 
-/// Reads the key of a parameter: its place in the table entry.
+/// A deserializer that turns a parameter's key into its index in the table entry.
 struct ParamKey<'p, F: Family>(&'p Policy<F>);
 
 impl<'de, F: Family> DeserializeSeed<'de> for ParamKey<'_, F> {
@@ -146,7 +144,7 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamKey<'_, F> {
     }
 }
 
-/// Reads the value of the parameter at `position`, and checks it where it stands.
+/// A deserializer of the value of the parameter at `position`, which reports an invalid value at its own source position.
 struct ParamValue<'p, F: Family> {
     policy: &'p Policy<F>,
     position: usize,
@@ -164,7 +162,7 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
             ParamKind::Choice { options, .. } => {
                 let text = String::deserialize(deserializer)?;
                 let position = options.iter().position(|option| *option == text);
-                // A place beyond the options is refused below, with the words of the table.
+                // An unknown option gets an index out of range, so the check below rejects it and lists the options.
                 Ok(Value::Choice(position.unwrap_or(options.len())))
             }
             ParamKind::Durations { .. } => OneOrMany::deserialize(deserializer).map(|list| Value::Durations(list.0)),
@@ -178,7 +176,7 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
     }
 }
 
-/// A list, or one entry of it alone.
+/// A list that may also be written as a single value.
 struct OneOrMany<T>(Vec<T>);
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrMany<T> {
@@ -197,29 +195,29 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for ListVisitor<T> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Vec<T>, A::Error> {
-        let mut all = Vec::new();
-        while let Some(one) = list.next_element()? {
-            if all.len() == LIST_MAX {
+        let mut values = Vec::new();
+        while let Some(value) = list.next_element()? {
+            if values.len() == LIST_MAX {
                 return Err(de::Error::custom(format!("more than {LIST_MAX} entries")));
             }
-            all.push(one);
+            values.push(value);
         }
-        Ok(all)
+        Ok(values)
     }
 
-    fn visit_str<E: de::Error>(self, one: &str) -> Result<Vec<T>, E> {
-        T::deserialize(one.into_deserializer()).map(|one| vec![one])
+    fn visit_str<E: de::Error>(self, value: &str) -> Result<Vec<T>, E> {
+        T::deserialize(value.into_deserializer()).map(|value| vec![value])
     }
 
-    fn visit_f64<E: de::Error>(self, one: f64) -> Result<Vec<T>, E> {
-        T::deserialize(one.into_deserializer()).map(|one| vec![one])
+    fn visit_f64<E: de::Error>(self, value: f64) -> Result<Vec<T>, E> {
+        T::deserialize(value.into_deserializer()).map(|value| vec![value])
     }
 
-    fn visit_u64<E: de::Error>(self, one: u64) -> Result<Vec<T>, E> {
-        T::deserialize(one.into_deserializer()).map(|one| vec![one])
+    fn visit_u64<E: de::Error>(self, value: u64) -> Result<Vec<T>, E> {
+        T::deserialize(value.into_deserializer()).map(|value| vec![value])
     }
 
-    fn visit_i64<E: de::Error>(self, one: i64) -> Result<Vec<T>, E> {
-        T::deserialize(one.into_deserializer()).map(|one| vec![one])
+    fn visit_i64<E: de::Error>(self, value: i64) -> Result<Vec<T>, E> {
+        T::deserialize(value.into_deserializer()).map(|value| vec![value])
     }
 }

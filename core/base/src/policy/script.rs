@@ -1,6 +1,6 @@
 //! A policy that is written as a script: `{script: {source: "fn key(task, now) { task.work }"}}`.
 //!
-//! It stands beside its family's table and not in it, since it is nothing without a source.
+//! A scripted policy is not in its family's table, because it cannot be built without source text.
 
 use super::Entry;
 use crate::interpreter::Fault;
@@ -10,17 +10,17 @@ use std::sync::Arc;
 
 /// The key of every scripted policy.
 pub const KEY: &str = "script";
-/// Its index, which traces hash: one that no table reaches as it grows.
+/// The index of every scripted policy. Traces hash it, so it is fixed at a value that no table will reach.
 pub const INDEX: usize = 255;
 
-/// How a family takes scripts.
+/// A policy family's support for scripts.
 #[doc(hidden)]
 pub struct ScriptSupport<T: ?Sized> {
-    /// Describes it as the table describes the others. Its `build` is not called.
+    /// Description of the scripted policy, in the form of a table entry. Its `build` is not called.
     pub entry: Entry<T>,
-    /// Compiles a script, and looks for the family's function in it.
+    /// A function that compiles a script and checks that it defines the function required by the family.
     pub check: fn(&Script) -> Result<(), Fault>,
-    /// Makes the policy.
+    /// The constructor of the policy.
     pub build: fn(&Script) -> Box<T>,
 }
 
@@ -29,11 +29,11 @@ pub struct ScriptSupport<T: ?Sized> {
 #[serde(from = "ScriptSpec", into = "ScriptSpec")]
 pub struct Script {
     source: Arc<str>,
-    /// In the order of their names.
+    /// Parameter values, sorted by name.
     params: Arc<[(String, f64)]>,
-    /// The names of the classes of a run, by their ids.
+    /// Names of the run's task classes, indexed by ID.
     classes: Arc<[String]>,
-    /// The same for its tenants.
+    /// Names of the run's tenants, indexed by ID.
     tenants: Arc<[String]>,
 }
 
@@ -50,30 +50,30 @@ pub(crate) struct ScriptSpec {
 }
 
 impl Script {
-    /// A script whose parameters have their defaults.
+    /// Creates a script whose parameters have their defaults.
     pub fn new(source: &str) -> Self {
         Self { source: source.into(), ..Self::default() }
     }
 
-    /// The same with a value for one parameter.
+    /// Returns a copy with the parameter `name` set to `value`.
     #[must_use]
     pub fn with(&self, name: &str, value: f64) -> Self {
-        let mut written = ScriptSpec::from(self.clone());
-        written.params.insert(name.to_owned(), value);
-        written.into()
+        let mut spec = ScriptSpec::from(self.clone());
+        spec.params.insert(name.to_owned(), value);
+        spec.into()
     }
 
-    /// Its text.
+    /// Returns the source text.
     pub fn source(&self) -> &str {
         &self.source
     }
 
-    /// The values that were given to its parameters.
+    /// Returns the parameter values that were set explicitly.
     pub fn params(&self) -> &[(String, f64)] {
         &self.params
     }
 
-    /// The same for a run with these classes and tenants: a policy sees ids, and a script their names.
+    /// Returns a copy that has a run's class and tenant names. Policies receive IDs, but scripts see names.
     #[doc(hidden)]
     #[must_use]
     pub fn with_names(&self, classes: &[String], tenants: &[String]) -> Self {

@@ -1,4 +1,4 @@
-//! Several policies of one family that are in force together.
+//! Several policies of one family that apply together.
 
 use super::{Family, Policy};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
@@ -6,20 +6,20 @@ use serde::de::{self, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
-/// The most policies of a stack.
+/// Maximum number of policies in a stack.
 pub const STACK_MAX: usize = 16;
 
-/// Policies that are asked in their order. A scenario writes one policy, a list of them, or `none`.
+/// A list of policies that are consulted in order. A scenario file may give one policy, a list, or `none`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stack<F: Family>(pub Vec<Policy<F>>);
 
 impl<F: Family> Stack<F> {
-    /// True when no policy is in force.
+    /// Returns whether the stack has no policies.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Makes each, with its place in the family's table.
+    /// Builds each policy, and pairs it with its index in the family's table.
     pub fn build(&self) -> Vec<(u8, Box<F::Object>)> {
         self.0.iter().map(|policy| (policy.index() as u8, policy.build())).collect()
     }

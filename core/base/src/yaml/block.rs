@@ -1,16 +1,14 @@
-//! A fast path for the block style that programs write: one `key: value` or `- item` a line.
+//! A fast path for machine-written block-style YAML, with one `key: value` or `- item` per line.
 //!
-//! Recursive descent over lines gives the same tree as the parser, several times as fast. A text that needs escapes or
-//! several lines is handed to the parser alone. At anything else (anchors, tags, flow style, comments, a mistake, a bound)
-//! this gives up, so it has no errors of its own.
+//! Recursive descent over lines gives the same tree as the full parser, several times as fast. A string that has escapes or spans lines is passed to the full parser on its own. On anything else (anchors, tags, flow style, comments, a syntax error, an exceeded limit) the fast path gives up, so it has no errors of its own.
 
 use super::{DEPTH_MAX, KEYS_MAX, Mark, Node, Pair, VALUES_MAX, Value, documents, plain_scalar};
 use std::borrow::Cow;
 
-/// The longest key, as YAML has it.
+/// Maximum key length in the YAML specification.
 const KEY_BYTES_MAX: usize = 1_024;
 
-/// What [`documents`] gives for maps in simple block style; `None` for any other text.
+/// Returns the same result as [`documents`] for maps in simple block style, and `None` for any other text.
 pub fn block_documents(text: &str) -> Option<Vec<Node<'_>>> {
     let mut lines = Lines { text, ..Lines::default() };
     let mut documents = Vec::new();
@@ -31,10 +29,11 @@ pub fn block_documents(text: &str) -> Option<Vec<Node<'_>>> {
 #[derive(Default)]
 struct Lines<'a> {
     text: &'a str,
-    /// The offsets of the current line and of the next.
+    /// Byte offset of the current line.
     start: usize,
+    /// Byte offset of the next line.
     next: usize,
-    /// What is left of the current line, and its place. At the end of the text it is empty, in column 0.
+    /// The rest of the current line, which starts at `mark`. At the end of the text it is empty, and the column is 0.
     unread: &'a str,
     mark: Mark,
     values: u32,
@@ -60,14 +59,14 @@ impl<'a> Lines<'a> {
         self.counted(Node { mark, value: Value::Map(pairs) })
     }
 
-    /// The value of the key of this length that the line goes on with.
-    fn value(&mut self, key: usize, depth: u32) -> Option<Node<'a>> {
+    /// Skips the key of `key_len` bytes at the cursor, and parses its value.
+    fn value(&mut self, key_len: usize, depth: u32) -> Option<Node<'a>> {
         let start = self.start;
         let key_mark = self.mark;
         if depth >= DEPTH_MAX {
             return None;
         }
-        self.skip(key + 1);
+        self.skip(key_len + 1);
         let text = self.unread;
         let mark = self.mark;
         self.advance();
@@ -75,7 +74,7 @@ impl<'a> Lines<'a> {
         let node = match text {
             "" if self.mark.column >= key_mark.column && self.is_at_item() => return self.list(key_mark, depth),
             "" if is_nested => return self.map(depth),
-            "" => Node { mark: Mark { column: key_mark.column + key as u32, ..mark }, value: Value::Null },
+            "" => Node { mark: Mark { column: key_mark.column + key_len as u32, ..mark }, value: Value::Null },
             _ => match simple_value(text).filter(|_| !is_nested) {
                 Some(value) => Node { mark, value },
                 None => self.parsed_text(start, key_mark)?,
@@ -91,10 +90,10 @@ impl<'a> Lines<'a> {
         while self.mark.column == column && self.is_at_item() {
             self.skip(1);
             let text = self.unread;
-            let at = self.mark;
-            // For the parser, a list in the column of its key begins after its first dash.
+            let item_mark = self.mark;
+            // The full parser positions a list that is not indented below its key after the first dash.
             if items.is_empty() && column == parent.column {
-                mark = at;
+                mark = item_mark;
             }
             if key(text).is_some() {
                 items.push(self.map(depth + 1)?);
@@ -103,14 +102,14 @@ impl<'a> Lines<'a> {
             self.advance();
             items.push(match text {
                 "" if self.mark.column > column => self.map(depth + 1)?,
-                "" => self.counted(Node { mark: at, value: Value::Null })?,
-                _ => self.counted(Node { mark: at, value: simple_value(text)? })?,
+                "" => self.counted(Node { mark: item_mark, value: Value::Null })?,
+                _ => self.counted(Node { mark: item_mark, value: simple_value(text)? })?,
             });
         }
         self.counted(Node { mark, value: Value::List(items) })
     }
 
-    /// The text of the entry whose line begins at `start`. With the lines below its key, an entry is a document of its own.
+    /// Parses the string value of the entry at offset `start` with the full parser. Together with the lines nested under its key, an entry is a valid document.
     fn parsed_text(&mut self, start: usize, key: Mark) -> Option<Node<'a>> {
         while self.mark.column > key.column {
             self.advance();
@@ -143,7 +142,7 @@ impl<'a> Lines<'a> {
         self.mark.column == 1 && self.unread == "---"
     }
 
-    /// Moves past so many bytes of ASCII, and the blanks after them.
+    /// Skips `bytes` bytes of ASCII, and the spaces after them.
     fn skip(&mut self, bytes: usize) {
         let bytes = bytes + self.unread.as_bytes()[bytes..].iter().take_while(|byte| **byte == b' ').count();
         self.unread = &self.unread[bytes..];
@@ -169,7 +168,7 @@ impl<'a> Lines<'a> {
     }
 }
 
-/// The key that a text begins with, if it is a word.
+/// Returns the key at the start of `text`, if it is a plain word followed by a colon.
 fn key(text: &str) -> Option<&str> {
     let end =
         text.bytes().position(|byte| !byte.is_ascii_alphanumeric() && !matches!(byte, b'.' | b'/' | b'-' | b'_'))?;
@@ -177,7 +176,7 @@ fn key(text: &str) -> Option<&str> {
     (has_colon && (1..=KEY_BYTES_MAX).contains(&end)).then(|| &text[..end])
 }
 
-/// The value of a word, of a quoted text without escapes, or of an empty collection.
+/// Parses a plain word, a quoted string without escapes, or an empty collection.
 fn simple_value(text: &str) -> Option<Value<'_>> {
     match text.as_bytes() {
         b"{}" => Some(Value::Map(Vec::new())),
@@ -229,15 +228,15 @@ ready: true
 last:
 ";
 
-    /// False when the fast path gives up.
-    fn is_read_alike(text: &str) -> bool {
+    /// Asserts that the fast path agrees with the full parser. Returns `false` if the fast path gives up.
+    /*>>check_fast_path*/ fn is_read_alike(text: &str) -> bool {
         let Some(fast) = block_documents(text) else { return false };
         assert_eq!(format!("Ok({fast:?})"), format!("{:?}", documents(text)), "{text:?}");
         true
     }
 
     #[test]
-    fn values_and_places_are_those_of_the_parser() {
+    fn values_and_positions_match_the_full_parser() {
         assert!(is_read_alike(SAMPLE));
         assert!(is_read_alike(&SAMPLE.replace('\n', "\r\n")));
         let pieces: Vec<_> =
@@ -245,7 +244,7 @@ last:
                 .split(';')
                 .collect();
         let mut rng = Rng::stream(1, "block style");
-        let mut read = 0;
+        let mut accepted = 0;
         for _ in 0..5_000 {
             let mut text = SAMPLE.to_owned();
             for _ in 0..=rng.below(3) {
@@ -253,17 +252,17 @@ last:
                 let to = text.floor_char_boundary(from + (rng.below(3) * rng.below(8)) as usize);
                 text.replace_range(from..to, pieces[rng.below(pieces.len() as u64) as usize]);
             }
-            read += usize::from(is_read_alike(&text));
+            accepted += usize::from(is_read_alike(&text));
         }
-        assert!(read > 300, "{read}");
+        assert!(accepted > 300, "{accepted}");
     }
 
     #[test]
-    fn bounds_are_left_to_the_parser() {
-        let deep: String = (0..=DEPTH_MAX as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
-        let wide: String = (0..=KEYS_MAX).map(|key| format!("{key}:\n")).collect();
-        assert!(!is_read_alike(&deep));
-        assert!(!is_read_alike(&wide));
+    fn fast_path_gives_up_at_limits() {
+        let too_deep: String = (0..=DEPTH_MAX as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
+        let too_many_keys: String = (0..=KEYS_MAX).map(|key| format!("{key}:\n")).collect();
+        assert!(!is_read_alike(&too_deep));
+        assert!(!is_read_alike(&too_many_keys));
         assert!(!is_read_alike("a: 1\na: 2"));
     }
 }

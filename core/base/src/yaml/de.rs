@@ -1,7 +1,6 @@
-//! Reading serde types from a [`Node`], with the place of every error.
+//! Deserialization of serde types from a [`Node`], with a source position for every error.
 //!
-//! Errors of serde speak of `f64` and `struct NodeSpec`; the people who read them speak of numbers and maps, so the
-//! words are chosen here.
+//! Serde's errors mention Rust types such as `f64` and `struct NodeSpec`. This module rewords them for users, as "a number" and "a map".
 
 use crate::hint::{hint, short};
 use crate::yaml::{self, Mark, Node, Pair, ReadError, Value};
@@ -9,14 +8,13 @@ use serde::de::{self, DeserializeSeed, Deserializer, IntoDeserializer, Unexpecte
 use serde::forward_to_deserialize_any;
 use std::fmt::Display;
 
-/// Reads one value of the tree.
+/// A serde deserializer for one node of the tree.
 ///
-/// Each type asks for what it is, not for anything: a struct is a map and never a list, and no code is made in the
-/// browser for the ways in which a number could be a map.
+/// The typed methods do not forward to `deserialize_any`. A struct is therefore always a map and never a list, and the wasm binary has no code for cases such as reading a number from a map.
 pub struct Reader<'n, 'a>(pub &'n Node<'a>);
 
 impl Reader<'_, '_> {
-    /// The error that something else was expected here.
+    /// Returns the error for a node that is not of the `expected` type.
     #[cold]
     fn type_error(&self, expected: &dyn de::Expected) -> ReadError {
         let error: ReadError = match self.0.value {
@@ -29,16 +27,16 @@ impl Reader<'_, '_> {
     }
 
     fn number<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
-        let read = match self.0.value {
+        let result = match self.0.value {
             Value::Unsigned(value) => visitor.visit_u64(value),
             Value::Negative(value) => visitor.visit_i64(value),
             Value::Real(value) if value.is_finite() => visitor.visit_f64(value),
             _ => return Err(self.type_error(&visitor)),
         };
-        read.map_err(|error: ReadError| error.or_at(self.0.mark))
+        result.map_err(|error: ReadError| error.or_at(self.0.mark))
     }
 
-    /// A number that is asked for, in whatever spelling: `4`, `4.0`, `"4"`.
+    /// Deserializes a number in any spelling: `4`, `4.0` or `"4"`.
     fn number_or_text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let value = match &self.0.value {
             Value::Text(text) => yaml::lenient_number(text),
@@ -58,9 +56,9 @@ impl Reader<'_, '_> {
 
     fn text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
-            // `title:` with nothing behind it.
+            // A key without a value, such as `title:`, is an empty string.
             Value::Null => visitor.visit_str("").map_err(|error: ReadError| error.or_at(self.0.mark)),
-            // A node may be called 1.
+            // A name may be a number, such as a node called 1.
             Value::Unsigned(value) => {
                 visitor.visit_string(value.to_string()).map_err(|error: ReadError| error.or_at(self.0.mark))
             }
@@ -88,7 +86,7 @@ impl Reader<'_, '_> {
     }
 }
 
-/// One method of a deserializer for each type of number.
+/// Defines the deserializer method for each numeric type.
 macro_rules! numbers {
     ($($method:ident)*) => {
         $(fn $method<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
@@ -118,7 +116,7 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
     }
 
     fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
-        let said = match &self.0.value {
+        let flag = match &self.0.value {
             Value::Bool(value) => Some(*value),
             Value::Text(word) => match word.to_ascii_lowercase().as_str() {
                 "yes" | "y" | "on" | "true" => Some(true),
@@ -127,8 +125,8 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
             },
             _ => None,
         };
-        match said {
-            Some(said) => visitor.visit_bool(said),
+        match flag {
+            Some(flag) => visitor.visit_bool(flag),
             None => Err(self.type_error(&visitor)),
         }
     }
@@ -209,7 +207,7 @@ impl<'n, 'a> Reader<'n, 'a> {
         }
     }
 
-    /// The variant of an enum: a word, or a map with one entry.
+    /// Reads an enum variant, which is written as a word or as a map with one entry.
     fn choice(&self) -> Result<Choice<'n, 'a>, ReadError> {
         let mark = self.0.mark;
         match &self.0.value {
@@ -236,9 +234,9 @@ impl<'de> de::SeqAccess<'de> for Items<'_, '_> {
 
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, ReadError> {
         let Some(item) = self.items.next() else { return Ok(None) };
-        let read = seed.deserialize(Reader(item)).map_err(|error| error.or_at(item.mark).within_list(self.position));
+        let result = seed.deserialize(Reader(item)).map_err(|error| error.or_at(item.mark).within_list(self.position));
         self.position += 1;
-        read.map(Some)
+        result.map(Some)
     }
 
     fn size_hint(&self) -> Option<usize> {
@@ -268,7 +266,7 @@ impl<'de> de::MapAccess<'de> for Pairs<'_, '_> {
     }
 }
 
-/// A variant's key, and what stands behind it.
+/// An enum variant's key and its content, if any.
 struct Choice<'n, 'a> {
     key: &'n str,
     mark: Mark,
@@ -281,8 +279,8 @@ impl<'de, 'n, 'a> de::EnumAccess<'de> for Choice<'n, 'a> {
 
     fn variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<(T::Value, Self), ReadError> {
         let key: de::value::StrDeserializer<ReadError> = self.key.into_deserializer();
-        let read = seed.deserialize(key).map_err(|error| error.or_at(self.mark))?;
-        Ok((read, self))
+        let variant = seed.deserialize(key).map_err(|error| error.or_at(self.mark))?;
+        Ok((variant, self))
     }
 }
 
@@ -334,12 +332,12 @@ impl de::Error for ReadError {
         Self::invalid_type(found, expected)
     }
 
-    fn unknown_field(field: &str, known: &'static [&'static str]) -> Self {
-        Self::unknown_field(field, known)
+    fn unknown_field(field: &str, valid_names: &'static [&'static str]) -> Self {
+        Self::unknown_field(field, valid_names)
     }
 
-    fn unknown_variant(variant: &str, known: &'static [&'static str]) -> Self {
-        Self::unlocated(unknown_message("kind", variant, known))
+    fn unknown_variant(variant: &str, valid_names: &'static [&'static str]) -> Self {
+        Self::unlocated(unknown_message("kind", variant, valid_names))
     }
 
     fn missing_field(field: &'static str) -> Self {
@@ -347,8 +345,8 @@ impl de::Error for ReadError {
     }
 }
 
-pub(super) fn unknown_message(what: &str, word: &str, known: &[&str]) -> String {
-    format!("there is no {what} {:?}: expected one of {}{}", short(word), known.join(", "), hint(word, known))
+pub(super) fn unknown_message(noun: &str, word: &str, valid_names: &[&str]) -> String {
+    format!("there is no {noun} {:?}: expected one of {}{}", short(word), valid_names.join(", "), hint(word, valid_names))
 }
 
 fn unexpected<'n>(node: &'n Node) -> Unexpected<'n> {
@@ -379,8 +377,8 @@ fn describe_found(found: &Unexpected) -> String {
 }
 
 fn expectation(expected: &dyn de::Expected) -> String {
-    let words = expected.to_string();
-    match words.as_str() {
+    let description = expected.to_string();
+    match description.as_str() {
         "f64" => "a number".to_owned(),
         "u16" => format!("a whole number from 0 to {}", u16::MAX),
         "u32" => format!("a whole number from 0 to {}", u32::MAX),
@@ -390,7 +388,7 @@ fn expectation(expected: &dyn de::Expected) -> String {
         "a string" | "string" => "text".to_owned(),
         "a boolean" => "true or false".to_owned(),
         "a sequence" => "a list".to_owned(),
-        _ if words.starts_with("struct ") => "a map".to_owned(),
-        _ => words,
+        _ if description.starts_with("struct ") => "a map".to_owned(),
+        _ => description,
     }
 }

@@ -1,22 +1,21 @@
-//! The error of reading YAML, with its place and path.
+//! The error type for reading YAML, with a source position and a path.
 
 use super::Mark;
 use super::de::unknown_message;
 use crate::hint::short;
 use std::fmt;
 
-/// An error on its way up: its path grows, its place is set once. Boxed, because every reader returns it and hardly
-/// ever has one.
+/// An error from reading YAML. As it propagates, its path grows, and its position is set once. It is boxed because every deserializer returns it and errors are rare.
 #[derive(Clone, Debug)]
 pub struct ReadError(Box<Details>);
 
 #[derive(Clone, Debug)]
 struct Details {
     mark: Option<Mark>,
-    /// Innermost first.
+    /// Path segments, innermost first.
     path: Vec<String>,
     message: String,
-    /// A field that its map does not have, and those that it has.
+    /// The unknown field and the valid field names, if the error is about an unknown field.
     unknown: Option<(String, &'static [&'static str])>,
 }
 
@@ -32,21 +31,21 @@ impl ReadError {
     }
 
     #[cold]
-    pub(super) fn unknown_field(field: &str, known: &'static [&'static str]) -> Self {
-        let mut error = Self::unlocated(unknown_message("field", field, known));
-        error.0.unknown = Some((field.to_owned(), known));
+    pub(super) fn unknown_field(field: &str, valid_fields: &'static [&'static str]) -> Self {
+        let mut error = Self::unlocated(unknown_message("field", field, valid_fields));
+        error.0.unknown = Some((field.to_owned(), valid_fields));
         error
     }
 
-    /// The same, where an unknown field might also have been one of `more`.
-    pub fn also_expecting(mut self, more: &[&str]) -> Self {
-        if let Some((field, known)) = &self.0.unknown {
-            self.0.message = unknown_message("field", field, &[known, more].concat());
+    /// Adds `extra_fields` to the valid names listed by an unknown-field error.
+    pub fn also_expecting(mut self, extra_fields: &[&str]) -> Self {
+        if let Some((field, valid_fields)) = &self.0.unknown {
+            self.0.message = unknown_message("field", field, &[valid_fields, extra_fields].concat());
         }
         self
     }
 
-    /// The same, at `mark` unless it already has a place.
+    /// Sets the error's position to `mark`, unless it already has one.
     #[cold]
     #[inline(never)]
     pub fn or_at(mut self, mark: Mark) -> Self {
@@ -54,7 +53,7 @@ impl ReadError {
         self
     }
 
-    /// The same, seen from the thing that holds `segment`.
+    /// Prepends `segment` to the error's path.
     #[cold]
     #[inline(never)]
     pub fn within(mut self, segment: &str) -> Self {
@@ -62,24 +61,24 @@ impl ReadError {
         self
     }
 
-    /// The same, seen from the list that holds it at `place`.
+    /// Prepends a list index to the error's path.
     #[cold]
     #[inline(never)]
-    pub fn within_list(self, place: usize) -> Self {
-        self.within(&place.to_string())
+    pub fn within_list(self, index: usize) -> Self {
+        self.within(&index.to_string())
     }
 
-    /// The line and column; 0 for an error without a place.
+    /// Returns the line and column, which are 0 if the error has no position.
     pub fn mark(&self) -> Mark {
         self.0.mark.unwrap_or_default()
     }
 
-    /// The path, such as `policies.queue`.
+    /// Returns the dotted path, such as `policies.queue`.
     pub fn path(&self) -> String {
-        // Nothing in a scenario lies deeper than this; what does is garbage.
+        // No valid scenario is nested deeper than this.
         const SHOWN_MAX: usize = 12;
-        let deeper = (self.0.path.len() > SHOWN_MAX).then_some("...");
-        let path: Vec<_> = self.0.path.iter().rev().take(SHOWN_MAX).map(String::as_str).chain(deeper).collect();
+        let ellipsis = (self.0.path.len() > SHOWN_MAX).then_some("...");
+        let path: Vec<_> = self.0.path.iter().rev().take(SHOWN_MAX).map(String::as_str).chain(ellipsis).collect();
         path.join(".")
     }
 }
