@@ -1,7 +1,6 @@
-//! Admission control: what a server refuses so that it can serve the rest. Rate limits and load shedding.
+//! Admission control: rate limits and load shedding, by which a server rejects some requests so that it can serve the rest.
 //!
-//! A rule is asked when an attempt reaches the gateway, and again when a worker takes it from its queue. Each layer of a chain
-//! has rules of its own, shared by all its clients. A refusal costs no work and is answered at once.
+//! A rule is consulted when an attempt reaches the gateway, and again when a worker dequeues it. Each layer of a service chain has its own rules, shared by all its clients. A rejection costs no work and is answered at once.
 
 mod queue_length;
 #[doc(hidden)]
@@ -22,11 +21,11 @@ use switchyard_base::policy::{Entry, Family, Param};
 /// An attempt at the gateway.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Arrival {
-    /// The present moment.
+    /// The current time.
     pub now: Time,
-    /// How many tasks wait for the workers that could run it.
+    /// Number of tasks waiting for the workers that could run the attempt.
     pub queue: u32,
-    /// The smaller number is more important.
+    /// Priority of the attempt. A smaller number is more important.
     pub priority: i32,
     /// A random number in [0, 1).
     pub draw: f64,
@@ -35,32 +34,32 @@ pub struct Arrival {
 /// An attempt at the head of a queue.
 #[derive(Clone, Copy, Debug)]
 pub struct Head {
-    /// The present moment.
+    /// The current time.
     pub now: Time,
-    /// The number of its queue.
+    /// Index of the queue.
     pub queue: usize,
-    /// How long it has waited.
+    /// Time that the attempt has spent in the queue.
     pub sojourn: Duration,
-    /// How many wait behind it.
+    /// Number of attempts waiting behind this one.
     pub behind: usize,
 }
 
-/// Admits attempts, or refuses them.
+/// A rule that admits or rejects attempts.
 pub trait Admitter: DynClone + Send {
-    /// For how many microseconds the gateway holds an attempt back.
+    /// Admits an attempt, and returns how many microseconds the gateway delays it.
     ///
     /// # Errors
-    /// Why it is refused.
+    /// Returns an error if the attempt is rejected, with the reason.
     fn admit(&mut self, _arrival: &Arrival) -> Result<f64, Failure> {
         Ok(0.0)
     }
 
-    /// Whether an attempt is dropped instead of begun.
+    /// Returns whether the attempt at the head of a queue is dropped instead of started.
     fn drops(&mut self, _head: &Head) -> bool {
         false
     }
 
-    /// Its state as a part and a whole, if it has one: tokens, attempts held back, or the queue as it sees it.
+    /// Returns the rule's state as `[current, maximum]`, if it has one: tokens, delayed attempts, or its view of the queue length.
     #[doc(hidden)]
     fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
         None
@@ -93,7 +92,7 @@ fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {
     if refused { Err(reason) } else { Ok(0.0) }
 }
 
-/// `+` or `-` for each arrival: its millisecond, the queue that it finds, its priority. Every draw is a half.
+/// Returns `+` (admitted) or `-` (rejected) for each arrival, given as (time in ms, queue length, priority). Every random draw is 0.5.
 #[cfg(test)]
 fn admission_pattern(policy: &str, arrivals: &[(u64, u32, i32)]) -> String {
     let mut rule = crate::testing::build_policy::<Admit>(policy);

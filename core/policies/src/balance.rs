@@ -1,8 +1,6 @@
-//! Balancers: which node gets a task.
+//! Load balancers, which choose the node for each task.
 //!
-//! With early binding the balancer chooses among all healthy nodes the moment a task is recorded; with late binding
-//! it chooses among the nodes with room when a task leaves the central queue. Either way it sees [`NodeState`]s, as
-//! the dispatcher believes them to be, and a stream of random numbers, and nothing else of the world.
+//! Under early binding the balancer chooses among all healthy nodes as soon as a task is recorded. Under late binding it chooses among the nodes with free capacity when a task leaves the central queue. Either way it sees only the dispatcher's view of the nodes ([`NodeState`]) and a stream of random numbers.
 
 mod round_robin;
 mod random;
@@ -59,39 +57,39 @@ use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family, Policy};
 use switchyard_base::rng::Rng;
 
-/// A node as the dispatcher knows it from the ledger.
+/// The dispatcher's view of a node, derived from its ledger of assignments.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeState {
-    /// Which node. Nodes are given in the order of their ids.
+    /// The node's ID. Nodes are passed to policies in ID order.
     pub id: NodeId,
-    /// Its name; no other node of the run has it.
+    /// The node's name, which is unique within a run.
     pub name: Arc<str>,
-    /// True once it was taken out of service for good.
+    /// Whether the node was permanently removed from service.
     pub removed: bool,
-    /// False for nodes that were removed or are believed to be down.
+    /// Whether the node is in service and believed to be up.
     pub up: bool,
-    /// False for nodes that cannot be chosen now: removed, believed to be down, or without room.
+    /// Whether the node can be chosen now: it is in service, is believed to be up, and has free capacity.
     pub eligible: bool,
-    /// Relative share of the work it should get; at least 1.
+    /// Relative share of the work that the node should get; at least 1.
     pub weight: u32,
-    /// Tasks assigned to it and not finished.
+    /// Number of unfinished tasks assigned to the node.
     pub active: u32,
-    /// Work assigned to it and not finished, as time on a worker of speed 1.
+    /// Unfinished work assigned to the node, as time on a worker of speed 1.
     pub backlog: Duration,
-    /// Its speed in thousandths.
+    /// The node's speed, in thousandths.
     pub speed: u32,
-    /// What an hour of it costs, in thousandths.
+    /// The node's price per hour, in thousandths.
     pub price: u64,
-    /// Where it is.
+    /// The node's region.
     pub region: RegionId,
-    /// What it has in all.
+    /// The node's total resources.
     pub capacity: Resources,
-    /// What is not assigned.
+    /// The resources not assigned to any task.
     pub free: Resources,
 }
 
 impl NodeState {
-    /// A node of speed 1 that has nothing to do.
+    /// Creates an idle node of speed 1.
     pub fn idle(id: NodeId, name: impl Into<Arc<str>>, weight: u32) -> Self {
         Self {
             id,
@@ -111,7 +109,7 @@ impl NodeState {
     }
 }
 
-/// What a task is about, such as a session: what balancers that hash go by. As text it is what they hash.
+/// The routing key of a task, such as a session. Hashing balancers hash its text form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Key<'a> {
     /// No key was given: the task's own number is used.
@@ -135,23 +133,23 @@ impl fmt::Display for Key<'_> {
 /// A task that needs a node.
 #[derive(Clone, Copy, Debug)]
 pub struct Request<'a> {
-    /// Which task.
+    /// The task's ID.
     pub task: TaskId,
-    /// Which vertex of the graph it is, when tasks wait for each other.
+    /// The task's vertex in the dependency graph, if tasks have dependencies.
     pub vertex: Option<u32>,
-    /// Its work, as time on a worker of speed 1.
+    /// The task's work, as time on a worker of speed 1.
     pub work: Duration,
-    /// What it is about.
+    /// The task's routing key.
     pub key: Key<'a>,
-    /// Where its client is.
+    /// The region of the task's client.
     pub region: RegionId,
-    /// What it needs while it runs.
+    /// The resources that the task needs while it runs.
     pub demand: Resources,
-    /// Its share beside other tasks.
+    /// The task's weight relative to other tasks.
     pub weight: u32,
 }
 
-/// What a balancer may use besides the nodes.
+/// The inputs of a balancer's decision, other than the task and the nodes.
 pub struct Context<'a> {
     /// The time of the decision.
     pub now: Time,
@@ -159,39 +157,37 @@ pub struct Context<'a> {
     pub rng: &'a mut Rng,
     /// Mean latency between two regions; nearest means smallest.
     pub distance: &'a dyn Fn(RegionId, RegionId) -> Duration,
-    /// Kilometres between two regions as the crow flies; `None` where the scenario does not say where they are.
+    /// Great-circle distance between two regions in kilometres; `None` if the scenario lacks their coordinates.
     pub kilometres: &'a dyn Fn(RegionId, RegionId) -> Option<f64>,
-    /// Where to note what was compared; `None` when no explanation is wanted.
+    /// The list that collects the candidates considered; `None` if no explanation is wanted.
     pub why: Option<&'a mut Vec<Candidate>>,
 }
 
 impl Context<'_> {
-    /// Notes that `node` was weighed, and the number it was weighed by. The winner is marked by the caller.
+    /// Records `node` as a candidate with this `score`. The caller marks the winner.
     #[inline]
     pub fn note(&mut self, node: NodeId, score: i64) {
-        if let Some(why) = &mut self.why {
-            why.push(Candidate::node(node, score));
+        if let Some(candidates) = &mut self.why {
+            candidates.push(Candidate::node(node, score));
         }
     }
 
-    /// Notes what a search found: `node` is part of a plan worth `value`, no plan is better than `bound`, and whether
-    /// it is `proved` that none is better than this one.
+    /// Records the result of a search. `node` is part of a plan with objective `value`, no plan is better than `bound`, and `proved` is whether the plan is known to be optimal.
     pub fn note_search(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
-        if let Some(why) = &mut self.why {
+        if let Some(candidates) = &mut self.why {
             let verdict = if proved { Verdict::Proved } else { Verdict::Unproved };
-            why.insert(0, Candidate { who: CandidateId::Bound, score: bound, verdict });
-            why.push(Candidate::node(node, value));
+            candidates.insert(0, Candidate { who: CandidateId::Bound, score: bound, verdict });
+            candidates.push(Candidate::node(node, value));
         }
     }
 }
 
-/// Chooses nodes for tasks.
+/// A policy that chooses a node for each task.
 pub trait Balancer: Send {
-    /// The chosen node: one of the eligible ones, `None` only when there is none.
+    /// Chooses one of the eligible nodes. Returns `None` only if no node is eligible.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId>;
 
-    /// The same choice as [`Balancer::pick`], given that only the nodes in `changed` differ from those of the last choice. A
-    /// balancer may use that to keep an index.
+    /// Chooses like [`Balancer::pick`], given that only the nodes in `changed` differ from the previous call. A balancer may use that to maintain an index.
     fn pick_after(
         &mut self,
         cx: &mut Context,
@@ -202,14 +198,14 @@ pub trait Balancer: Send {
         self.pick(cx, request, nodes)
     }
 
-    /// `task` left `node`: it was finished there, `response` after it was given to the node, or it was taken away.
+    /// Notifies the balancer that `task` left `node`. `response` is the time from assignment to completion, or `None` if the task was taken off the node unfinished.
     fn finished(&mut self, _now: Time, _node: NodeId, _task: TaskId, _response: Option<Duration>) {}
 
-    /// Shows a script all that a queue knows of the task that is asked about next.
+    /// Passes the queue's full record of the next task to a scripted balancer.
     #[doc(hidden)]
     fn show(&mut self, _item: &Item) {}
 
-    /// A copy with everything it remembers.
+    /// Returns a boxed copy of the balancer, including its state.
     fn boxed_clone(&self) -> Box<dyn Balancer>;
 }
 

@@ -1,11 +1,11 @@
-//! Rules for large jobs in a shared cluster, over plain values.
+//! Scheduling rules for large jobs in a shared cluster, as functions of plain data.
 //!
 //! | module | decides | used by |
 //! | --- | --- | --- |
 //! | [`hierarchy`] | which queue is served next, and which gives a borrowed share back | runs |
-//! | [`room`] | where tasks fit, and what may pass a gang that waits | runs |
+//! | [`room`] | where tasks fit, and which may backfill ahead of a waiting gang | runs |
 //! | [`speculate`] | which slow task gets a second copy | runs and exercises |
-//! | [`gang`] | when gangs start on slots that are alike | exercises |
+//! | [`gang`] | when gangs start on identical slots | exercises |
 //! | [`reclaim`] | which workloads give borrowed quota back in Kueue | exercises |
 
 pub mod gang;

@@ -23,51 +23,51 @@ use switchyard_base::rng::Rng;
 pub struct Detector {
     /// The time between two heartbeats, or the protocol's period.
     pub period: Duration,
-    /// Who watches.
+    /// The way in which workers are monitored.
     pub method: Method,
 }
 
-/// Who watches a worker.
+/// The way in which a failure detector monitors workers.
 #[derive(Clone)]
 pub enum Method {
-    /// The leader, with a copy of this for each worker.
+    /// The leader monitors heartbeats, with a clone of this monitor for each worker.
     Heartbeats(Box<dyn Monitor>),
-    /// The other workers.
+    /// The workers monitor each other through a membership protocol.
     Peers(Box<dyn Membership>),
 }
 
-/// Judges one node by its heartbeats.
+/// A failure detector for one node, based on its heartbeats.
 pub trait Monitor: DynClone + Send {
-    /// A heartbeat arrives that left at `sent` of the sender's clock; false when it is ignored.
+    /// Handles a heartbeat that was sent at `sent` on the sender's clock. Returns `false` if it is ignored.
     fn on_heartbeat(&mut self, sent: Time, now: Time) -> bool;
 
-    /// The microsecond from which the node is suspected, unless a heartbeat comes.
+    /// Returns the time in microseconds from which the node is suspected, unless a heartbeat arrives.
     fn deadline(&self) -> f64;
 
-    /// How sure it is that the node is down: 1 at the deadline.
+    /// Returns the level of suspicion that the node is down, which reaches 1 at the deadline.
     fn suspicion(&self, now: Time) -> f64;
 }
 
-/// The member that stands for the control plane; worker i is member i + 1.
+/// The member index of the control plane. Worker i is member i + 1.
 pub const OBSERVER: usize = 0;
 
-/// The most workers of a membership protocol: tables grow with the square of it.
+/// Maximum number of workers in a membership protocol, whose tables grow quadratically.
 pub const PEERS_MAX: usize = 1_000;
 
-/// What members tell each other. Numbers mean what the protocol says.
+/// A message between members of a membership protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// What it is for.
+    /// The type of the message.
     pub kind: Kind,
-    /// The member whose probe it belongs to.
+    /// The member that started the probe.
     pub origin: usize,
     /// The member that is probed.
     pub target: usize,
-    /// What the sender knows of some members.
+    /// Membership updates, as pairs of a member and a value whose meaning depends on the protocol.
     pub news: Vec<(usize, u64)>,
 }
 
-/// What a message between members is for.
+/// The type of a message between members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Asks for an answer.
@@ -80,58 +80,58 @@ pub enum Kind {
     Gossip,
 }
 
-/// One step of one member.
+/// The inputs and outputs of one protocol step of one member.
 pub struct Context<'a> {
-    /// The present moment.
+    /// The current time.
     pub now: Time,
     /// The member that takes the step.
     pub me: usize,
-    /// How many members there are, two at least.
+    /// Number of members; at least 2.
     pub members: usize,
-    /// The protocol's chance.
+    /// The protocol's random stream.
     pub rng: &'a mut Rng,
-    /// What it sends, with the receivers.
+    /// Outgoing messages, each with its receiver.
     pub sends: Vec<(usize, Message)>,
-    /// The member that failed its probe.
+    /// The member that became suspected because it did not answer a probe.
     pub suspects: Option<usize>,
-    /// The incarnation with which it refutes a suspicion of itself.
+    /// The incarnation number with which this member refuted a suspicion of itself.
     pub refutes: Option<u32>,
 }
 
 impl Context<'_> {
-    /// Another member, each equally likely.
+    /// Returns a uniformly random member other than `me`.
     fn random_peer(&mut self) -> usize {
         (self.me + 1 + self.rng.below(self.members as u64 - 1) as usize) % self.members
     }
 }
 
-/// A protocol with the state of all members. A step touches that of `cx.me` only; the periods of all members are in step.
+/// A membership protocol, holding the state of all members. A step changes only the state of `cx.me`. The periods of all members are synchronised.
 pub trait Membership: DynClone + Send {
-    /// A period begins.
+    /// Handles the start of a protocol period.
     fn on_period(&mut self, cx: &mut Context);
 
-    /// Half of the period is over.
+    /// Handles the midpoint of a protocol period.
     fn on_half_period(&mut self, _cx: &mut Context) {}
 
-    /// A message arrives.
+    /// Handles a message from the member `from`.
     fn on_message(&mut self, cx: &mut Context, from: usize, message: &Message);
 
-    /// How sure the observer is that a member is down: from 1 on it says so.
+    /// Returns the observer's level of suspicion that `member` is down. At 1 or above it declares the member down.
     fn suspicion(&self, member: usize, now: Time) -> f64;
 
-    /// The mean number of periods until two live members that have each declared the other down exchange a message.
+    /// Returns the mean number of periods until two live members that have declared each other down exchange a message.
     fn periods_to_rejoin(&self) -> u64 {
         1
     }
 
-    /// What one member thinks of another.
+    /// Returns the view that `viewer` has of `member`.
     #[doc(hidden)]
-    fn opinion(&self, _me: usize, _member: usize, _now: Time) -> Opinion {
+    fn opinion(&self, _viewer: usize, _member: usize, _now: Time) -> Opinion {
         Opinion::default()
     }
 }
 
-/// What one member thinks of another, and how it came to.
+/// One member's view of another, with its history.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
@@ -142,28 +142,28 @@ pub struct Opinion {
 }
 
 impl Opinion {
-    /// Its latest changes, the oldest first. Before them the other was taken to be alive.
+    /// Returns the latest status changes, oldest first. Before them the member was considered alive.
     pub fn changes(&self) -> &[(Time, Status)] {
         &self.changes
     }
 
-    /// The present one.
+    /// Returns the current status.
     pub fn status(&self) -> Status {
-        self.changes.last().map_or(Status::Alive, |change| change.1)
+        self.changes.last().map_or(Status::Alive, |&(_, status)| status)
     }
 
-    /// The share of the patience that is spent, from 0 to 1.
+    /// Returns the elapsed fraction of the timeout, from 0 to 1.
     pub fn timeout_fraction(&self) -> f64 {
         self.timeout_fraction.min(1.0)
     }
 
-    /// The other's heartbeat counter, in a protocol that has one.
+    /// Returns the observed member's heartbeat counter, if the protocol has one.
     pub fn counter(&self) -> Option<u64> {
         self.counter
     }
 }
 
-/// A member's latest changes of opinion. They are only shown: no decision reads them.
+/// The latest status changes seen by one member. They are for display only, and no decision reads them.
 #[derive(Clone, Default)]
 struct StatusLog(std::collections::VecDeque<(usize, Time, Status)>);
 
@@ -178,7 +178,7 @@ impl StatusLog {
     }
 
     fn changes_of(&self, member: usize) -> Vec<(Time, Status)> {
-        self.0.iter().filter(|note| note.0 == member).map(|&(_, at, status)| (at, status)).collect()
+        self.0.iter().filter(|(subject, ..)| *subject == member).map(|&(_, at, status)| (at, status)).collect()
     }
 }
 
@@ -202,7 +202,7 @@ const HEARTBEAT: Param = Param::millis("heartbeat", 1, 1_000, "Interval between 
 const PERIOD: Param = Param::millis("period", 1, 1_000, "How often each member contacts another.");
 const WINDOW: Param = Param::integer("window", 1, 100_000, 1_000, "How many heartbeats are remembered.");
 
-/// The last so many samples in microseconds, with exact sums.
+/// A sliding window of the last `size` samples in microseconds, with exact sums.
 #[derive(Clone, Default)]
 struct Window {
     size: usize,
@@ -228,7 +228,7 @@ impl Window {
         self.sum as f64 / self.samples.len().max(1) as f64
     }
 
-    /// Of the population.
+    /// Returns the population standard deviation.
     fn deviation(&self) -> f64 {
         (self.squares as f64 / self.samples.len().max(1) as f64 - self.mean() * self.mean()).max(0.0).sqrt()
     }

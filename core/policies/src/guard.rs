@@ -1,4 +1,4 @@
-//! Guards: what a client asks before it sends an attempt. Retry budgets, circuit breakers, limits on calls in flight.
+//! Client-side guards, which are consulted before an attempt is sent: retry budgets, circuit breakers and concurrency limits.
 //!
 //! Each client has guards of its own, shared by all of its requests. An attempt is sent when every guard permits it; only then
 //! is it charged to any of them. A refusal is no failure of the server: no guard records it, and it is not retried.
@@ -26,46 +26,46 @@ use switchyard_base::policy::{Entry, Family};
 /// An attempt that a client is about to send.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Call {
-    /// The present moment.
+    /// The current time.
     pub now: Time,
-    /// False for the first attempt at a request; a hedged copy is a retry.
+    /// Whether this is not the request's first attempt. A hedged copy counts as a retry.
     pub retry: bool,
-    /// Attempts that the client waits for.
+    /// Number of attempts that the client is waiting for.
     pub in_flight: u32,
-    /// The retries among them.
+    /// Number of retries among the `in_flight` attempts.
     pub retrying: u32,
-    /// Attempts that the server has not answered, those that timed out included.
+    /// Number of attempts that the server has not answered, including those that timed out.
     pub unanswered: u32,
-    /// Requests that wait at the client ahead of this one.
+    /// Number of requests waiting at the client ahead of this one.
     pub held: u32,
 }
 
 /// An attempt that the client has stopped waiting for.
 #[derive(Clone, Copy, Debug)]
 pub struct Ended {
-    /// When it was sent.
+    /// Time at which the attempt was sent.
     pub sent: Time,
-    /// The present moment.
+    /// The current time.
     pub now: Time,
-    /// Whether it was answered without an error.
+    /// Whether the attempt was answered without an error.
     pub ok: bool,
     /// Attempts in flight, this one included.
     pub in_flight: u32,
 }
 
-/// A guard's answer.
+/// A guard's decision about an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Permit {
     /// The attempt may be sent.
     Send,
-    /// It waits at the client for a free place, so long at most.
+    /// The attempt waits at the client for a free slot, for at most this long.
     Wait(Duration),
-    /// It fails at once.
+    /// The attempt fails immediately.
     Refuse(Failure),
 }
 
 impl Permit {
-    fn unless(refused: bool, reason: Failure) -> Self {
+    /*>>refuse_if*/ fn unless(refused: bool, reason: Failure) -> Self {
         if refused { Self::Refuse(reason) } else { Self::Send }
     }
 }
@@ -84,32 +84,37 @@ pub enum Circuit {
     Open,
 }
 
-/// Keeps a client from making an overload worse.
+/// A guard that keeps a client from making an overload worse.
 pub trait Gate: DynClone + Send {
-    /// Whether an attempt may be sent.
+    /// Decides whether an attempt may be sent.
     fn permit(&mut self, call: &Call) -> Permit;
 
-    /// Every guard has permitted it.
+    /// Records an attempt that was sent because every guard permitted it.
     fn on_sent(&mut self, _call: &Call) {}
 
-    /// An attempt was answered, failed or timed out.
+    /// Records that an attempt was answered, failed or timed out.
     fn on_ended(&mut self, _ended: &Ended) {}
 
-    /// The attempt that was sent at this moment is withdrawn, which says nothing about the server.
+    /// Records that the attempt sent at `sent` was withdrawn, which is no evidence about the server's health.
     fn on_withdrawn(&mut self, _sent: Time) {}
 
-    /// The state of a circuit breaker.
+    /// Returns the circuit state, if the guard is a circuit breaker.
     fn circuit(&self) -> Option<Circuit> {
         None
     }
 
-    /// The most attempts in flight, where it sets such a limit.
+    /// Returns the maximum number of attempts in flight, if the guard sets such a limit.
     fn limit(&self) -> Option<u32> {
         None
     }
 
-    /// Its state as a part and a whole. A limit: places taken, of all. A budget: tokens left, of all. A breaker that is closed:
-    /// failures, of the calls that it judges by; open: seconds waited, of all; half open: trials sent, of all.
+    /// Returns the guard's state as `[current, total]`.
+    ///
+    /// - Concurrency limit: slots in use, and all slots.
+    /// - Retry budget: tokens left, and all tokens.
+    /// - Closed breaker: failures, and the calls that it evaluates.
+    /// - Open breaker: seconds waited, and the full wait.
+    /// - Half-open breaker: trial calls sent, and all trial calls.
     #[doc(hidden)]
     fn level(&self, call: &Call) -> [f64; 2] {
         [call.in_flight, self.limit().unwrap_or(0)].map(f64::from)
@@ -138,24 +143,24 @@ impl Family for Guard {
     ];
 }
 
-/// Rounds down. Products such as 0.29 × 100 lie just below the whole number that they stand for.
+/// Rounds down with a small tolerance, because products such as 0.29 × 100 fall just below the exact integer.
 fn floor(value: f64) -> u32 {
     (value + 1e-9) as u32
 }
 
-/// One call a second: `o` succeeds, `f` fails, `r` is a retry that fails. Those that are refused come back as `-`.
+/// Makes one call per second, where `o` succeeds, `f` fails and `r` is a failing retry. Returns `calls` with the refused ones replaced by `-`.
 #[cfg(test)]
 fn permit_pattern(policy: &str, calls: &str) -> String {
     let mut gate = crate::testing::build_policy::<Guard>(policy);
-    let one = |(second, letter)| {
+    let run_call = |(second, ch)| {
         let now = Time::ZERO + Duration::from_secs(second);
-        let call = Call { now, retry: letter == 'r', ..Call::default() };
+        let call = Call { now, retry: ch == 'r', ..Call::default() };
         if gate.permit(&call) != Permit::Send {
             return '-';
         }
         gate.on_sent(&call);
-        gate.on_ended(&Ended { sent: now, now, ok: letter == 'o', in_flight: 1 });
-        letter
+        gate.on_ended(&Ended { sent: now, now, ok: ch == 'o', in_flight: 1 });
+        ch
     };
-    (0..).zip(calls.chars()).map(one).collect()
+    (0..).zip(calls.chars()).map(run_call).collect()
 }

@@ -1,9 +1,7 @@
 //! Self-healing: automatic remedies for a worker that is down, slow or about to fail, a task that kills workers, or a
 //! new policy that is worse than the old one.
 //!
-//! A rule hears [`Signal`]s and answers with [`Remedy`]s. Each has a budget, and says so when the budget holds a remedy back. The
-//! tasks of a lost worker are requeued without any rule; `quarantine` is the budget of that. The rules run beside the control
-//! plane and keep their state through a change of leader.
+//! A rule receives [`Signal`]s and responds with [`Remedy`]s. Each rule has a budget, and reports when the budget prevents a remedy. The tasks of a lost worker are requeued without any rule; `quarantine` limits that requeueing. The rules run outside the control plane and keep their state when the leader changes.
 
 mod restart;
 mod replace;
@@ -23,43 +21,43 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::policy::{Entry, Family};
 
-/// What a rule hears.
+/// An event that is reported to a healing rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub enum Signal {
-    /// The moment of [`Healer::next`] has come.
+    /// The time returned by [`Healer::next`] has come.
     Due,
-    /// The detector has given a worker up.
+    /// The failure detector declared a worker down.
     Down(NodeId),
-    /// A worker is back.
+    /// A worker is up again.
     Up(NodeId),
     /// A worker is predicted to fail.
     Warned(NodeId),
-    /// A worker answered, or its client timed out. `canary`: the balancer on trial had chosen it.
+    /// A worker answered, or its client timed out. `canary` is whether the balancer on trial chose the worker.
     Answer { node: NodeId, ok: bool, took: Duration, canary: bool },
     /// A worker was lost while it ran this task, for the `times`-th time.
     Lost { task: TaskId, times: u32 },
-    /// Another balancer is asked for.
+    /// A change of balancer was requested.
     Change,
 }
 
-/// What a rule does, with the figures that it went by.
+/// An action of a healing rule, with the measurements that it was based on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs)]
 pub enum Remedy {
-    /// Starts a worker anew, `after` it was given up.
+    /// Restarts a worker. `after` is the time since it was declared down.
     Restart { node: NodeId, after: Duration },
     /// Takes a worker out of service and adds one like it.
     Replace { node: NodeId },
-    /// Moves so many tasks off a worker, with the work that was done on them.
+    /// Moves `tasks` tasks off a worker, preserving their progress.
     Migrate { node: NodeId, tasks: u32 },
-    /// Gives a worker no new tasks, for `length` at least.
+    /// Stops assigning tasks to a worker for at least `length`.
     Eject { node: NodeId, length: Duration },
     /// Ends an ejection.
     Return { node: NodeId },
-    /// Does not give a task out again.
+    /// Stops dispatching a task.
     Quarantine { task: TaskId, times: u32 },
     /// Moves everything off a worker.
     Drain { node: NodeId },
@@ -67,32 +65,32 @@ pub enum Remedy {
     Uncordon { node: NodeId },
     /// Lets a new balancer place this share of the tasks.
     Trial { percent: u32 },
-    /// Puts it in force; the mean response times under it and under the old one.
+    /// Adopts the balancer on trial. The fields are the mean response times of the new and the old balancer.
     Promote { canary: Duration, baseline: Duration },
-    /// Ends its trial.
+    /// Ends the trial and keeps the old balancer.
     RollBack { canary: Duration, baseline: Duration },
     /// Does nothing about a worker, because the budget is spent.
     Withheld { node: NodeId },
 }
 
-/// What a rule sees, and what it answers.
+/// The inputs and outputs of a healing rule.
 pub struct Context<'a> {
-    /// The present moment.
+    /// The current time.
     pub now: Time,
-    /// How many workers are in service.
+    /// Number of workers in service.
     pub nodes: usize,
-    /// With [`Signal::Due`]: the workers that get tasks, and how many each has.
+    /// The workers that receive tasks, each with its task count. Provided with [`Signal::Due`].
     pub loads: &'a [(NodeId, u32)],
-    /// What is to be done.
+    /// The remedies that the rule has requested.
     pub remedies: Vec<Remedy>,
 }
 
-/// A rule of healing.
+/// A self-healing rule.
 pub trait Healer: DynClone + Send {
-    /// Something happened.
+    /// Handles `signal`, adding any remedies to `cx`.
     fn on(&mut self, cx: &mut Context, signal: Signal);
 
-    /// When it wants [`Signal::Due`]. A moment in the past means now.
+    /// Returns when the rule next needs [`Signal::Due`]. A time in the past means now.
     fn next(&self) -> Option<Time> {
         None
     }
@@ -119,7 +117,7 @@ impl Family for Heal {
     ];
 }
 
-/// What a rule does about signals at given moments, without a world. At one instant signals come before [`Signal::Due`].
+/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies. Signals come before a [`Signal::Due`] at the same instant.
 #[doc(hidden)]
 pub fn replay(
     rule: &mut dyn Healer,
@@ -128,27 +126,27 @@ pub fn replay(
     until: Time,
 ) -> Vec<(Time, Remedy)> {
     let mut signals = signals.iter().copied().peekable();
-    let mut done = Vec::new();
+    let mut remedies = Vec::new();
     loop {
         let due = rule.next().unwrap_or(Time::NEVER);
-        let (now, signal) = signals.next_if(|next| next.0 <= due).unwrap_or((due, Signal::Due));
+        let (now, signal) = signals.next_if(|&(at, _)| at <= due).unwrap_or((due, Signal::Due));
         if now > until {
-            return done;
+            return remedies;
         }
         let mut cx = Context { now, nodes: loads.len(), loads, remedies: Vec::new() };
         rule.on(&mut cx, signal);
-        done.extend(cx.remedies.into_iter().map(|remedy| (now, remedy)));
+        remedies.extend(cx.remedies.into_iter().map(|remedy| (now, remedy)));
     }
 }
 
-/// Second and name of each remedy in a hundred seconds. Of five workers, worker i has 3 i tasks.
+/// Returns the second and name of each remedy within 100 seconds. There are five workers, and worker i has 3 × i tasks.
 #[cfg(test)]
 fn remedy_log(policy: &str, signals: &[(u64, Signal)]) -> String {
     let signals: Vec<_> = signals.iter().map(|&(second, signal)| (Time(second * 1_000_000), signal)).collect();
     let loads = [0, 1, 2, 3, 4].map(|node| (NodeId(node), 3 * u32::from(node)));
-    let done = replay(&mut *crate::testing::build_policy::<Heal>(policy), &loads, &signals, Time(100_000_000));
-    let told = |(at, remedy): &(Time, Remedy)| {
+    let remedies = replay(&mut *crate::testing::build_policy::<Heal>(policy), &loads, &signals, Time(100_000_000));
+    let describe = |(at, remedy): &(Time, Remedy)| {
         format!("{} {}", at.0 / 1_000_000, format!("{remedy:?}").split(' ').next().unwrap())
     };
-    done.iter().map(told).collect::<Vec<_>>().join(", ")
+    remedies.iter().map(describe).collect::<Vec<_>>().join(", ")
 }

@@ -1,7 +1,6 @@
-//! The families of policies: a trait, a table, and a leaf for each policy.
+//! The policy families. Each has a trait, a table, and one module per policy.
 //!
-//! It must not know traces, scenarios or the world.
-//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+//! The crate must not depend on traces, scenarios or the simulated world. Programs use it through the crate `switchyard`, which has an overview of all crates; on its own it promises no compatibility.
 
 pub mod retry;
 pub mod guard;

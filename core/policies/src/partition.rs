@@ -8,9 +8,7 @@
 //! | `modulo` | is the shard's hash modulo n | n/(n+1) | |
 //! | `ranges` | owns the run of shards around it | half of the widest range | Chang et al., *Bigtable* (2006) |
 //!
-//! Further replicas go to the next different nodes in the partitioner's order, of the zones that have the fewest so far. When a
-//! node leaves `jump` or `modulo`, the last bucket takes its number; when one leaves `ranges`, its narrower neighbour takes its
-//! range. Left out: weights, and splits by load.
+//! Further replicas go to the next distinct nodes in the partitioner's order, within the zones that have the fewest replicas so far. When a node leaves `jump` or `modulo`, the last bucket takes its number; when one leaves `ranges`, the neighbour with the smaller range takes over its range. Weights and splitting by load are not modelled.
 
 pub mod moved;
 
@@ -21,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_base::ids::NodeId;
 use xxhash_rust::xxh64::xxh64;
 
-/// How often `jump` hashes again for a further replica before it takes the next buckets.
+/// Number of rehashes that `jump` tries for a further replica before it falls back to the next buckets.
 const TRIES: u64 = 32;
 
 /// Partitioner: the algorithm that assigns shards to nodes.
@@ -49,112 +47,112 @@ pub struct Layout {
     shards: u32,
     points: u32,
     seed: u64,
-    /// In the order of their buckets or ranges.
+    /// The member nodes, in the order of their buckets or ranges.
     members: Vec<NodeId>,
-    /// For `ranges`, by member: its first shard. Invariant: ascending from 0.
+    /// The first shard of each member, used by `ranges`. Invariant: ascending from 0.
     starts: Vec<u32>,
     ring: Ring,
-    /// By node: the hash of its zone's name. Empty where replicas are not spread over zones.
+    /// Hash of each node's zone name. Empty if replicas are not spread over zones.
     zones: Vec<u64>,
 }
 
 impl Layout {
-    /// So many shards over these nodes, which have equal ranges or so many points on the ring.
+    /// Creates a layout of `shards` shards over `members`, which get equal ranges or `points` ring points each.
     pub fn new(partitioner: Partitioner, [shards, points]: [u32; 2], seed: u64, members: Vec<NodeId>) -> Self {
         let count = members.len() as u64;
-        let starts = (0..count).map(|place| (place * u64::from(shards) / count) as u32).collect();
+        let starts = (0..count).map(|index| (index * u64::from(shards) / count) as u32).collect();
         let mut layout =
             Self { partitioner, shards, points, seed, members, starts, ring: Ring::default(), zones: Vec::new() };
         layout.make_ring();
         layout
     }
 
-    /// The nodes that are to hold shards.
+    /// Returns the nodes that should hold shards.
     pub fn members(&self) -> &[NodeId] {
         &self.members
     }
 
-    /// The points of the ring, clockwise, in fractions of a turn; none with another partitioner.
+    /// Returns the ring's points clockwise, as fractions of the circle. Other partitioners have no points.
     pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
         self.ring.points().iter().map(|point| (turn_fraction(point.at), point.node))
     }
 
-    /// The place of a shard on the ring, in fractions of a turn.
-    pub fn place(&self, shard: u32) -> f64 {
+    /// Returns the position of `shard` on the ring, as a fraction of the circle.
+    /*>>ring_position*/ pub fn place(&self, shard: u32) -> f64 {
         turn_fraction(self.hash(0, shard))
     }
 
-    /// Says in which zone a node is. Nodes of which nothing is said are in one zone.
+    /// Sets the zone of `node`. Nodes whose zone is never set share one zone.
     pub fn set_zone(&mut self, node: NodeId, zone: &str) {
         self.zones.resize(self.zones.len().max(node.index() + 1), 0);
         self.zones[node.index()] = xxh64(zone.as_bytes(), 0);
     }
 
-    /// Takes in a node that is no member.
+    /// Adds `node`, which must not be a member yet.
     pub fn join(&mut self, node: NodeId) {
-        let widest = (0..self.members.len()).max_by_key(|place| self.range_width(*place));
-        let (place, start) = match widest.filter(|_| self.partitioner == Partitioner::Ranges) {
+        let widest = (0..self.members.len()).max_by_key(|index| self.range_width(*index));
+        let (index, start) = match widest.filter(|_| self.partitioner == Partitioner::Ranges) {
             Some(widest) => (widest + 1, self.starts[widest] + self.range_width(widest).div_ceil(2)),
             None => (self.members.len(), self.starts.last().copied().unwrap_or(0)),
         };
-        self.members.insert(place, node);
-        self.starts.insert(place, start);
+        self.members.insert(index, node);
+        self.starts.insert(index, start);
         self.make_ring();
     }
 
-    /// Lets a member go.
+    /// Removes `node` from the members.
     pub fn leave(&mut self, node: NodeId) {
-        let Some(place) = self.members.iter().position(|member| *member == node) else { return };
+        let Some(index) = self.members.iter().position(|member| *member == node) else { return };
         if self.partitioner == Partitioner::Ranges {
-            let has_next = place + 1 < self.members.len();
-            let goes_to_next = has_next && (place == 0 || self.range_width(place + 1) < self.range_width(place - 1));
-            self.starts.remove(place + usize::from(goes_to_next));
-            self.members.remove(place);
+            let has_next = index + 1 < self.members.len();
+            let goes_to_next = has_next && (index == 0 || self.range_width(index + 1) < self.range_width(index - 1));
+            self.starts.remove(index + usize::from(goes_to_next));
+            self.members.remove(index);
         } else {
             self.starts.pop();
-            self.members.swap_remove(place);
+            self.members.swap_remove(index);
         }
         self.make_ring();
     }
 
-    /// The nodes of a shard: `replicas` different ones, or all members if they are fewer.
+    /// Returns the nodes that hold `shard`: `replicas` distinct ones, or all members if there are fewer.
     pub fn holders(&self, shard: u32, replicas: usize) -> Vec<NodeId> {
         let count = self.members.len();
         let hash = self.hash(0, shard);
-        let wanted = replicas.min(count);
+        let replica_count = replicas.min(count);
         let mut holders = Vec::new();
-        for turn in 0..wanted {
+        for replica in 0..replica_count {
             let zone = |node: &NodeId| self.zones.get(node.index()).copied().unwrap_or(0);
-            let beside = |node: &NodeId| holders.iter().filter(|holder| zone(holder) == zone(node)).count();
+            let replicas_in_zone = |node: &NodeId| holders.iter().filter(|holder| zone(holder) == zone(node)).count();
             let others = self.members.iter().filter(|node| !holders.contains(*node));
-            let fewest = if self.zones.is_empty() { turn } else { others.map(beside).min().unwrap_or(0) };
-            let is_new = |node: &NodeId| !holders.contains(node) && beside(node) == fewest;
-            let onward = |first: usize| (first..first + count).map(|place| self.members[place % count]).find(is_new);
+            let fewest = if self.zones.is_empty() { replica } else { others.map(replicas_in_zone).min().unwrap_or(0) };
+            let is_candidate = |node: &NodeId| !holders.contains(node) && replicas_in_zone(node) == fewest;
+            let probe_from = |first: usize| (first..first + count).map(|index| self.members[index % count]).find(is_candidate);
             holders.extend(match self.partitioner {
-                Partitioner::Ring => self.ring.walk(hash).find(is_new),
+                Partitioner::Ring => self.ring.walk(hash).find(is_candidate),
                 Partitioner::Rendezvous => self
                     .members
                     .iter()
                     .copied()
-                    .filter(is_new)
+                    .filter(is_candidate)
                     .max_by_key(|node| self.hash(1 + u32::from(node.0), shard)),
                 Partitioner::Jump => {
-                    let bucket = |again: u64| jump(xxh64(&hash.to_le_bytes(), again), count as u32) as usize;
-                    let mut tries = (turn as u64..TRIES).map(|again| self.members[bucket(again)]);
-                    tries.find(is_new).or_else(|| onward(bucket(0)))
+                    let bucket = |attempt: u64| jump(xxh64(&hash.to_le_bytes(), attempt), count as u32) as usize;
+                    let mut tries = (replica as u64..TRIES).map(|attempt| self.members[bucket(attempt)]);
+                    tries.find(is_candidate).or_else(|| probe_from(bucket(0)))
                 }
-                Partitioner::Modulo => onward((hash % count as u64) as usize),
-                Partitioner::Ranges => onward(self.starts.partition_point(|start| *start <= shard) - 1),
+                Partitioner::Modulo => probe_from((hash % count as u64) as usize),
+                Partitioner::Ranges => probe_from(self.starts.partition_point(|start| *start <= shard) - 1),
             });
         }
         holders
     }
 
-    fn range_width(&self, place: usize) -> u32 {
-        self.starts.get(place + 1).unwrap_or(&self.shards) - self.starts[place]
+    fn range_width(&self, index: usize) -> u32 {
+        self.starts.get(index + 1).unwrap_or(&self.shards) - self.starts[index]
     }
 
-    /// `owner` is 0 for a shard alone, else one more than a node's id.
+    /// Hashes a shard or point `number`. `owner` is 0 for a shard alone, and otherwise a node's ID plus 1.
     fn hash(&self, owner: u32, number: u32) -> u64 {
         xxh64(&(u64::from(owner) << 32 | u64::from(number)).to_le_bytes(), self.seed)
     }
@@ -171,7 +169,7 @@ impl Layout {
     }
 }
 
-/// The shard of a key, among so many.
+/// Returns the shard of `key`, in `0..shards`.
 pub fn shard_of(key: &str, shards: u32) -> u32 {
     (xxh64(key.as_bytes(), 0) % u64::from(shards)) as u32
 }

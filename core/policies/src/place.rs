@@ -1,9 +1,6 @@
-//! Placement rules: which waiting task goes to which of the nodes that have room for it.
+//! Placement rules, which assign waiting tasks to nodes with enough free capacity.
 //!
-//! A balancer is asked about one task and one thing, who should get it. A placement rule sees what nodes have free in
-//! every resource, and may look at many waiting tasks together. It decides instead of the balancer, only where tasks
-//! wait in the central queue (late binding), and the queue's order is what it sees them in. The first of the table
-//! leaves the choice to the balancer.
+//! A balancer only chooses the node for one task. A placement rule sees every free resource of the nodes, and may consider many waiting tasks together, in queue order. It replaces the balancer, but only when tasks wait in the central queue (late binding). The first rule in the table leaves the choice to the balancer.
 
 mod balancer;
 mod first_fit;
@@ -41,57 +38,56 @@ use switchyard_base::ids::{NodeId, Resources};
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family, Policy};
 
-/// What a placement rule decided.
+/// A decision of a placement rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Placement {
-    /// The place of the task among those that were shown.
+    /// Index of the task in the `waiting` slice passed to [`Placer::place`].
     pub task: usize,
-    /// The node: one that is up and has room for it.
+    /// The chosen node, which is up and has capacity for the task.
     pub node: NodeId,
 }
 
-/// What is known beforehand of tasks that wait for each other.
+/// Advance information about tasks with dependencies.
 #[derive(Clone, Copy, Debug)]
-pub struct Outline<'a> {
-    /// Who waits for whom.
+/*>>TaskGraphInfo*/ pub struct Outline<'a> {
+    /// The dependency graph.
     pub graph: &'a Graph,
     /// The work of each vertex, as time on a worker of speed 1.
     pub work: &'a [Duration],
-    /// What each vertex needs while it runs.
+    /// The resources that each vertex needs while it runs.
     pub demand: &'a [Resources],
-    /// How long each vertex's output takes from one node to another.
+    /// Time to transfer each vertex's output from one node to another.
     pub fetch: &'a [Duration],
 }
 
-/// Chooses tasks and nodes for them.
+/// A policy that chooses waiting tasks and their nodes.
 pub trait Placer: Send {
-    /// True for the one that leaves the choice to the balancer.
+    /// Returns whether this rule leaves the choice to the balancer.
     fn defers(&self) -> bool {
         false
     }
 
-    /// How many waiting tasks it wants to see.
+    /// Returns how many waiting tasks the rule considers at once.
     fn window(&self) -> usize {
         1
     }
 
-    /// Told once, before anything is placed, when tasks wait for each other.
-    fn prepare(&mut self, _outline: &Outline) {}
+    /// Receives the dependency graph, if tasks have one. It is called once, before any placement.
+    fn prepare(&mut self, _graph_info: &Outline) {}
 
-    /// The next task to give out, and its node; `None` when nothing of what waits can go, or should, now. `waiting` is
-    /// in the queue's order, at most [`Placer::window`] of it. Called again until there is nothing more to give out.
+    /// Returns the next task to dispatch and its node, or `None` if no waiting task can or should start now. `waiting` holds at most [`Placer::window`] tasks, in queue order. It is called repeatedly until nothing more is dispatched.
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement>;
 
-    /// How it weighs nodes, when it follows the kube-scheduler's rules: decisions can then be explained by them in full.
+    /// Returns the scoring profile if the rule follows kube-scheduler, so that its decisions can be explained in full.
     fn profile(&self) -> Option<Profile> {
         None
     }
 
-    /// Shows a script all that a queue knows of the task that is asked about next.
+    /// Passes the queue's full record of the next task to a scripted rule.
     #[doc(hidden)]
     fn show(&mut self, _item: &Item) {}
 
-    /// A copy with everything it remembers.
+    /// Returns a boxed copy of the rule, including its state.
     fn boxed_clone(&self) -> Box<dyn Placer>;
 }
 
@@ -127,12 +123,12 @@ impl Family for Place {
 }
 
 impl NodeState {
-    /// True when it is up and has room.
+    /// Returns whether the node is up and has free capacity for `request`.
     pub fn can_take(&self, request: &Request) -> bool {
         self.up && self.free.fits(&request.demand)
     }
 
-    /// How long it takes the node to do so much work.
+    /// Returns the time that this node needs for `work`.
     pub fn time_for(&self, work: Duration) -> Duration {
         Duration((u128::from(work.0) * 1_000).div_ceil(u128::from(self.speed.max(1))).min(u128::from(u64::MAX)) as u64)
     }

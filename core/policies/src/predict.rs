@@ -1,9 +1,6 @@
 //! Predictors: estimates of a task's work before it has run.
 //!
-//! Disciplines and balancers that go by lengths see what the predictor in force says of a task when it is first
-//! dispatched; only the world knows the truth, and workers find it out by working. A predictor sees what clients tell
-//! of a task ([`Features`]) and, of each task that is done, how much work it was. A newly elected leader
-//! begins to learn anew: what was learnt is no part of the ledger.
+//! Queue disciplines and balancers that use task lengths see the active predictor's estimate, made when the task is first dispatched. Only the simulation has the true length, and workers discover it by running the task. A predictor sees the attributes that clients declare ([`Features`]) and the actual work of each completed task. A newly elected leader starts learning from scratch, because predictor state is not part of the replicated ledger.
 
 mod exact;
 mod estimate;
@@ -21,30 +18,30 @@ use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::ids::{ClassId, Resources, TenantId};
 use switchyard_base::policy::{Entry, Family, Policy};
 
-/// What is known of a task before it runs.
+/// The attributes of a task that are known before it runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Features {
-    /// Its class.
+    /// The task's class.
     pub class: ClassId,
-    /// Whose it is.
+    /// The tenant that owns the task.
     pub tenant: TenantId,
-    /// What its owner says that its work is, if anything.
+    /// The owner's estimate of the work, if any.
     pub estimate: Option<Duration>,
-    /// The smaller number goes first.
+    /// The task's priority. A smaller number goes first.
     pub priority: i32,
-    /// What it needs while it runs.
+    /// The resources that the task needs while it runs.
     pub demand: Resources,
 }
 
-/// Predicts execution times.
+/// A predictor of execution times.
 pub trait Predictor: Send {
-    /// What to take the work of a task for; `None` for what it really is.
+    /// Returns the predicted work of `task`, or `None` to use its true work.
     fn predict(&self, task: &Features) -> Option<Duration>;
 
-    /// A task was done, and was so much work.
+    /// Records the actual `work` of a completed task.
     fn learn(&mut self, _task: &Features, _work: Duration) {}
 
-    /// A copy with everything it has learnt.
+    /// Returns a boxed copy of the predictor, including what it has learnt.
     fn boxed_clone(&self) -> Box<dyn Predictor>;
 }
 
@@ -61,9 +58,9 @@ impl Family for Predict {
         &[exact::ENTRY, estimate::ENTRY, exponential_average::ENTRY, percentile::ENTRY, least_squares::ENTRY];
 }
 
-/// The nearest length of time that a task may have: at least a microsecond.
+/// Rounds `micros` to a valid task length, from one microsecond to `LONGEST`.
 fn to_duration(micros: f64) -> Duration {
-    // A cast of what is no number gives 0.
+    // NaN casts to 0.
     Duration((micros + 0.5) as u64).clamp(Duration(1), Duration(LONGEST))
 }
 
@@ -71,7 +68,7 @@ fn to_duration(micros: f64) -> Duration {
 mod tests {
     use super::*;
 
-    pub(super) fn read(policy: &str) -> Box<dyn Predictor> {
+    /*>>build_predictor*/ pub(super) fn read(policy: &str) -> Box<dyn Predictor> {
         let policy = PredictPolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap());
         policy.build()
     }

@@ -1,11 +1,8 @@
-//! Queue disciplines: which waiting task runs next, and whether it may take the place of a running one.
+//! Queue disciplines, which decide which waiting task runs next and whether it preempts a running one.
 //!
-//! A discipline is a leaf: it sees [`Item`]s, times and nothing else of the world. Its order is told by one number,
-//! [`QueueDiscipline::key`]: the smallest runs first, ties go to the earlier arrival, then to the lower id. The same
-//! number explains the decision, and decides preemption: a waiting task takes a running one's place only when its
-//! key is strictly smaller, so that a tie never costs a switch. A lottery has no order: its key is what it weighs.
+//! A discipline sees only [`Item`]s and times, not the rest of the simulation. Its order is defined by one number, [`QueueDiscipline::key`]: the smallest runs first, and ties go to the earlier arrival, then to the lower ID. The same number explains decisions and controls preemption. A waiting task preempts a running one only if its key is strictly smaller, so a tie never causes a context switch. The lottery has no order; its key reflects a task's tickets.
 //!
-//! `growth.rs` counts what a decision costs with long queues; the reference has the table.
+//! `growth.rs` measures the cost of a decision with long queues; the reference manual has the table.
 
 mod cfs;
 mod fcfs;
@@ -41,7 +38,7 @@ mod drf;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod growth;
 
-// The released names.
+// `Entrance` and `Left` are the names used by earlier releases.
 pub use self::{EnqueueReason as Entrance, RemainingWork as Left};
 #[cfg(test)]
 mod one_machine;
@@ -62,47 +59,46 @@ use switchyard_base::rng::Rng;
 /// A task as a queue sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Item {
-    /// Which task.
+    /// The task's ID.
     pub task: TaskId,
-    /// When it arrived in the system, not in this queue.
+    /// Time of the task's arrival in the system, as opposed to this queue.
     pub arrival: Time,
-    /// When it entered this queue, this time.
+    /// Time at which the task last entered this queue.
     pub queued: Time,
-    /// Its whole work as it is predicted to be, as time on a worker of speed 1.
+    /// The task's predicted total work, as time on a worker of speed 1.
     pub work: Duration,
-    /// The part of it still to be done; zero for a task that outlives its prediction.
+    /// The predicted remaining work; zero for a task that has run longer than predicted.
     pub remaining: Duration,
-    /// What it has done of its work: its attained service. A task that is begun anew has done nothing.
+    /// The work done so far (attained service). It is zero again when a task restarts.
     pub done: Duration,
-    /// What is really left. Queues only carry it.
+    /// The true remaining work, which disciplines store but do not read.
     pub left: RemainingWork,
-    /// The smaller number goes first.
+    /// The task's priority. A smaller number goes first.
     pub priority: i32,
-    /// When it should be done, [`Time::NEVER`] without a deadline.
+    /// The task's deadline, or [`Time::NEVER`] if it has none.
     pub deadline: Time,
-    /// Its share beside other tasks; at least 1.
+    /// The task's weight relative to other tasks; at least 1.
     pub weight: u32,
-    /// The time between it and the next of its kind, [`Duration::LONGEST`] when it has none.
+    /// The period of a periodic task, or [`Duration::LONGEST`] for other tasks.
     pub period: Duration,
-    /// Whose it is.
+    /// The tenant that owns the task.
     pub tenant: TenantId,
-    /// What it needs while it runs.
+    /// The resources that the task needs while it runs.
     pub demand: Resources,
-    /// The attempt number under which it was given out; queues only carry it.
+    /// The attempt number under which the task was dispatched. Disciplines pass it on unchanged.
     pub attempt: u32,
-    /// What the discipline wants to remember of a task while it runs: written by `dequeue`, kept by the world as it
-    /// is and handed back with the task. 0 for a task that arrives, and after another discipline was put in force.
+    /// The discipline's private state for this task. `dequeue` writes it, and the simulation preserves it while the task runs and passes it back with the task. It is 0 for a new arrival and after a change of discipline.
     pub mark: i64,
-    /// What it has not spent of the slice it was given, when it stopped before the end of it; zero when there is none.
+    /// The unused part of the task's time slice if it stopped early; otherwise zero.
     pub unspent: Duration,
 }
 
-/// What is really left of a task's work: the world's to know, not a policy's.
+/// The true remaining work of a task, which the simulation may read but a policy may not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[repr(Rust, packed(2))] // an item stays as small as without the class
+#[repr(Rust, packed(2))] // Packed so that `class` does not make `Item` larger.
 pub struct RemainingWork {
     work: Duration,
-    /// For scripts. It stands here because the released [`Item`] can gain no field.
+    /// The task's class, for scripts. It is stored here because [`Item`] is released and cannot gain fields.
     class: ClassId,
 }
 
@@ -113,7 +109,7 @@ impl RemainingWork {
     }
 
     #[doc(hidden)]
-    pub fn of_class(work: Duration, class: ClassId) -> Self {
+    /*>>with_class*/ pub fn of_class(work: Duration, class: ClassId) -> Self {
         Self { work, class }
     }
 
@@ -128,205 +124,197 @@ impl RemainingWork {
     }
 }
 
-/// How a task comes into a queue.
+/// The reason why a task enters a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EnqueueReason {
-    /// For the first time, or anew after its node was lost.
+    /// The task is new, or is restarting after its node was lost.
     Arrived,
-    /// It was running and another took its place.
+    /// The task was running and was preempted.
     Preempted,
-    /// It was running and used up its slice.
+    /// The task was running and used up its time slice.
     Expired,
-    /// It was waiting for an I/O that is done now.
+    /// The task's I/O has completed.
     Unblocked,
 }
 
-/// A machine, as a queue sees it that looks at machines.
+/// A machine, as seen by a discipline that watches the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Machine {
-    /// Which node. Machines are given in the order of their ids.
+    /// The node's ID. Machines are listed in ID order.
     pub node: NodeId,
-    /// False for one that is believed to be down, or was removed.
+    /// Whether the machine is in service and believed to be up.
     pub up: bool,
-    /// What it has in all.
+    /// The machine's total resources.
     pub capacity: Resources,
-    /// Its free resources.
+    /// The machine's free resources.
     pub free: Resources,
-    /// Its speed in thousandths.
+    /// The machine's speed, in thousandths.
     pub speed: u32,
 }
 
-/// A task that holds a part of a machine.
+/// A task that holds resources on a machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Held {
-    /// The task; what remains of it is as of `since`.
+    /// The task, with its remaining work as of `since`.
     pub item: Item,
     /// The machine.
     pub node: NodeId,
-    /// Since when.
+    /// The time from which the task has held the resources.
     pub since: Time,
 }
 
-/// What a queue may know besides the tasks that wait in it: for a central queue all machines, for a worker's own queue
-/// that worker.
+/// The machines visible to a queue: all of them for the central queue, and one worker for that worker's local queue.
 #[derive(Clone, Copy, Debug)]
 pub struct Cluster<'a> {
     /// The machines.
     pub machines: &'a [Machine],
-    /// What runs on them, or is on its way there.
+    /// The tasks that run on the machines or are in transit to them.
     pub held: &'a [Held],
 }
 
-/// A queue with its order.
+/// A queue of tasks with a scheduling order.
 ///
-/// Between a `peek` and the next change the discipline shows and gives the same task: `dequeue(now)` returns what
-/// `peek(now)` showed. A queue that is not empty may show nothing, when nothing should run yet.
+/// Unless the queue changes in between, `dequeue(now)` returns the task that `peek(now)` returned. A queue that is not empty may return nothing if no task should run yet.
 pub trait QueueDiscipline: Send {
-    /// Takes `item` in.
+    /// Adds `item` to the queue.
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason);
 
-    /// The task that would run next.
+    /// Returns the task that would run next.
     fn peek(&mut self, now: Time) -> Option<&Item>;
 
-    /// Takes out the task that runs next.
+    /// Removes and returns the task that runs next.
     fn dequeue(&mut self, now: Time) -> Option<Item>;
 
-    /// Takes out one particular task.
+    /// Removes and returns `task`, if it is waiting.
     fn remove(&mut self, task: TaskId) -> Option<Item>;
 
-    /// How many wait.
+    /// Returns the number of waiting tasks.
     fn len(&self) -> usize;
 
-    /// True when no task waits.
+    /// Returns whether no task is waiting.
     fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Looks at the waiting tasks, in any order, until one is so; true when one is.
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool;
+    /// Returns whether any waiting task satisfies `predicate`. Tasks are visited in any order, stopping at the first match.
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool;
 
-    /// Shows every waiting task, in the same order.
-    fn for_each(&self, show: &mut dyn FnMut(&Item)) {
+    /// Calls `visit` on every waiting task, in the order of [`Self::any`].
+    fn for_each(&self, visit: &mut dyn FnMut(&Item)) {
         self.any(&mut |item| {
-            show(item);
+            visit(item);
             false
         });
     }
 
-    /// The first `count` in the order of key, arrival and id.
+    /// Returns the first `count` tasks, ordered by key, arrival and ID.
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
-        top_k::first(count, &|item| self.key(now, item), &|is| self.any(is))
+        top_k::first(count, &|item| self.key(now, item), &|predicate| self.any(predicate))
     }
 
-    /// What the order compares: the smallest runs first. A running task is shown as `dequeue` gave it, its `mark`
-    /// included, except that `item.remaining` and `item.done` are as of `now` and `item.queued` is when it was last put to run.
+    /// Returns the sort key of `item`; the smallest runs first. A running task is passed as `dequeue` returned it, including its `mark`, except that `item.remaining` and `item.done` are as of `now` and `item.queued` is when it last started running.
     fn key(&self, now: Time, item: &Item) -> i64;
 
-    /// Notes the candidates of a decision for `head`: that task, then the first others. It is a method so that each discipline
-    /// compiles it with its own `any` and `key`.
+    /// Records the candidates of the decision for `head`: that task, then the first few others. It is a trait method so that it is compiled with each discipline's own `any` and `key`.
     #[doc(hidden)]
-    fn explain(&self, now: Time, head: &Item, why: &mut Vec<Candidate>) {
-        why.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, self.key(now, head)) });
+    fn explain(&self, now: Time, head: &Item, candidates: &mut Vec<Candidate>) {
+        candidates.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, self.key(now, head)) });
         if self.len() == 1 {
             return;
         }
         self.any(&mut |item| {
-            if item.task != head.task && why.len() < CANDIDATES {
-                why.push(Candidate::task(item.task, self.key(now, item)));
+            if item.task != head.task && candidates.len() < CANDIDATES {
+                candidates.push(Candidate::task(item.task, self.key(now, item)));
             }
-            why.len() >= CANDIDATES
+            candidates.len() >= CANDIDATES
         });
     }
 
-    /// Gives it chance of its own, before anything waits in it.
-    fn set_chance(&mut self, _chance: Rng) {}
+    /// Sets the queue's random stream. It is called before the first `enqueue`.
+    fn set_chance(&mut self, _rng: Rng) {}
 
-    /// True when a waiting task with a strictly smaller key takes the place of a running one.
+    /// Returns whether a waiting task with a strictly smaller key preempts a running one.
     fn preemptive(&self) -> bool {
         false
     }
 
-    /// True when the order depends on the machines and on what runs there.
+    /// Returns whether the order depends on the machines and their running tasks.
     fn watches(&self) -> bool {
         false
     }
 
-    /// Looks at them. For a queue that watches this comes before each `peek` that is to be acted on, and counts as a
-    /// change.
+    /// Updates the queue's view of the cluster. If [`Self::watches`] is true, this is called before each `peek` that will be acted on, and counts as a change of the queue.
     fn watch(&mut self, _now: Time, _cluster: &Cluster) {}
 
-    /// Running tasks that have to be called back before it shows another task, as of the last look.
+    /// Returns the running tasks that must be preempted before the queue offers another task, as of the last [`Self::watch`].
     fn reclaimed(&self) -> &[Held] {
         &[]
     }
 
-    /// Tells it that it is a worker's own queue, for which nothing is called back.
+    /// Marks the queue as a worker's local queue, for which no tasks are reclaimed.
     fn set_local(&mut self) {}
 
-    /// The machine that the task shown by `peek` must go to; `None` leaves that to the balancer.
+    /// Returns the machine that the task from `peek` must run on, or `None` to leave that to the balancer.
     fn place(&self) -> Option<NodeId> {
         None
     }
 
-    /// How long a task put to run now may run before it goes back to the queue; `None` for as long as it needs.
+    /// Returns the time slice for a task that starts running now, or `None` if it may run for as long as it needs.
     fn slice(&self, _item: &Item) -> Option<Duration> {
         None
     }
 
-    /// A task whose slice is over goes on, since no other waits: how long until it is looked at again.
+    /// Returns the next time slice for a task that continues after its slice because no other task is waiting.
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
         let _ = now;
         self.slice(item)
     }
 
-    /// True when a task whose slice is over goes through the queue even when it is empty; otherwise it then
-    /// goes on with a new slice.
+    /// Returns whether a task whose slice has ended is requeued even if the queue is empty. Otherwise it continues with a new slice.
     fn requeues_alone(&self) -> bool {
         false
     }
 
-    /// True when all tasks run at once and share the processors: no task waits for one.
+    /// Returns whether all tasks run at once and share the processors, so that none waits for one.
     fn shares(&self) -> bool {
         false
     }
 
-    /// A running task leaves its processor for an I/O: changes what is remembered of it until it is back.
+    /// Updates the state stored in `item` when a running task blocks for I/O.
     fn block(&self, _item: &mut Item) {}
 
-    /// True when it wants [`Self::note_burst`] to be called.
+    /// Returns whether the discipline needs [`Self::note_burst`] to be called.
     #[doc(hidden)]
     fn notes_bursts(&self) -> bool {
         false
     }
 
-    /// A task is about to be enqueued. Its present CPU burst ends when it has done `end` of its work; `None` for
-    /// its last burst.
+    /// Records the current CPU burst of a task that is about to be enqueued. The burst ends when the task has done `end` of its work; `None` means that it is the last burst.
     #[doc(hidden)]
     fn note_burst(&self, _item: &mut Item, _end: Option<Duration>) {}
 
-    /// The first moment after `now` at which the order changes by itself.
+    /// Returns the first time after `now` at which the queue reorders itself, as in a priority boost.
     fn next_boost(&self, _now: Time) -> Option<Time> {
         None
     }
 
-    /// That moment has come: changes the order of those that wait. It comes after the ends of slices of its instant,
-    /// and before the arrivals.
+    /// Reorders the waiting tasks at the time given by [`Self::next_boost`]. Within that instant, it runs after slices end and before arrivals.
     fn boost(&mut self) {}
 
-    /// What the last boost makes of a task that runs or does I/O. Its slice begins anew.
+    /// Applies the last boost to a task that is running or doing I/O. The task's slice restarts.
     fn boosted(&self, _item: &mut Item) {}
 
-    /// Time lost whenever a worker turns from one task to another.
+    /// Returns the time lost whenever a worker switches between tasks.
     fn context_switch(&self) -> Duration {
         Duration::ZERO
     }
 
-    /// True when a task that arrives at the very moment a slice ends is queued before the task whose slice ended.
+    /// Returns whether a task that arrives exactly when a slice ends is queued before the task whose slice ended.
     fn arrival_first(&self) -> bool {
         true
     }
 
-    /// A copy with everything that waits in it.
+    /// Returns a boxed copy of the queue, including its waiting tasks.
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline>;
 }
 

@@ -1,7 +1,6 @@
 //! Retry policies: how many attempts a client makes at one request, and when.
 //!
-//! `attempts` counts the first one, as gRPC's `maxAttempts` does. A policy has no state: the number of the retry, the delay
-//! before it and a random draw decide. Whether a retry is allowed at all is for the client's guards ([`crate::guard`]).
+//! `attempts` includes the first attempt, like gRPC's `maxAttempts`. A policy is stateless: a delay depends only on the retry's number, the previous delay and a random draw. The client's guards ([`crate::guard`]) decide whether a retry is allowed at all.
 
 mod none;
 mod fixed;
@@ -15,12 +14,12 @@ use switchyard_base::clock::Duration;
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family, KeyedValues, Param, Policy};
 
-/// When a client tries again. Times are microseconds, not rounded.
+/// A client's retry schedule. Times are in microseconds, and not rounded.
 #[derive(Clone, Copy, Debug)]
 pub struct Schedule {
-    /// The most attempts, the first included.
+    /// Maximum number of attempts, including the first.
     pub attempts: u32,
-    /// After so long without an answer the next attempt is sent beside those in flight.
+    /// The hedging delay: after this long without an answer, another attempt is sent while the earlier ones stay in flight.
     pub hedge: Option<Duration>,
     base: f64,
     cap: f64,
@@ -31,9 +30,9 @@ pub struct Schedule {
 /// A retry that is about to be scheduled.
 #[derive(Clone, Copy, Debug)]
 pub struct Turn {
-    /// Its number, from 1.
+    /// The retry's number, counted from 1.
     pub retry: u32,
-    /// The delay before the retry before it.
+    /// The delay of the previous retry, if there was one.
     pub previous: Option<f64>,
     /// A random number in [0, 1).
     pub draw: f64,
@@ -41,22 +40,22 @@ pub struct Turn {
 
 impl Schedule {
     const ONCE: Self = Self { attempts: 1, hedge: None, base: 0.0, cap: 0.0, factor: 1.0, rule: |_, _| 0.0 };
-    /// At once, and as often as any policy may.
+    /// A schedule that retries immediately, up to the largest allowed number of attempts.
     pub(crate) const ENDLESS: Self = Self { attempts: ATTEMPTS_MAX, ..Self::ONCE };
 
-    /// The delay before a retry; `None` when the attempts are used up, or when it would not start within the time `left`.
-    pub fn delay(&self, turn: Turn, left: f64) -> Option<f64> {
-        Some((self.rule)(self, turn)).filter(|delay| turn.retry < self.attempts && *delay < left)
+    /// Returns the delay before a retry, or `None` if the attempts are used up or the retry would not start within `time_left`.
+    pub fn delay(&self, turn: Turn, time_left: f64) -> Option<f64> {
+        Some((self.rule)(self, turn)).filter(|delay| turn.retry < self.attempts && *delay < time_left)
     }
 
-    /// From the values of [`BACKOFF`], or of its first parameters.
+    /// Creates a schedule from the parameters in [`BACKOFF`], of which `cap` and `factor` may be absent.
     fn backoff(values: KeyedValues<'_>, rule: fn(&Self, Turn) -> f64) -> Box<Self> {
         let cap = if values.contains("cap") { values.micros("cap") } else { f64::MAX };
         let factor = if values.contains("factor") { values.real("factor") } else { 1.0 };
         Box::new(Self { attempts: values.count("attempts"), hedge: None, base: values.micros("base"), cap, factor, rule })
     }
 
-    /// The capped exponential. Jitter is drawn below it: a cap after the draw would put all late retries on one instant.
+    /// Returns the capped exponential delay. Jitter is applied afterwards, because capping after the draw would put all late retries at the same instant.
     fn capped_delay(&self, turn: Turn) -> f64 {
         (1..turn.retry).fold(self.base, |delay, _| delay * self.factor).min(self.cap)
     }
@@ -98,7 +97,7 @@ impl Default for Schedule {
     }
 }
 
-/// Milliseconds before each retry, when every draw is a half.
+/// Returns the delay of each retry in milliseconds, when every random draw is 0.5.
 #[cfg(test)]
 fn delays(policy: &str) -> Vec<f64> {
     let schedule = crate::testing::build_policy::<Retry>(policy);

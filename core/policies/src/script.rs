@@ -47,10 +47,10 @@ use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::policy::{Entry, Measure};
 
-/// Scores in a trace are whole numbers: those of a script are millionths.
+/// Factor that converts a script's numbers to the integer scores of a trace, which are in millionths.
 const SCALE: f64 = 1e6;
 
-/// The number that a script gave, from the score of a candidate or from a queue's key.
+/// Converts a candidate's score or a queue's key back to the number that the script returned.
 pub fn number(score: i64) -> f64 {
     score as f64 / SCALE
 }
@@ -68,20 +68,20 @@ fn score(number: f64) -> i64 {
 /// Compiles a script, and returns its parameters.
 ///
 /// # Errors
-/// The first error that shows without a run.
+/// Returns an error if the script has a fault that can be found without a run. Only the first is reported.
 pub fn sliders(role: Role, script: &Script) -> Result<Vec<Slider>, Fault> {
     runner::compile(role, script).map(|outline| outline.sliders)
 }
 
-/// The error of a script at which a run has stopped.
+/// A script error that stopped a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Halt {
-    /// Whose script it is.
+    /// The role of the script that failed.
     pub role: Role,
     /// The error.
     pub fault: Fault,
-    /// When it happened.
+    /// The simulated time of the error.
     pub at: Time,
 }
 
@@ -97,15 +97,15 @@ impl std::error::Error for Halt {}
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PrintedLine {
-    /// Whose script it is.
+    /// The role of the script that printed the line.
     pub role: Role,
-    /// Its first 200 characters, which may be control characters.
+    /// The first 200 characters of the line, which may include control characters.
     pub text: String,
-    /// When it was written.
+    /// The simulated time at which the line was printed.
     pub at: Time,
 }
 
-/// The entry of a family's scripted policy.
+/// Returns the table entry of a family's scripted policy.
 const fn entry<T: ?Sized>(summary: &'static str) -> Entry<T> {
     Entry {
         key: KEY,

@@ -13,15 +13,15 @@ use switchyard_base::policy::{Entry, Family, Param, Policy};
 /// A kind of spare. The default is a hot one that takes over at once.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spare {
-    /// Whether it gets tasks while it is not needed.
+    /// Whether the spare serves tasks while it is not needed.
     pub serves: bool,
-    /// From a failure until the spare serves, detection included.
+    /// Time from a failure until the spare serves, including detection.
     pub takeover: Duration,
-    /// Its rate of failure while it waits, as a share of that of a working unit.
+    /// Failure rate of an idle spare, relative to a working unit.
     pub wear: f64,
-    /// What it costs while it waits, as a share of its price.
+    /// Cost of an idle spare, as a share of its price.
     pub cost: f64,
-    /// How far its copy of the data is behind at all times.
+    /// The constant replication lag of the spare's data.
     lag: Duration,
     /// The time between two backups; zero without backups.
     backup: Duration,
@@ -41,9 +41,9 @@ impl Default for Spare {
 }
 
 impl Spare {
-    /// The span of writes that it lacks when a unit fails at this moment: the recovery point.
-    pub fn lacks(&self, failed: Time) -> Duration {
-        self.lag + Duration(failed.0.checked_rem(self.backup.0).unwrap_or(0))
+    /// Returns the span of writes that are lost if a unit fails at `failed_at`: the recovery point.
+    /*>>data_loss*/ pub fn lacks(&self, failed_at: Time) -> Duration {
+        self.lag + Duration(failed_at.0.checked_rem(self.backup.0).unwrap_or(0))
     }
 }
 

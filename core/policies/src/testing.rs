@@ -4,7 +4,7 @@ use serde::Deserialize as _;
 use switchyard_base::policy::{Family, Policy};
 use switchyard_base::yaml::{Reader, parse};
 
-/// A policy as a scenario writes it.
+/// Builds a policy from `text` in scenario syntax.
 pub(crate) fn build_policy<F: Family>(text: &str) -> Box<F::Object> {
     Policy::<F>::deserialize(Reader(&parse(text).unwrap())).unwrap().build()
 }

@@ -39,15 +39,15 @@ struct State {
     last_count: u32,
 }
 
-/// The RFC's loop over one dequeue, cut into one call for each head.
+/// Position in the RFC's dequeue loop, which is split here into one call per head of the queue.
 #[derive(Clone, Copy, Default, PartialEq)]
 enum Phase {
     #[default]
     Idle,
-    /// The head before was the first drop of an episode: this one is served in any case.
+    /// The previous head was the first drop of an episode, so the next one is always served.
     Entered,
     Dropping,
-    /// The head before was a later drop.
+    /// The previous head was dropped, and was not the first drop of its episode.
     Dropped,
 }
 
@@ -57,13 +57,13 @@ impl Admitter for Codel {
         let state = &mut self.queues[head.queue];
         let above = head.sojourn >= self.target && head.behind > 1;
         state.first_above = above.then(|| state.first_above.unwrap_or(head.now + self.interval));
-        let standing = state.first_above.is_some_and(|due| head.now >= due);
+        let has_standing_queue = state.first_above.is_some_and(|due| head.now >= due);
         let now = head.now.0 as f64;
         let interval = self.interval.0 as f64;
         let gap = |count: u32| interval / f64::from(count).sqrt();
         state.phase = match state.phase {
             Phase::Entered => Phase::Dropping,
-            _ if !standing => Phase::Idle,
+            _ if !has_standing_queue => Phase::Idle,
             Phase::Idle => {
                 let resumes = now - state.drop_next < 16.0 * interval;
                 state.count = if resumes { (state.count - state.last_count).max(1) } else { 1 };
@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn drops_close_up_by_the_root_and_the_count_resumes() {
+    fn drop_gaps_shrink_with_the_square_root_and_the_count_resumes() {
         let mut codel = Codel { target: Duration(5), interval: Duration(100), queues: Vec::new() };
         let head =
             |now| Head { now: Time(now), queue: 0, sojourn: Duration(if now == 400 { 0 } else { 9 }), behind: 9 };

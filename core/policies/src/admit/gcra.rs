@@ -34,7 +34,7 @@ impl Gcra {
         Self { interval: values.duration("interval"), tolerance: values.duration("tolerance"), theoretical_arrival: Time::ZERO }
     }
 
-    /// By how much an arrival is too early; it passes if that is zero.
+    /// Handles an arrival and returns how much too early it is. Zero means that it is admitted.
     pub fn arrive(&mut self, now: Time) -> Duration {
         let early = self.theoretical_arrival.since(now + self.tolerance);
         if early.is_zero() {
@@ -61,7 +61,7 @@ mod tests {
     use crate::admit::admission_pattern;
 
     #[test]
-    fn it_decides_as_a_token_bucket() {
+    fn gcra_matches_a_token_bucket() {
         let arrivals: Vec<_> = (0..300).map(|step| (step * step / 4, 0, 0)).collect();
         let decided = admission_pattern("gcra: {interval: 100ms, tolerance: 200ms}", &arrivals);
         assert!(decided.starts_with("+++-"));

@@ -1,7 +1,6 @@
 //! Leaky bucket as a queue: attempts leave the gateway evenly, 1 / `rate` apart.
 //!
-//! Turner, *New Directions in Communications* (1986). An attempt that would have to wait while `queue` others do is refused.
-//! One that leaves at this very moment does not count as waiting.
+//! Turner, *New Directions in Communications* (1986). An attempt that would have to wait is rejected if `queue` others are already waiting. An attempt that leaves at the current instant does not count as waiting.
 
 use super::{Admitter, Arrival, RATE};
 use switchyard_base::failure::Failure;
@@ -20,12 +19,12 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     },
 };
 
-/// Times are microseconds.
+/// A leaky bucket. Times are in microseconds.
 #[derive(Clone)]
 struct Bucket {
     gap: f64,
-    queue: f64,
-    /// When the next attempt may leave.
+    /*>>queue_limit*/ queue: f64,
+    /// Earliest time at which the next attempt may leave.
     next_departure: f64,
 }
 
@@ -51,7 +50,7 @@ mod tests {
     use crate::admit::admission_pattern;
 
     #[test]
-    fn a_place_is_free_when_an_attempt_leaves() {
+    fn queue_slot_is_freed_when_an_attempt_leaves() {
         assert_eq!(
             admission_pattern("leaky_bucket: {rate: 10, queue: 1}", &[0, 0, 99, 100].map(|ms| (ms, 0, 0))),
             "++-+"

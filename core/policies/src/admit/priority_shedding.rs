@@ -57,7 +57,7 @@ mod tests {
     use crate::admit::admission_pattern;
 
     #[test]
-    fn low_priorities_go_first_but_for_the_reserve() {
+    fn low_priorities_are_shed_first_except_for_the_reserve() {
         let arrivals = [(0, 9, 1), (0, 10, 1), (0, 10, 0), (0, 20, -5), (0, 0, 99)];
         assert_eq!(admission_pattern("priority_shedding", &arrivals), "+-+-+");
         assert_eq!(admission_pattern("priority_shedding: {reserve: 0.6}", &arrivals), "+++-+");

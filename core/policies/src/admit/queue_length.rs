@@ -35,7 +35,7 @@ mod tests {
     use crate::admit::admission_pattern;
 
     #[test]
-    fn the_last_place_is_given() {
+    fn attempts_are_admitted_until_the_queue_reaches_the_limit() {
         assert_eq!(admission_pattern("queue_length", &[(0, 19, 0), (0, 20, 0)]), "+-");
     }
 }

@@ -27,7 +27,7 @@ pub struct Red {
     weight: f64,
     max_p: f64,
     count: f64,
-    /// Where chance decides.
+    /// Range of average queue lengths in which drops are random.
     pub band: std::ops::Range<f64>,
     pub average: f64,
 }

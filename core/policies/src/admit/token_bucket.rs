@@ -32,11 +32,11 @@ impl Bucket {
         Self { rate: values.real("rate"), burst: values.real("burst"), refilled_at: Time::ZERO, tokens: values.real("burst") }
     }
 
-    /// Takes `cost` tokens, or says in how many microseconds they are there, if ever.
+    /// Takes `cost` tokens. If there are too few, the error holds the microseconds until there are enough, or `None` if `cost` exceeds the bucket size.
     pub fn take(&mut self, now: Time, cost: f64) -> Result<(), Option<f64>> {
         self.tokens = self.tokens_at(now);
         self.refilled_at = now;
-        // Ten tenths of a token add up to a little less than one.
+        // Allow for rounding: in floating point, ten tenths of a token add up to slightly less than one.
         if self.tokens + 1e-9 < cost {
             return Err((cost <= self.burst).then(|| (cost - self.tokens) * 1e6 / self.rate));
         }
@@ -64,7 +64,7 @@ mod tests {
     use crate::admit::admission_pattern;
 
     #[test]
-    fn ten_tenths_are_a_token() {
+    fn fractional_refills_add_up_to_a_whole_token() {
         let arrivals: Vec<_> = (0..=10).map(|step| (step * 10, 0, 0)).collect();
         assert_eq!(admission_pattern("token_bucket: {rate: 10, burst: 1}", &arrivals), "+---------+");
     }

@@ -1,18 +1,14 @@
-//! Bandit: tries several balancers while the system runs, and asks those more often that did well.
+//! Multi-armed bandit: tries several balancers while the system runs, and favours those that did well.
 //!
-//! Up to four balancers are the arms. Each decision is one arm's. When the task is done its arm is rewarded with work ÷
-//! response, between 0 and 1: 1 for a task that was done as fast as a worker of speed 1 could do it, less for one that
-//! waited or came to a slow node. A task that was taken away rewards no arm. `algorithm` selects the next arm:
+//! Up to four balancers are the arms, and one arm makes each decision. When the task completes, its arm is rewarded with work ÷ response time, between 0 and 1. The reward is 1 if the task finished as fast as a worker of speed 1 could run it, and less if it waited or ran on a slow node. A task that was taken off its node rewards no arm. `algorithm` selects the next arm:
 //!
 //! - `ucb1` (Auer, Cesa-Bianchi and Fischer 2002): the largest mean + √(2 ln n / nⱼ), n rewards so far, nⱼ of them the arm's;
 //!   ties go to the first. The bonus makes sure that no arm is given up too early.
-//! - `thompson` (Thompson 1933; Agrawal and Goyal 2012): a number is drawn for each arm from what its mean may be, Beta(1 +
-//!   rewards, 1 + what was missed), and the largest wins.
+//! - `thompson` (Thompson 1933; Agrawal and Goyal 2012): a mean is drawn for each arm from its posterior, Beta(1 +
+//!   rewards, 1 + plays − rewards), and the largest wins.
 //! - `epsilon_greedy`: the best mean so far, and with probability `epsilon` any arm.
 //!
-//! Answers come late: as long as some arm has none, the one of those that was asked least is asked. With a `discount` below 1
-//! old rewards lose weight with each new one (Garivier and Moulines 2008), so that an arm may become good again. Arms run
-//! with the defaults of their parameters, see every completion, and draw from one stream.
+//! Rewards are delayed, so while some arms have no reward yet, the least used of them is played. With a `discount` below 1, old rewards lose weight with each new one (Garivier and Moulines 2008), so that an arm can recover. Arms run with default parameters, see every completion, and share one random stream.
 
 use super::{BalancePolicy, Balancer, Context, NodeState, Request};
 use std::collections::BTreeMap;
@@ -21,7 +17,7 @@ use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 use switchyard_base::rng::Rng;
 
-/// What may be an arm.
+/// The keys of the balancers that can be arms.
 const ARMS: &[&str] = &[
     "none",
     "round_robin",
@@ -36,6 +32,10 @@ const ARMS: &[&str] = &[
     "peak_ewma",
     "weighted_least_request",
 ];
+
+// Indices among the options of the `algorithm` parameter.
+const UCB1: usize = 0;
+const THOMPSON: usize = 1;
 
 const fn arm(key: &'static str, default: usize) -> Param {
     Param { key, help: "A balancer to try.", kind: ParamKind::Choice { options: ARMS, default } }
@@ -93,19 +93,19 @@ struct Bandit {
     epsilon: f64,
     discount: f64,
     balancers: Vec<Box<dyn Balancer>>,
-    /// How often each was asked.
-    ask_counts: Vec<u64>,
+    /// Number of decisions made by each arm.
+    /*>>decision_counts*/ ask_counts: Vec<u64>,
     arms: Arms,
-    /// Who chose for tasks that are not done, and how much work they are.
-    open: BTreeMap<TaskId, (usize, Duration)>,
+    /// The deciding arm and the work of each unfinished task.
+    /*>>unfinished*/ open: BTreeMap<TaskId, (usize, Duration)>,
 }
 
-/// What is known of some arms.
+/// Reward statistics of a set of arms.
 #[derive(Clone)]
 pub struct Arms {
-    /// How many rewards each had; fractions when old ones lost weight.
+    /// Number of rewards per arm, which is fractional after discounting.
     plays: Vec<f64>,
-    /// Their sums.
+    /// Sum of the rewards per arm.
     sums: Vec<f64>,
 }
 
@@ -114,7 +114,7 @@ impl Arms {
         Self { plays: vec![0.0; count], sums: vec![0.0; count] }
     }
 
-    /// An arm was rewarded; what was before keeps so much of its weight.
+    /// Adds `reward` to `arm`, after multiplying all earlier statistics by `discount`.
     pub fn reward(&mut self, arm: usize, reward: f64, discount: f64) {
         if discount < 1.0 {
             self.plays.iter_mut().chain(&mut self.sums).for_each(|count| *count *= discount);
@@ -127,7 +127,7 @@ impl Arms {
         if self.plays[arm] > 0.0 { self.sums[arm] / self.plays[arm] } else { 0.0 }
     }
 
-    /// The arm with the largest `score`; ties go to the first.
+    /// Returns the arm with the largest `score`; ties go to the first.
     fn argmax(&self, mut score: impl FnMut(usize) -> f64) -> usize {
         let mut best = (0, score(0));
         for arm in 1..self.plays.len() {
@@ -139,13 +139,13 @@ impl Arms {
         best.0
     }
 
-    /// The arm that UCB1 plays next: each once, then the largest upper bound.
+    /// Returns the arm that UCB1 plays next: each arm once, then the one with the largest upper confidence bound.
     pub fn ucb1(&self) -> usize {
-        if let Some(new) = self.plays.iter().position(|plays| *plays == 0.0) {
-            return new;
+        if let Some(unplayed) = self.plays.iter().position(|plays| *plays == 0.0) {
+            return unplayed;
         }
-        let all: f64 = self.plays.iter().sum();
-        let bonus = 2.0 * libm::log(all.max(1.0));
+        let total_plays: f64 = self.plays.iter().sum();
+        let bonus = 2.0 * libm::log(total_plays.max(1.0));
         self.argmax(|arm| self.mean(arm) + (bonus / self.plays[arm]).sqrt())
     }
 
@@ -167,7 +167,7 @@ impl Arms {
     }
 }
 
-/// A draw from the gamma distribution with this shape, at least 1 (Marsaglia and Tsang 2000).
+/// Draws from the gamma distribution with this `shape`, which must be at least 1 (Marsaglia and Tsang 2000).
 fn gamma(shape: f64, rng: &mut Rng) -> f64 {
     let d = shape - 1.0 / 3.0;
     let c = 1.0 / (9.0 * d).sqrt();
@@ -182,7 +182,7 @@ fn gamma(shape: f64, rng: &mut Rng) -> f64 {
     }
 }
 
-/// A draw from the standard normal distribution, by Marsaglia's polar method.
+/// Draws from the standard normal distribution by Marsaglia's polar method.
 fn normal(rng: &mut Rng) -> f64 {
     loop {
         let x = 2.0 * rng.unit() - 1.0;
@@ -196,13 +196,13 @@ fn normal(rng: &mut Rng) -> f64 {
 
 impl Bandit {
     fn next(&self, rng: &mut Rng) -> usize {
-        let unknown = (0..self.ask_counts.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
-        if let Some(least) = unknown.min_by_key(|arm| self.ask_counts[*arm]) {
-            return least;
+        let unrewarded = (0..self.ask_counts.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
+        if let Some(least_used) = unrewarded.min_by_key(|arm| self.ask_counts[*arm]) {
+            return least_used;
         }
         match self.algorithm {
-            0 => self.arms.ucb1(),
-            1 => self.arms.thompson(rng),
+            UCB1 => self.arms.ucb1(),
+            THOMPSON => self.arms.thompson(rng),
             _ => self.arms.epsilon_greedy(self.epsilon, rng),
         }
     }
@@ -211,9 +211,9 @@ impl Bandit {
 impl Balancer for Bandit {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let arm = self.next(cx.rng);
-        let mut quiet =
+        let mut arm_cx =
             Context { now: cx.now, rng: &mut *cx.rng, distance: cx.distance, kilometres: cx.kilometres, why: None };
-        let node = self.balancers[arm].pick(&mut quiet, request, nodes)?;
+        let node = self.balancers[arm].pick(&mut arm_cx, request, nodes)?;
         cx.note(node, arm as i64 + 1);
         self.ask_counts[arm] += 1;
         self.open.insert(request.task, (arm, request.work));
@@ -249,7 +249,7 @@ mod tests {
         assert!(ARMS[1..].iter().all(|key| BalancePolicy::new(key).is_some() && *key != "bandit"));
     }
 
-    /// The rewards of each arm's k-th play, and who is played.
+    /// `rewards[arm][k]` is the reward for the k-th play of `arm`.
     #[test]
     fn ucb1_plays_the_published_sequence() {
         let rewards = [
@@ -267,43 +267,43 @@ mod tests {
         assert_eq!(picks, [0, 1, 2, 0, 2, 2, 1, 0, 1, 0, 2, 0, 2, 1, 0, 2, 0, 0, 0, 2]);
     }
 
-    /// Of two arms the first is right four times in five, the second once.
+    /// The first arm pays with probability 0.8, and the second with 0.2.
     #[test]
-    fn the_better_arm_is_asked_more_and_more() {
+    fn better_arm_dominates_late_rounds() {
         for algorithm in 0..3 {
             let mut rng = Rng::stream(3, "bandit");
             let mut arms = Arms::new(2);
-            let mut late = 0;
+            let mut late_plays = 0;
             for round in 0..2_000 {
                 let arm = match algorithm {
                     0 => arms.ucb1(),
                     1 => arms.thompson(&mut rng),
                     _ => arms.epsilon_greedy(0.1, &mut rng),
                 };
-                late += usize::from(round >= 1_000 && arm == 0);
+                late_plays += usize::from(round >= 1_000 && arm == 0);
                 let won = rng.unit() < [0.8, 0.2][arm];
                 arms.reward(arm, f64::from(u8::from(won)), 1.0);
             }
-            assert!(late > 900, "{algorithm}: {late} of 1000");
+            assert!(late_plays > 900, "{algorithm}: {late_plays} of 1000");
         }
     }
 
     #[test]
-    fn with_a_discount_an_arm_that_became_better_is_noticed_sooner() {
-        let asked = |discount| {
+    fn discount_detects_an_improved_arm_sooner() {
+        let plays_after_change = |discount| {
             let mut arms = Arms::new(2);
             let mut rng = Rng::stream(4, "bandit");
-            let mut late = 0;
+            let mut late_plays = 0;
             for round in 0..4_500 {
                 let arm = arms.epsilon_greedy(0.1, &mut rng);
-                late += usize::from(round >= 4_000 && arm == 1);
+                late_plays += usize::from(round >= 4_000 && arm == 1);
                 let second = if round < 4_000 { 0.3 } else { 0.9 };
                 arms.reward(arm, [0.6, second][arm], discount);
             }
-            late
+            late_plays
         };
-        assert!(asked(0.98) > 300, "{} {}", asked(0.98), asked(1.0));
-        assert!(asked(1.0) < 150, "{} {}", asked(0.98), asked(1.0));
+        assert!(plays_after_change(0.98) > 300, "{} {}", plays_after_change(0.98), plays_after_change(1.0));
+        assert!(plays_after_change(1.0) < 150, "{} {}", plays_after_change(0.98), plays_after_change(1.0));
     }
 
     #[test]
@@ -312,18 +312,18 @@ mod tests {
         for shape in [1.0, 2.5, 40.0] {
             let draws: Vec<f64> = (0..40_000).map(|_| gamma(shape, &mut rng)).collect();
             let mean = draws.iter().sum::<f64>() / 40_000.0;
-            let spread = draws.iter().map(|draw| (draw - mean) * (draw - mean)).sum::<f64>() / 40_000.0;
-            assert!((mean / shape - 1.0).abs() < 0.03, "{shape}: {mean} {spread}");
-            assert!((spread / shape - 1.0).abs() < 0.06, "{shape}: {mean} {spread}");
+            let variance = draws.iter().map(|draw| (draw - mean) * (draw - mean)).sum::<f64>() / 40_000.0;
+            assert!((mean / shape - 1.0).abs() < 0.03, "{shape}: {mean} {variance}");
+            assert!((variance / shape - 1.0).abs() < 0.06, "{shape}: {mean} {variance}");
         }
     }
 
     #[test]
-    fn arms_without_a_reward_are_asked_in_turn() {
+    fn arms_without_a_reward_are_played_in_turn() {
         let mut driver = Driver::new("bandit: {first: round_robin, second: least_connections, third: none}");
         let mut nodes = nodes(&[1, 1]);
         nodes[0].active = 3;
-        // The first takes turns, the second likes b.
+        // The first arm alternates between the nodes, and the second always picks the idle node 1.
         let picks: Vec<_> = (0..4).map(|_| driver.pick(&request(1), &nodes).unwrap().0).collect();
         assert_eq!(picks, [0, 1, 1, 1]);
     }

@@ -1,11 +1,6 @@
 //! Consistent hashing with bounded loads: the next node on the ring that is not yet full.
 //!
-//! Mirrokni, Thorup and Zadimoghaddam, *Consistent Hashing with Bounded Loads* (2018); HAProxy's and Envoy's
-//! `hash-balance-factor`. With m unfinished tasks on the n nodes that can be chosen, one more makes m + 1, and no node
-//! may have more than ⌈c (m + 1) / n⌉ of them, c being `load_factor`; nodes of unequal weight share the bound by
-//! weight. A key goes to the first node on the ring, from its place on, that has less. There always is one, since the
-//! bounds together exceed m. A factor near 1 balances like least connections and moves many keys, a large one is
-//! `ring_hash`, whose ring this is. Bounds are reckoned in whole numbers, the factor in thousandths.
+//! Mirrokni, Thorup and Zadimoghaddam, *Consistent Hashing with Bounded Loads* (2018); HAProxy's and Envoy's `hash-balance-factor`. If the n eligible nodes have m unfinished tasks before the new one, no node may have more than ⌈c (m + 1) / n⌉, where c is `load_factor`. Nodes of unequal weight get bounds in proportion to their weights. A key goes to the first node from its ring position that is below its bound. There always is one, since the bounds sum to more than m. A factor near 1 balances like least connections and moves many keys; a large one behaves like `ring_hash`, whose ring is used. Bounds are computed in integers, with the factor in thousandths.
 
 use super::hash::RingHash;
 use super::ring_hash::{HASH, MINIMUM_RING_SIZE, RingHashing};
@@ -37,20 +32,20 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone)]
 struct BoundedLoad {
-    /// In thousandths.
+    /// The load factor, in thousandths.
     factor: u64,
     ring: RingHashing,
 }
 
-/// The load factor, in thousandths.
+/// Returns the load factor, in thousandths.
 pub(super) fn factor(values: KeyedValues<'_>) -> u64 {
     (values.real("load_factor") * 1_000.0 + 0.5) as u64
 }
 
-/// The most tasks a node may have that has `weight` of the `total` weight, when there are so many in all.
+/// Returns the task limit of a node with `weight` out of the `total` weight, when all nodes together have `tasks` tasks.
 pub(super) fn load_bound(factor: u64, tasks: u64, weight: u32, total: u64) -> u64 {
-    let all = u128::from(factor) * u128::from(tasks) * u128::from(weight);
-    all.div_ceil(1_000 * u128::from(total)) as u64
+    let numerator = u128::from(factor) * u128::from(tasks) * u128::from(weight);
+    numerator.div_ceil(1_000 * u128::from(total)) as u64
 }
 
 impl Balancer for BoundedLoad {
@@ -59,7 +54,7 @@ impl Balancer for BoundedLoad {
         let tasks = eligible().map(|node| u64::from(node.active)).sum::<u64>() + 1;
         let weight = eligible().map(|node| u64::from(node.weight.max(1))).sum::<u64>();
         let bound = |node: &NodeState| load_bound(self.factor, tasks, node.weight.max(1), weight);
-        let room = |node: &NodeState| u64::from(node.active) < bound(node);
+        let is_below_bound = |node: &NodeState| u64::from(node.active) < bound(node);
         let mut seen = vec![false; nodes.len()];
         for id in self.ring.walk(request, nodes) {
             let node = &nodes[id.index()];
@@ -67,14 +62,14 @@ impl Balancer for BoundedLoad {
                 continue;
             }
             cx.note(id, (u64::from(node.active) * 1_000 / bound(node).max(1)) as i64);
-            if room(node) {
+            if is_below_bound(node) {
                 return Some(id);
             }
         }
         // Nodes of very little weight may have no point on the ring.
-        let left = eligible().find(|node| room(node))?;
-        cx.note(left.id, (u64::from(left.active) * 1_000 / bound(left).max(1)) as i64);
-        Some(left.id)
+        let fallback = eligible().find(|node| is_below_bound(node))?;
+        cx.note(fallback.id, (u64::from(fallback.active) * 1_000 / bound(fallback).max(1)) as i64);
+        Some(fallback.id)
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -88,7 +83,7 @@ mod tests {
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     #[test]
-    fn bounds_are_the_papers() {
+    fn bounds_match_the_paper() {
         for (factor, tasks, n, expected) in [
             (1_250, 1, 4, 1),
             (1_250, 4, 4, 2),
@@ -103,7 +98,7 @@ mod tests {
         assert_eq!(load_bound(1_000_000, u64::from(u32::MAX) * 5_000, 1_000_000, 1_000_000), 21_474_836_475_000_000);
     }
 
-    /// However popular one key is, at every moment no node has more than its bound.
+    /// However popular one key is, no node ever exceeds its bound.
     #[test]
     fn no_node_ever_has_more_than_its_bound() {
         for factor in [1.0, 1.25, 2.0] {
@@ -112,15 +107,15 @@ mod tests {
             for tasks in 1..=400_u64 {
                 let chosen = driver.pick(&keyed_request(if tasks % 4 == 0 { "cold" } else { "hot" }), &nodes).unwrap();
                 nodes[chosen.index()].active += 1;
-                let most = nodes.iter().map(|node| u64::from(node.active)).max().unwrap();
+                let max_active = nodes.iter().map(|node| u64::from(node.active)).max().unwrap();
                 let bound = ((factor * 1_000.0) as u64 * tasks).div_ceil(8_000);
-                assert!(most <= bound, "{tasks} tasks: {most} above {bound}");
+                assert!(max_active <= bound, "{tasks} tasks: {max_active} above {bound}");
             }
         }
     }
 
     #[test]
-    fn while_nobody_is_full_it_is_ring_hash() {
+    fn picks_match_ring_hash_while_no_node_is_full() {
         let mut bounded = Driver::new("bounded_load: {load_factor: 1000}");
         let mut plain = Driver::new("ring_hash");
         let mut nodes = nodes(&[1, 2, 3]);

@@ -1,4 +1,4 @@
-//! The ring of a hashing balancer as it is drawn: places are fractions of a turn, whatever the width of the hash.
+//! The ring of a hashing balancer, for drawing. Positions are fractions of a full circle, whatever the width of the hash.
 
 use super::hash::{CRC32, RingHash};
 use super::ring::{POINTS_MAX, Ring};
@@ -6,18 +6,18 @@ use super::walk::in_service;
 use super::{BalancePolicy, Key, NodeState, bounded_load, ketama, ring_hash};
 use switchyard_base::ids::NodeId;
 
-/// The ring that a balancer makes of some nodes.
+/// The hash ring that a balancer builds for a set of nodes.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Circle {
     ring: Ring,
-    /// `None` for ketama, whose places have 32 bits.
+    /// The ring's hash function; `None` for ketama, whose positions have 32 bits.
     hash: Option<RingHash>,
 }
 
 impl Circle {
-    /// `None` for a balancer without a ring.
-    pub fn of(policy: &BalancePolicy, nodes: &[NodeState]) -> Option<Self> {
+    /// Builds the ring of `policy` for `nodes`. Returns `None` if the balancer has no ring.
+    /*>>from_policy*/ pub fn of(policy: &BalancePolicy, nodes: &[NodeState]) -> Option<Self> {
         let members = in_service(nodes);
         if policy.key() == ketama::ENTRY.key {
             return Some(Self { ring: ketama::ring(&members), hash: None });
@@ -32,13 +32,13 @@ impl Circle {
         Some(Self { ring: ring_hash::ring(hash, &hosts, minimum as u64, POINTS_MAX), hash: Some(hash) })
     }
 
-    /// The points, clockwise.
+    /// Returns the position and node of each point, clockwise.
     pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
         let shift = if self.hash.is_some() { 0 } else { 32 };
         self.ring.points().iter().map(move |point| (turn_fraction(point.at << shift), point.node))
     }
 
-    /// The place of a key.
+    /// Returns the position of `key`, as a fraction of the circle.
     pub fn key_position(&self, key: Key) -> f64 {
         let key = key.to_string();
         turn_fraction(
@@ -47,12 +47,12 @@ impl Circle {
     }
 }
 
-/// A hash of 64 bits as a fraction of a turn.
+/// Converts a 64-bit hash to a fraction of the circle.
 pub fn turn_fraction(hash: u64) -> f64 {
     hash as f64 / u64::MAX as f64
 }
 
-/// With bounded loads, the most tasks that a node of `weight` may have, when `tasks` are on nodes of the `total` weight.
+/// Returns the task limit of a node with `weight`, when nodes of the `total` weight have `tasks` tasks. Returns `None` unless `policy` is `bounded_load` and `total` is positive.
 pub fn task_limit(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
     (policy.key() == bounded_load::ENTRY.key && total > 0)
         .then(|| bounded_load::load_bound(bounded_load::factor(policy.keyed_values()), tasks, weight, total))

@@ -1,8 +1,6 @@
 //! Geo: the node nearest to the client, in latency.
 //!
-//! Latency-based routing, as DNS services and Envoy's zone-aware routing do it. Nodes at the same distance, those of
-//! one region above all, are told apart by their unfinished tasks, then by the lowest index. Spilling over to the next
-//! region when the nearest is full or unhealthy is left out: a node without room simply cannot be chosen.
+//! Latency-based routing, as in DNS services and Envoy's zone-aware routing. Ties in distance, mainly within a region, go to the node with the fewest unfinished tasks, then to the lowest index. Spillover to the next region when the nearest is full or unhealthy is not modelled: a node without free capacity is simply ineligible.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::clock::Duration;
@@ -48,17 +46,17 @@ mod tests {
 
     /// The driver's regions lie on a line, one unit apart.
     #[test]
-    fn the_nearest_region_is_chosen_and_in_it_the_least_loaded() {
+    fn picks_the_least_loaded_node_of_the_nearest_region() {
         let mut driver = Driver::new("geo");
         let mut nodes = nodes(&[1, 1, 1, 1]);
         for (node, region) in nodes.iter_mut().zip([0, 4, 4, 9]) {
             node.region = RegionId(region);
         }
-        let mut from = |region, nodes: &[_]| driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes);
-        assert_eq!([1, 2, 3, 7].map(|region| from(region, &nodes).unwrap().0), [0, 0, 1, 3]);
+        let mut pick_from = |region, nodes: &[_]| driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes);
+        assert_eq!([1, 2, 3, 7].map(|region| pick_from(region, &nodes).unwrap().0), [0, 0, 1, 3]);
         nodes[1].active = 1;
-        assert_eq!(from(3, &nodes).unwrap().0, 2);
+        assert_eq!(pick_from(3, &nodes).unwrap().0, 2);
         nodes[2].eligible = false;
-        assert_eq!(from(3, &nodes).unwrap().0, 1);
+        assert_eq!(pick_from(3, &nodes).unwrap().0, 1);
     }
 }

@@ -1,9 +1,6 @@
 //! Geoproximity: the node nearest to the client on the globe.
 //!
-//! Geoproximity routing of DNS services: distance as the crow flies between the client's region and the node's, by the
-//! haversine formula (Sinnott, *Virtues of the Haversine*, 1984). Among nodes at the same distance the one with the
-//! fewest unfinished tasks is chosen, then the one with the lowest index. A region whose place the scenario does not
-//! tell is farther than any other. Cables do not run as crows fly: see `geo` for the nearest by latency.
+//! Geoproximity routing of DNS services uses the great-circle distance between the client's region and the node's, by the haversine formula (Sinnott, *Virtues of the Haversine*, 1984). Ties go to the node with the fewest unfinished tasks, then to the lowest index. A region without coordinates in the scenario is farther than any other. Network paths do not follow great circles; see `geo` for the nearest node by latency.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -12,7 +9,7 @@ use switchyard_base::policy::{Entry, Measure};
 /// The earth's mean radius.
 pub const EARTH_KM: f64 = 6_371.008_8;
 
-/// Farther than any two places are.
+/// Distance assumed for a region without coordinates, which exceeds every real distance.
 const UNKNOWN_KM: f64 = 100_000.0;
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
@@ -48,15 +45,14 @@ impl Balancer for Geoproximity {
     }
 }
 
-/// The angle between two places as seen from the centre of the globe, in radians. Places are latitude and longitude in
-/// degrees.
+/// Returns the angle between two points as seen from the centre of the globe, in radians. Each point is `[latitude, longitude]` in degrees.
 pub fn central_angle(a: [f64; 2], b: [f64; 2]) -> f64 {
     let [[a_latitude, a_longitude], [b_latitude, b_longitude]] =
-        [a, b].map(|place| place.map(|degrees| degrees * std::f64::consts::PI / 180.0));
+        [a, b].map(|point| point.map(|degrees| degrees * std::f64::consts::PI / 180.0));
     let half_sine = |angle: f64| libm::sin(angle / 2.0);
-    let across = half_sine(b_latitude - a_latitude);
-    let along = half_sine(b_longitude - a_longitude);
-    let haversine = across * across + libm::cos(a_latitude) * libm::cos(b_latitude) * along * along;
+    let latitude_term = half_sine(b_latitude - a_latitude);
+    let longitude_term = half_sine(b_longitude - a_longitude);
+    let haversine = latitude_term * latitude_term + libm::cos(a_latitude) * libm::cos(b_latitude) * longitude_term * longitude_term;
     2.0 * libm::asin(haversine.sqrt().min(1.0))
 }
 
@@ -76,22 +72,22 @@ mod tests {
             ([0.0, 179.5], [0.0, -179.5], 6_371.0, 111.194_93),
             ([12.0, 34.0], [12.0, 34.0], 6_371.0, 0.0),
         ] {
-            let seen = central_angle(a, b) * radius;
-            assert!((seen - km).abs() < 1e-5, "{seen} {km}");
+            let actual = central_angle(a, b) * radius;
+            assert!((actual - km).abs() < 1e-5, "{actual} {km}");
         }
     }
 
-    /// The driver's regions lie 100 km apart on a line, and have no coordinates from the third on.
+    /// The driver's regions lie 100 km apart on a line, and have no coordinates from region 5 on.
     #[test]
-    fn the_nearest_is_chosen_and_the_unknown_is_farthest() {
+    fn picks_the_nearest_and_treats_missing_coordinates_as_farthest() {
         let mut driver = Driver::new("geoproximity");
         let mut nodes = nodes(&[1, 1, 1, 1]);
         for (node, region) in nodes.iter_mut().zip([0, 2, 2, 5]) {
             node.region = RegionId(region);
         }
-        let mut from = |region, nodes: &[_]| driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes);
-        assert_eq!([0, 1, 2, 5, 7].map(|region| from(region, &nodes).unwrap().0), [0, 0, 1, 3, 0]);
+        let mut pick_from = |region, nodes: &[_]| driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes);
+        assert_eq!([0, 1, 2, 5, 7].map(|region| pick_from(region, &nodes).unwrap().0), [0, 0, 1, 3, 0]);
         nodes[1].active = 1;
-        assert_eq!(from(2, &nodes).unwrap().0, 2);
+        assert_eq!(pick_from(2, &nodes).unwrap().0, 2);
     }
 }

@@ -4,7 +4,7 @@
 //! Computing Systems* (1999); on equal machines it is Graham's list scheduling, within 2 − 1/m of the best makespan.
 //! The expectation is (backlog + work) / speed: the unfinished work given to the node and the task's own, at the
 //! node's speed, as if it did one task after the other. Ties go to the lowest index. Latency is left out, and so is
-//! looking at several tasks before giving out the first (min-min, max-min).
+//! looking at several tasks before dispatching the first (min-min, max-min).
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -40,7 +40,7 @@ impl Balancer for Greedy {
     }
 }
 
-/// Compared by multiplying crosswise, so without rounding.
+/// Returns whether `a` would finish the task before `b`. Cross-multiplying avoids rounding.
 fn finishes_before(request: &Request, a: &NodeState, b: &NodeState) -> bool {
     let work = |node: &NodeState| u128::from(node.backlog.0) + u128::from(request.work.0);
     work(a) * u128::from(b.speed) < work(b) * u128::from(a.speed)
@@ -57,7 +57,7 @@ mod tests {
     use switchyard_base::clock::Duration;
 
     #[test]
-    fn lists_are_scheduled_as_graham_does() {
+    fn picks_match_grahams_list_scheduling() {
         let mut driver = Driver::new("greedy");
         let mut nodes = nodes(&[1, 1, 1]);
         let mut picks = String::new();

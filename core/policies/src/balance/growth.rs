@@ -1,4 +1,4 @@
-//! The cost of a balancer's decision while the tasks that it gave out wait at their nodes: see [`switchyard_support::growth`].
+//! Tests of how the cost of a balancer's decision grows with the number of unfinished tasks; see [`switchyard_support::growth`].
 
 use super::test_driver::{nodes, request};
 use super::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
@@ -9,14 +9,14 @@ use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
 use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
 
-const TURNS: u64 = 200;
+/*>>STEPS*/ const TURNS: u64 = 200;
 
-struct Busy {
+/*>>LoadedBalancer*/ struct Busy {
     balancer: Box<dyn Balancer>,
     nodes: Vec<NodeState>,
     assigned: VecDeque<(NodeId, TaskId)>,
     rng: Rng,
-    next: u32,
+    /*>>next_task*/ next: u32,
 }
 
 impl Busy {
@@ -36,8 +36,8 @@ impl Busy {
         self.assigned.push_back((node, task));
     }
 
-    /// The oldest task ends, and another arrives.
-    fn turn(&mut self) {
+    /// Finishes the oldest task and adds a new one.
+    /*>>step*/ fn turn(&mut self) {
         let (node, task) = self.assigned.pop_front().expect("tasks wait");
         self.nodes[node.index()].active -= 1;
         self.balancer.finished(self.now(), node, task, Some(Duration::SECOND));
@@ -45,6 +45,7 @@ impl Busy {
     }
 }
 
+/// Runs the measured decisions of every policy at every size. `assert_no_bend` finds this test by its name.
 #[test]
 fn decides() {
     for entry in Balance::TABLE {
@@ -60,6 +61,7 @@ fn decides() {
     }
 }
 
+/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test` selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = Balance::TABLE.iter().map(|entry| Row { policy: entry.key.to_owned(), window: 1 }).collect();

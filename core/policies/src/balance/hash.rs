@@ -1,5 +1,4 @@
-//! The hash functions of the systems that the hashing balancers come from, so that a key lands here where it lands
-//! there.
+//! The hash functions of the systems that the hashing balancers are modelled on, so that a key maps to the same node as in those systems.
 
 use crc::{CRC_32_ISO_HDLC, Crc, Table};
 use xxhash_rust::xxh64::xxh64;
@@ -22,20 +21,20 @@ pub(super) fn murmur3(mut bytes: &[u8]) -> u32 {
     murmur3::murmur3_32(&mut bytes, 0).expect("memory can always be read")
 }
 
-/// Which hash a ring is made with. Its place among [`HASHES`].
+/// The hash function of a ring. The variants are in the order of [`HASHES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RingHash {
     XxHash64,
     Murmur2,
 }
 
-/// The hashes that a ring can be made with, as scenarios spell them.
+/// The names of the ring hash functions in scenario files.
 pub const HASHES: &[&str] = &["xxhash64", "murmur2"];
 
 impl RingHash {
-    /// The hash at this place of [`HASHES`].
-    pub fn from_index(place: usize) -> Self {
-        if place == 0 { Self::XxHash64 } else { Self::Murmur2 }
+    /// Returns the hash function at `index` in [`HASHES`].
+    pub fn from_index(index: usize) -> Self {
+        if index == 0 { Self::XxHash64 } else { Self::Murmur2 }
     }
 
     pub(crate) fn hash(self, bytes: &[u8]) -> u64 {
@@ -50,9 +49,9 @@ impl RingHash {
 mod tests {
     use super::*;
 
-    /// The check values of the catalogue of CRCs, of xxHash's and clandestined's tests, and of Envoy's ring.
+    /// The expected values come from the CRC catalogue and from the tests of xxHash, the `clandestined` library and Envoy's ring.
     #[test]
-    fn hashes_are_those_that_others_compute() {
+    fn hashes_match_reference_values() {
         assert_eq!(CRC32.checksum(b"123456789"), 0xcbf4_3926);
         assert_eq!(xxhash64(b"", 0), 0xef46_db37_51d8_e999);
         assert_eq!(murmur3(b"6666"), 1_361_238_019);

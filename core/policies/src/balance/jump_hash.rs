@@ -1,11 +1,6 @@
 //! Jump hash: a few multiplications lead from a key to one of n numbered buckets, without any table.
 //!
-//! Lamping and Veach, *A Fast, Minimal Memory, Consistent Hash Algorithm* (2014). From n to n + 1 buckets a key either
-//! stays or moves to the new one, with the chance 1 / (n + 1) that it takes to keep all even. The price is that buckets
-//! are numbers: only the last can go without others moving. Buckets are the nodes in service in the order of their ids,
-//! so taking out another than the last renumbers those behind it. The key is hashed by xxHash64. A node that cannot be
-//! chosen keeps its bucket; its keys are hashed again with the number of the try as seed, and after 20 tries go to the
-//! next bucket that can be chosen. Weights are ignored.
+//! Lamping and Veach, *A Fast, Minimal Memory, Consistent Hash Algorithm* (2014). Going from n to n + 1 buckets, a key either stays or moves to the new bucket, with the probability 1 / (n + 1) that keeps them even. The price is that buckets are numbered, so only the last can be removed without moving other keys. The buckets are the nodes in service in ID order, and removing any but the last renumbers the later ones. The key is hashed by xxHash64. An ineligible node keeps its bucket; its keys are rehashed with the attempt number as seed, and after 20 attempts go to the next eligible bucket. Weights are ignored.
 
 use super::hash::xxhash64;
 use super::walk::{first_eligible, in_service};
@@ -38,8 +33,8 @@ impl Balancer for JumpHash {
         let key = request.key.to_string();
         let bucket = |seed| jump(xxhash64(key.as_bytes(), seed), buckets) as usize;
         let tries = (0..TRIES).map(bucket);
-        let onward = (bucket(0)..members.len()).chain(0..bucket(0));
-        first_eligible(cx, nodes, tries.chain(onward).map(|bucket| members[bucket].id))
+        let linear_probe = (bucket(0)..members.len()).chain(0..bucket(0));
+        first_eligible(cx, nodes, tries.chain(linear_probe).map(|bucket| members[bucket].id))
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -47,7 +42,7 @@ impl Balancer for JumpHash {
     }
 }
 
-/// The bucket of `key`, from 0 to `buckets` − 1; there must be one.
+/// Returns the bucket of `key`, from 0 to `buckets` − 1. `buckets` must not be 0.
 pub fn jump(mut key: u64, buckets: u32) -> u32 {
     let mut bucket = 0;
     let mut next = 0;
@@ -64,10 +59,10 @@ mod tests {
     use super::*;
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
-    /// The vectors of go-jump, made by the paper's C++, and of ClickHouse.
+    /// The test vectors come from go-jump, which generated them with the paper's C++ code, and from ClickHouse.
     #[test]
-    fn jumps_end_where_the_papers_do() {
-        let up_to = |key: u64, most: u32| (1..=most).map(|n| jump(key, n)).collect::<Vec<_>>();
+    fn jump_matches_reference_vectors() {
+        let up_to = |key: u64, max_buckets: u32| (1..=max_buckets).map(|n| jump(key, n)).collect::<Vec<_>>();
         assert_eq!(up_to(0, 20), [0; 20]);
         assert_eq!(up_to(1, 19), [0, 0, 0, 0, 0, 0, 6, 6, 6, 6, 6, 6, 6, 6, 6, 6, 6, 17, 17]);
         for (key, buckets, expected) in [
@@ -96,7 +91,7 @@ mod tests {
             assert!(!after.contains(&node));
             before.iter().zip(after).filter(|(a, b)| **a != node && *a != b).count()
         };
-        let mut without = |node: usize, nodes: &mut Vec<NodeState>, removed: bool| {
+        let mut picks_without = |node: usize, nodes: &mut Vec<NodeState>, removed: bool| {
             nodes[node].removed = removed;
             nodes[node].eligible = false;
             let after = picks(nodes);
@@ -104,8 +99,8 @@ mod tests {
             nodes[node].eligible = true;
             after
         };
-        assert_eq!(others_moved(4, without(4, &mut nodes, true)), 0);
-        assert!(others_moved(1, without(1, &mut nodes, true)) > 400);
-        assert_eq!(others_moved(1, without(1, &mut nodes, false)), 0);
+        assert_eq!(others_moved(4, picks_without(4, &mut nodes, true)), 0);
+        assert!(others_moved(1, picks_without(1, &mut nodes, true)) > 400);
+        assert_eq!(others_moved(1, picks_without(1, &mut nodes, false)), 0);
     }
 }

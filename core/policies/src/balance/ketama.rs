@@ -1,11 +1,6 @@
 //! Ketama: consistent hashing as memcached clients and nginx do it, 160 points on the ring for each unit of weight.
 //!
-//! nginx, `hash $key consistent`, which agrees with Cache::Memcached::Fast. A node's first point is the crc32 of its
-//! host, a zero byte and its port; each further one is that crc continued over the four bytes of the point before, low
-//! byte first. Of points at one place only the first stays. A key belongs to the first point at or after its crc32. A
-//! node's points do not depend on the others, so when one comes or leaves, no key moves between the rest: removing one
-//! of n moves about 1 / n of the keys. A node that cannot be chosen is passed over. Where all nodes together would have
-//! more than 2²⁰ points, each has the fewer.
+//! The model is nginx's `hash $key consistent`, which agrees with Cache::Memcached::Fast. A node's first point is the crc32 of its host, a zero byte and its port; each further point is that CRC continued over the four little-endian bytes of the previous point. If points collide, only the first is kept. A key belongs to the first point at or after its crc32. A node's points do not depend on other nodes, so when one joins or leaves, no key moves between the rest: removing one of n moves about 1 / n of the keys. An ineligible node is skipped. If the ring would have more than 2²⁰ points, every node's count is scaled down.
 
 use super::hash::CRC32;
 use super::ring::{POINTS_MAX, Point, Ring};
@@ -49,16 +44,16 @@ impl Balancer for Ketama {
 
 pub(super) fn ring(members: &[&NodeState]) -> Ring {
     let points = |node: &NodeState| u64::from(node.weight) * POINTS;
-    let all: u64 = members.iter().map(|node| points(node)).sum();
+    let total_points: u64 = members.iter().map(|node| points(node)).sum();
     let mut ring = Vec::new();
     for node in members {
-        let count = if all <= POINTS_MAX { points(node) } else { (points(node) * POINTS_MAX / all).max(1) };
+        let count = if total_points <= POINTS_MAX { points(node) } else { (points(node) * POINTS_MAX / total_points).max(1) };
         ring.extend(point_hashes(&node.name, count).map(|at| Point { at, node: node.id }));
     }
     Ring::without_collisions(ring)
 }
 
-/// Where the points of a server lie.
+/// Returns the ring positions of the first `count` points of `server`.
 fn point_hashes(server: &str, count: u64) -> impl Iterator<Item = u64> {
     let (host, port) = address(server);
     let mut base = CRC32.digest();
@@ -74,7 +69,7 @@ fn point_hashes(server: &str, count: u64) -> impl Iterator<Item = u64> {
     })
 }
 
-/// Host and port. What ends in no colon and digits is all host, as is the path of a unix socket.
+/// Splits `server` into host and port. A name that does not end in a colon and digits is all host, as is the path of a Unix socket.
 fn address(server: &str) -> (&str, &str) {
     if let (Some(scheme), Some(path)) = (server.get(..5), server.get(5..))
         && scheme.eq_ignore_ascii_case("unix:")
@@ -103,11 +98,11 @@ mod tests {
         (0..200).map(|key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0).collect()
     }
 
-    /// A run of nginx with three servers, the first of 200 keys, and how many moved between four and three or five.
+    /// The expected values were recorded from nginx: the first picks of 200 keys on three servers, and the number of keys that move from four servers to three or five.
     #[test]
     fn keys_go_where_nginx_sends_them_and_few_move() {
-        let letters: String = picks(&servers(3)).iter().take(30).map(|node| char::from(b'a' + *node as u8)).collect();
-        assert_eq!(letters, "aabcacaccbacbcbaabbbabbaacacba");
+        let first_picks: String = picks(&servers(3)).iter().take(30).map(|node| char::from(b'a' + *node as u8)).collect();
+        assert_eq!(first_picks, "aabcacaccbacbcbaabbbabbaacacba");
         let four = picks(&servers(4));
         let moved: Vec<_> = four.iter().zip(picks(&servers(3))).filter(|(a, b)| *a != b).collect();
         assert_eq!(moved.len(), 40);
@@ -118,12 +113,12 @@ mod tests {
     }
 
     #[test]
-    fn a_server_that_is_down_is_passed_over_and_one_taken_out_of_service_is_forgotten_alike() {
+    fn ineligible_and_removed_servers_give_the_same_picks() {
         let mut four = servers(4);
         four[1].eligible = false;
-        let without = picks(&four);
+        let while_ineligible = picks(&four);
         four[1].removed = true;
-        assert_eq!(picks(&four), without);
+        assert_eq!(picks(&four), while_ineligible);
     }
 
     #[test]
@@ -146,9 +141,9 @@ mod tests {
     #[test]
     fn enormous_weights_share_a_ring_of_bounded_size() {
         let ring = ring(&nodes(&[1_000_000, 1_000_000, 1]).iter().collect::<Vec<_>>());
-        let of = |node| ring.points().iter().filter(|point| point.node.0 == node).count() as u64;
+        let point_count = |node| ring.points().iter().filter(|point| point.node.0 == node).count() as u64;
         assert!(ring.points().len() as u64 <= POINTS_MAX + 1);
-        assert!((POINTS_MAX / 2 - 1_000..=POINTS_MAX / 2).contains(&of(0)), "{} {}", of(0), of(2));
-        assert!(of(2) == 1, "{} {}", of(0), of(2));
+        assert!((POINTS_MAX / 2 - 1_000..=POINTS_MAX / 2).contains(&point_count(0)), "{} {}", point_count(0), point_count(2));
+        assert!(point_count(2) == 1, "{} {}", point_count(0), point_count(2));
     }
 }

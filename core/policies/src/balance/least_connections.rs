@@ -23,19 +23,19 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     build: |_| Box::<LeastConnections>::default(),
 };
 
-/// An index costs about so many passes over the nodes, and is made after as many choices in a row that could have used it.
+/// Number of consecutive `pick_after` calls that scan all nodes before an index is built. Building it costs about as many scans.
 const INDEX_AFTER: u32 = 32;
 
 #[derive(Clone, Default)]
 struct LeastConnections {
     round_robin: RoundRobinState,
-    /// While there is an index, it has the credits.
+    /// Index of the nodes by load. While it exists, it holds the credits instead of `round_robin`.
     index: Option<LoadTiers>,
-    passes: u32,
+    /*>>scan_count*/ passes: u32,
 }
 
 impl LeastConnections {
-    /// Chooses by a pass over all nodes.
+    /// Chooses a node by scanning all of them.
     fn pick_by_scan(&mut self, cx: &mut Context, nodes: &[NodeState]) -> Option<NodeId> {
         let mut best: Option<&NodeState> = None;
         let mut tied = false;
@@ -75,10 +75,10 @@ impl Balancer for LeastConnections {
         let index = self.index.get_or_insert_with(|| LoadTiers::new(nodes, &self.round_robin.credits));
         changed.iter().for_each(|node| index.update(&nodes[node.index()]));
         let chosen = &nodes[index.pick()?.index()];
-        // Of all that a pass notes, an event keeps the first few and the chosen one.
+        // A trace event keeps only the first few candidates and the chosen one, so record just those.
         let first = nodes.iter().filter(|node| node.eligible).take(CANDIDATES);
-        let is_among = first.inspect(|node| note_load(cx, node)).filter(|node| node.id == chosen.id).count() > 0;
-        if !is_among {
+        let is_chosen_noted = first.inspect(|node| note_load(cx, node)).filter(|node| node.id == chosen.id).count() > 0;
+        if !is_chosen_noted {
             note_load(cx, chosen);
         }
         Some(chosen.id)
@@ -93,7 +93,7 @@ fn note_load(cx: &mut Context, node: &NodeState) {
     cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
 }
 
-/// The order of active / weight.
+/// Compares two nodes by `active / weight`.
 pub(super) fn compare(a: &NodeState, b: &NodeState) -> Ordering {
     tiers::compare((a.active, a.weight), (b.active, b.weight))
 }
@@ -104,7 +104,7 @@ mod tests {
 
     #[test]
     fn held_requests_go_where_nginx_sends_them() {
-        // A letter is a request that stays; a number ends the request of that number.
+        // `r` starts a request, and `- k` finishes request number k.
         let script = "r - 0 r r - 2 r r r r - 5 - 3 - 4 r r r - 7 - 9 r - 10 r r r - 13 r - 12 r";
         assert_eq!(Driver::new("least_connections").run_script(&[1, 1, 1], script), "abccaacabcaaacca");
     }
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn the_least_loaded_is_chosen_without_a_turn() {
+    fn unique_least_loaded_node_is_always_chosen() {
         let mut driver = Driver::new("least_connections");
         let mut nodes = nodes(&[1, 1]);
         nodes[0].active = 1;

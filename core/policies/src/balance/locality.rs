@@ -1,5 +1,4 @@
-//! Shared code of the region-aware balancers: how many nodes of a region are there, how many of them up, and
-//! how much traffic that is good for, as Envoy reckons it.
+//! Shared code of the region-aware balancers: counts each region's nodes and healthy nodes, and computes its health as Envoy does.
 
 use super::least_connections::compare;
 use super::{Context, NodeState};
@@ -8,14 +7,14 @@ use switchyard_base::ids::{NodeId, RegionId};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::policy::{Param, ParamKind};
 
-/// By how much a region can do more than its share.
+/// The factor by which a region's capacity exceeds its share of the load.
 pub(super) const OVERPROVISIONING_FACTOR: Param = Param {
     key: "overprovisioning_factor",
     help: "Multiplier of a region's healthy share: at 1.4 it gets its full load until fewer than 5 in 7 nodes are up.",
     kind: ParamKind::Real { min: 1.0, max: 100.0, default: 1.4 },
 };
 
-/// Below which share of nodes that are up Envoy panics.
+/// The percentage of healthy nodes below which Envoy enters panic mode.
 pub(super) const HEALTHY_PANIC_THRESHOLD: Param = Param {
     key: "healthy_panic_threshold",
     help: "Panic threshold: below this percentage of healthy nodes, regions are ignored; 0 turns it off.",
@@ -27,64 +26,64 @@ pub(super) const HEALTHY_PANIC_THRESHOLD: Param = Param {
 pub(super) struct Locality {
     pub region: RegionId,
     pub node_count: u64,
-    /// How many of them are up.
+    /// Number of nodes that are up.
     pub up_count: u64,
-    /// The sum of their weights.
+    /// Sum of the nodes' weights.
     pub weight: u64,
-    /// True when one of them can be chosen.
+    /// Whether at least one of the nodes is eligible.
     pub has_capacity: bool,
 }
 
-/// The regions with nodes in service, in the order of their ids.
+/// Returns the regions that have nodes in service, in ID order.
 pub(super) fn localities(nodes: &[NodeState]) -> Vec<Locality> {
-    let mut found: Vec<Locality> = Vec::new();
+    let mut regions: Vec<Locality> = Vec::new();
     for node in nodes.iter().filter(|node| !node.removed) {
-        let place = found.binary_search_by_key(&node.region, |locality| locality.region).unwrap_or_else(|place| {
-            found.insert(place, Locality { region: node.region, ..Locality::default() });
-            place
+        let index = regions.binary_search_by_key(&node.region, |locality| locality.region).unwrap_or_else(|index| {
+            regions.insert(index, Locality { region: node.region, ..Locality::default() });
+            index
         });
-        let locality = &mut found[place];
+        let locality = &mut regions[index];
         locality.node_count += 1;
         locality.up_count += u64::from(node.up);
         locality.weight += u64::from(node.weight);
         locality.has_capacity |= node.eligible;
     }
-    found
+    regions
 }
 
-/// A factor in percent.
+/// Converts a factor to the nearest whole percentage.
 pub(super) fn percent(factor: f64) -> u64 {
     (factor * 100.0 + 0.5) as u64
 }
 
-/// How much of its share a region can take of which so many nodes are up: at most 100 percent, rounded down.
+/// Returns the percentage of its share that a region can take when `up` of its `nodes` are up, rounded down and at most 100. `factor` is in percent.
 pub fn health(up: u64, nodes: u64, factor: u64) -> u64 {
     (factor * up / nodes.max(1)).min(100)
 }
 
-/// Shares of 100, in whole percents that sum to 100; what rounding down leaves goes to those that lost most by it.
+/// Converts `shares` to whole percentages that sum to 100, by the largest remainder method.
 pub fn percents(shares: &[u64]) -> Vec<u64> {
     let total = shares.iter().map(|share| u128::from(*share)).sum::<u128>().max(1);
-    let exact = |place: usize| 100 * u128::from(shares[place]);
-    let mut rounded: Vec<u64> = (0..shares.len()).map(|place| (exact(place) / total) as u64).collect();
+    let exact = |index: usize| 100 * u128::from(shares[index]);
+    let mut rounded: Vec<u64> = (0..shares.len()).map(|index| (exact(index) / total) as u64).collect();
     let mut missing = 100 - rounded.iter().sum::<u64>();
     while missing > 0 && !shares.is_empty() {
-        let lost = |place: &usize| exact(*place) as i128 - i128::from(rounded[*place]) * total as i128;
-        let first_of_most = (0..shares.len()).rev().max_by_key(lost).unwrap_or(0);
-        rounded[first_of_most] += 1;
+        let remainder = |index: &usize| exact(*index) as i128 - i128::from(rounded[*index]) * total as i128;
+        let largest_remainder = (0..shares.len()).rev().max_by_key(remainder).unwrap_or(0);
+        rounded[largest_remainder] += 1;
         missing -= 1;
     }
     rounded
 }
 
-/// The node with the fewest unfinished tasks for its weight, the lowest index among equals.
+/// Returns the eligible node accepted by `include` that has the fewest unfinished tasks per unit of weight. Ties go to the lowest index.
 pub(super) fn least_loaded(
     cx: &mut Context,
     nodes: &[NodeState],
-    among: impl Fn(&NodeState) -> bool,
+    include: impl Fn(&NodeState) -> bool,
 ) -> Option<NodeId> {
     let mut best: Option<&NodeState> = None;
-    for node in nodes.iter().filter(|node| node.eligible && among(node)) {
+    for node in nodes.iter().filter(|node| node.eligible && include(node)) {
         cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
         if best.is_none_or(|best| compare(node, best).is_lt()) {
             best = Some(node);
@@ -93,7 +92,7 @@ pub(super) fn least_loaded(
     best.map(|node| node.id)
 }
 
-/// Localities as a client sees them: the nearest first.
+/// Sorts `localities` by their distance from the client, nearest first.
 pub(super) fn nearest_first(localities: &mut [Locality], distance: impl Fn(RegionId) -> Duration) {
     sort_by_key(localities, |locality| (distance(locality.region).0, locality.region.0.into()));
 }

@@ -1,13 +1,8 @@
 //! Locality weighted: regions have shares by weight, less when many of their nodes are down.
 //!
-//! Envoy's locality weighted load balancing. A region's share is its weight, here the sum of the weights of its nodes
-//! in service, times its health: min(100, `overprovisioning_factor` × percent of its nodes that are up), rounded down.
-//! A region is drawn with chances in proportion to the shares; in it the node with the fewest unfinished tasks for its
-//! weight is chosen, ties go to the lowest index. So a region that lost few nodes keeps its share, one that lost many
-//! hands some on, to the others in proportion. When all together are not enough and fewer than
-//! `healthy_panic_threshold` percent are up, regions no longer matter and all nodes that are left share alike. Envoy
-//! then sends to nodes that are down too, which the ledger would refuse. Envoy sets a region's weight apart from its
-//! nodes'.
+//! Envoy's locality weighted load balancing. A region's share is its weight times its health: min(100, `overprovisioning_factor` × percent of its nodes that are up), rounded down. A region is drawn with probability proportional to its share. Within it, the node with the fewest unfinished tasks per unit of weight is chosen, and ties go to the lowest index. So a region that lost few nodes keeps its share, and one that lost many passes some on to the others proportionally. If the overall health is below 100 and fewer than `healthy_panic_threshold` percent of the nodes are up, regions are ignored and all remaining nodes share the load.
+//!
+//! In that panic mode Envoy also sends to nodes that are down, which the scheduler's ledger would reject. Envoy configures a region's weight separately; here it is the sum of the weights of its nodes in service.
 
 use super::locality::{
     HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities, percent,
@@ -31,34 +26,34 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone)]
 struct LocalityWeighted {
-    /// In percent.
+    /// The overprovisioning factor, in percent.
     factor: u64,
-    /// In percent.
+    /// The panic threshold, in percent.
     threshold: u64,
 }
 
 impl LocalityWeighted {
-    fn panics(&self, localities: &[Locality]) -> bool {
+    /*>>is_in_panic_mode*/ fn panics(&self, localities: &[Locality]) -> bool {
         let sum = |count: fn(&Locality) -> u64| localities.iter().map(count).sum::<u64>();
         let up = sum(|locality| locality.up_count);
         let nodes = sum(|locality| locality.node_count);
         health(up, nodes, self.factor) < 100 && 100 * up < self.threshold * nodes
     }
 
-    /// A region among those that have room.
+    /// Draws a region among those with free capacity, in proportion to their shares.
     fn draw(&self, cx: &mut Context, localities: &[Locality]) -> Option<RegionId> {
-        let with_room = || localities.iter().filter(|locality| locality.has_capacity);
+        let with_capacity = || localities.iter().filter(|locality| locality.has_capacity);
         let share = |region: &Locality| region.weight * health(region.up_count, region.node_count, self.factor);
-        let total: u64 = with_room().map(share).sum();
-        let mut left = if total > 0 { cx.rng.below(total) } else { 0 };
-        let drawn = with_room().find(|locality| match left.checked_sub(share(locality)) {
+        let total: u64 = with_capacity().map(share).sum();
+        let mut remaining = if total > 0 { cx.rng.below(total) } else { 0 };
+        let drawn = with_capacity().find(|locality| match remaining.checked_sub(share(locality)) {
             Some(rest) => {
-                left = rest;
+                remaining = rest;
                 false
             }
             None => true,
         });
-        drawn.or_else(|| with_room().next()).map(|locality| locality.region)
+        drawn.or_else(|| with_capacity().next()).map(|locality| locality.region)
     }
 }
 
@@ -83,7 +78,7 @@ mod tests {
     use crate::balance::test_driver::{nodes, shares};
     use switchyard_base::ids::RegionId;
 
-    /// A hundred nodes of weight 1 in X, so many of them up, and a hundred of weight 2 in Y.
+    /// Returns 100 nodes of weight 1 in region X, of which `up` are up, and 100 nodes of weight 2 in region Y.
     fn two_regions(up: usize) -> Vec<NodeState> {
         let mut nodes = nodes(&[[1; 100], [2; 100]].concat());
         nodes[100..].iter_mut().for_each(|node| node.region = RegionId(1));
@@ -98,31 +93,31 @@ mod tests {
         shares(policy, nodes, 4_000)[..100].iter().sum()
     }
 
-    /// Envoy's table, weights 1 and 2.
+    /// The expected shares come from Envoy's table for weights 1 and 2.
     #[test]
-    fn a_region_keeps_its_share_until_it_cannot() {
+    fn region_keeps_its_share_until_its_health_drops() {
         for (up, expected) in [(100, 0.333), (72, 0.333), (69, 0.325), (50, 0.26), (25, 0.15), (0, 0.0)] {
-            let seen = share_of_x("locality_weighted", &two_regions(up));
-            assert!((seen - expected).abs() < 0.03, "{up}: {seen}");
+            let observed = share_of_x("locality_weighted", &two_regions(up));
+            assert!((observed - expected).abs() < 0.03, "{up}: {observed}");
         }
     }
 
     #[test]
     fn in_panic_regions_do_not_matter() {
-        let mut few = two_regions(1);
-        for node in &mut few[103..] {
+        let mut mostly_down = two_regions(1);
+        for node in &mut mostly_down[103..] {
             node.up = false;
             node.eligible = false;
         }
-        few.iter_mut().for_each(|node| node.weight = 1);
-        // 1 node in X and 3 in Y, good for 1 and 4 percent; all idle, so the first of all is the least loaded.
-        assert_eq!(share_of_x("locality_weighted", &few), 1.0);
-        let seen = share_of_x("locality_weighted: {healthy_panic_threshold: 0}", &few);
-        assert!((seen - 0.2).abs() < 0.03, "{seen}");
+        mostly_down.iter_mut().for_each(|node| node.weight = 1);
+        // 1 node is up in X and 3 in Y, for healths of 1 and 4 percent. All are idle, so the very first node wins the tie.
+        assert_eq!(share_of_x("locality_weighted", &mostly_down), 1.0);
+        let observed = share_of_x("locality_weighted: {healthy_panic_threshold: 0}", &mostly_down);
+        assert!((observed - 0.2).abs() < 0.03, "{observed}");
     }
 
     #[test]
-    fn a_region_without_room_is_not_drawn() {
+    fn region_without_capacity_is_not_drawn() {
         let mut nodes = two_regions(100);
         nodes[100..].iter_mut().for_each(|node| node.eligible = false);
         assert_eq!(share_of_x("locality_weighted", &nodes), 1.0);

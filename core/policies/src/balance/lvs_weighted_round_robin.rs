@@ -1,11 +1,6 @@
-//! LVS weighted round robin: rounds over the nodes under a threshold that sinks from the largest weight to the
-//! smallest.
+//! LVS weighted round robin: cycles over the nodes with a weight threshold that falls from the largest weight to the smallest.
 //!
-//! Linux Virtual Server, `ip_vs_wrr`. A round passes all nodes in the order of their ids and chooses those whose weight
-//! is at least the threshold. After each round the threshold sinks by the greatest common divisor of the weights, and
-//! from the last one it starts at the largest weight again. Weights 4, 3, 2 give a a b a b c a b c. Shares are those of
-//! the smooth rule, but heavy nodes come in runs: 6, 1, 1 begins with five turns of the first. Largest weight and
-//! divisor are those of the nodes that can be chosen; when a threshold is above all of them, a new cycle begins.
+//! Linux Virtual Server, `ip_vs_wrr`. A round visits all nodes in ID order and chooses those whose weight is at least the threshold. After each round the threshold falls by the greatest common divisor of the weights, and after the last it restarts at the largest weight. Weights 4, 3, 2 give a a b a b c a b c. The shares equal those of smooth weighted round robin, but heavy nodes come in runs: 6, 1, 1 begins with five turns of the first. The largest weight and the divisor count eligible nodes only; if the threshold is above all their weights, a new cycle begins.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -23,25 +18,25 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone, Default)]
 struct LvsWeightedRoundRobin {
-    /// Where the round goes on; 0 begins one.
+    /// Index of the next node to visit; 0 starts a new round.
     next: usize,
-    /// The least weight that is chosen in this round.
+    /// Minimum weight that is chosen in this round.
     threshold: u32,
 }
 
 impl Balancer for LvsWeightedRoundRobin {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let weights = || nodes.iter().filter(|node| node.eligible).map(|node| node.weight);
-        let most = weights().max().filter(|most| *most > 0)?;
+        let max_weight = weights().max().filter(|max_weight| *max_weight > 0)?;
         let step = weights().fold(0, greatest_common_divisor);
-        if self.threshold > most || self.next >= nodes.len() {
+        if self.threshold > max_weight || self.next >= nodes.len() {
             self.next = 0;
         }
-        // The heaviest node is chosen in every round, so this ends within two.
+        // The heaviest node is chosen in every round, so the loop ends within two rounds.
         loop {
             if self.next == 0 {
                 let lower = self.threshold.saturating_sub(step);
-                self.threshold = if lower == 0 || lower > most { most } else { lower };
+                self.threshold = if lower == 0 || lower > max_weight { max_weight } else { lower };
             }
             let node = &nodes[self.next];
             self.next = (self.next + 1) % nodes.len();
@@ -77,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn without_the_heaviest_the_threshold_sinks_at_once() {
+    fn threshold_drops_at_once_when_the_heaviest_node_is_ineligible() {
         let mut driver = Driver::new("lvs_weighted_round_robin");
         let mut nodes = nodes(&[1_000_000, 2, 1]);
         assert_eq!(driver.picks(&nodes, 3), "aaa");

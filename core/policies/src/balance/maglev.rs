@@ -1,13 +1,6 @@
 //! Maglev: a lookup table that nodes fill in turns, each following its own permutation of the slots.
 //!
-//! Eisenbud et al., *Maglev: A Fast and Reliable Software Network Load Balancer* (NSDI 2016), section 3.4. With M
-//! slots, M a prime, node i wants slots (offset + j × skip) mod M for j = 0, 1, ..., where offset = h₁(name) mod M and
-//! skip = h₂(name) mod (M − 1) + 1; in a fixed order each node claims the next slot it wants that is still free, until
-//! none is. Every node has as many slots as any other, give or take one, and most slots keep their node when nodes come
-//! and go: fewer than with a ring of points, but not as few as possible. As in Envoy nodes take turns in the order of
-//! their names, h₁ and h₂ are xxHash64 with seeds 0 and 1, and a node of weight w has a turn in every w of the rounds
-//! in which the heaviest has one. The table is of the nodes believed to be up; one that has no room is passed over for
-//! the next slot.
+//! Eisenbud et al., *Maglev: A Fast and Reliable Software Network Load Balancer* (NSDI 2016), section 3.4. With a prime number M of slots, a node prefers the slots (offset + j × skip) mod M for j = 0, 1, ..., where offset = h₁(name) mod M and skip = h₂(name) mod (M − 1) + 1. In a fixed order, each node claims its next preferred slot that is still free, until the table is full. Slot counts differ by at most one. Most slots keep their node when nodes come and go, though fewer than on a hash ring, so the disruption is not minimal. As in Envoy, nodes take turns in name order, h₁ and h₂ are xxHash64 with seeds 0 and 1, and a node's number of turns relative to the heaviest node is proportional to its weight. The table holds the nodes believed to be up; a node without free capacity is skipped for the next slot.
 
 use super::hash::xxhash64;
 use super::walk::{MemberSnapshot, first_eligible};
@@ -68,48 +61,46 @@ pub fn is_prime(number: u64) -> bool {
         && (2..).take_while(|divisor| divisor * divisor <= number).all(|divisor| !number.is_multiple_of(divisor))
 }
 
-/// Who takes part in filling a table.
+/// A host that takes part in filling the lookup table.
 #[derive(Clone, Copy, Debug)]
 pub struct TableMember {
-    /// Its place among the hosts.
+    /// Index into the list of hosts.
     pub host: usize,
     pub weight: u32,
     pub offset: u64,
     pub skip: u64,
 }
 
-/// The hosts, each with its name and weight, in the order of their turns. Those of weight 0 take no part.
+/// Returns the members for `hosts`, given as (name, weight), in the order of their turns. Hosts of weight 0 are omitted.
 pub fn table_members(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
-    let mut places: Vec<usize> = (0..hosts.len()).filter(|host| hosts[*host].1 > 0).collect();
-    places.order_by_key(|host| hosts[*host].0);
-    let filler = |host: usize| {
+    let mut indices: Vec<usize> = (0..hosts.len()).filter(|host| hosts[*host].1 > 0).collect();
+    indices.order_by_key(|host| hosts[*host].0);
+    let member = |host: usize| {
         let (name, weight) = hosts[host];
         let offset = xxhash64(name.as_bytes(), 0) % slots;
         TableMember { host, weight, offset, skip: xxhash64(name.as_bytes(), 1) % (slots - 1) + 1 }
     };
-    places.into_iter().map(filler).collect()
+    indices.into_iter().map(member).collect()
 }
 
-/// Which host has each slot; empty when no host fills it. `slots` is a prime, offsets are below it, and skips from 1
-/// on: so each host comes to every slot.
-pub fn table(fillers: &[TableMember], slots: u64) -> Vec<usize> {
-    let Some(heaviest) = fillers.iter().map(|filler| u64::from(filler.weight)).max() else { return Vec::new() };
+/// Returns the host index for each slot, or an empty table if there are no members. `slots` must be prime, offsets below it and skips at least 1, so that every host's permutation covers all slots.
+pub fn table(members: &[TableMember], slots: u64) -> Vec<usize> {
+    let Some(heaviest) = members.iter().map(|member| u64::from(member.weight)).max() else { return Vec::new() };
     const FREE: usize = usize::MAX;
     let mut table = vec![FREE; slots as usize];
-    let mut wanted: Vec<u64> = fillers.iter().map(|filler| filler.offset).collect();
-    // Who claims a slot in which round, the earliest first. Envoy's rule, a claim in every round in which
-    // round × weight is at least claims so far × heaviest, without the rounds in which no host claims.
-    let mut turns: BinaryHeap<_> = (0..fillers.len()).map(|place| Reverse((1, place, 0))).collect();
+    let mut preferred_slot: Vec<u64> = members.iter().map(|member| member.offset).collect();
+    // A min-heap of (round, member, claims so far). In Envoy a host claims a slot in every round where round × weight ≥ claims × heaviest. The heap skips the rounds in which no host claims.
+    let mut turns: BinaryHeap<_> = (0..members.len()).map(|index| Reverse((1, index, 0))).collect();
     for _ in 0..slots {
-        let Some(Reverse((round, place, claims))) = turns.pop() else { break };
-        let TableMember { host, weight, skip, .. } = fillers[place];
-        while table[wanted[place] as usize] != FREE {
-            let next = wanted[place] + skip;
-            wanted[place] = if next < slots { next } else { next - slots };
+        let Some(Reverse((round, index, claims))) = turns.pop() else { break };
+        let TableMember { host, weight, skip, .. } = members[index];
+        while table[preferred_slot[index] as usize] != FREE {
+            let next = preferred_slot[index] + skip;
+            preferred_slot[index] = if next < slots { next } else { next - slots };
         }
-        table[wanted[place] as usize] = host;
+        table[preferred_slot[index] as usize] = host;
         let claims: u64 = claims + 1;
-        turns.push(Reverse(((claims * heaviest).div_ceil(weight.into()).max(round + 1), place, claims)));
+        turns.push(Reverse(((claims * heaviest).div_ceil(weight.into()).max(round + 1), index, claims)));
     }
     table
 }
@@ -124,21 +115,21 @@ mod tests {
     }
 
     #[test]
-    fn the_papers_table_1() {
-        let filler = |(host, (offset, skip)): (usize, &(u64, u64))| TableMember {
+    fn table_matches_table_1_of_the_paper() {
+        let member = |(host, (offset, skip)): (usize, &(u64, u64))| TableMember {
             host,
             weight: 1,
             offset: *offset,
             skip: *skip,
         };
-        let fill = |rows: &[(u64, u64)]| table(&rows.iter().enumerate().map(filler).collect::<Vec<_>>(), 7);
+        let fill = |rows: &[(u64, u64)]| table(&rows.iter().enumerate().map(member).collect::<Vec<_>>(), 7);
         assert_eq!(fill(&[(3, 4), (0, 2), (3, 1)]), [1, 0, 1, 0, 2, 2, 0]);
         assert_eq!(fill(&[(3, 4), (3, 1)]), [0, 0, 0, 0, 1, 1, 1]);
     }
 
     /// Envoy, `maglev_lb_test`: Basic, Weighted, LocalityWeightedDifferentLocalityWeights, LocalityWeightedLopsided.
     #[test]
-    fn tables_are_envoys() {
+    fn tables_match_envoy() {
         let ports: Vec<_> = (90..96).map(|port| format!("127.0.0.1:{port}")).collect();
         let equal: Vec<_> = ports.iter().map(|name| (name.as_str(), 1)).collect();
         assert_eq!(filled(&equal, 7), [2, 4, 0, 1, 5, 0, 3]);
@@ -147,8 +138,8 @@ mod tests {
         let different = [("127.0.0.1:90", 8), ("127.0.0.1:91", 2), ("127.0.0.1:92", 0)];
         assert_eq!(filled(&different, 17), [1, 0, 0, 0, 0, 0, 1, 0, 0, 1, 0, 1, 0, 0, 0, 0, 0]);
         let ports: Vec<_> = (0..1_024).map(|port| format!("127.0.0.1:{port}")).collect();
-        let lopsided = |place| if place == 0 { 127 * 1_023 } else { 1 };
-        let lopsided: Vec<_> = ports.iter().enumerate().map(|(place, name)| (name.as_str(), lopsided(place))).collect();
+        let lopsided = |index| if index == 0 { 127 * 1_023 } else { 1 };
+        let lopsided: Vec<_> = ports.iter().enumerate().map(|(index, name)| (name.as_str(), lopsided(index))).collect();
         let table = filled(&lopsided, 65_537);
         let count = |host| table.iter().filter(|slot| **slot == host).count();
         assert_eq!(count(0), 65_537 - 1_023);
@@ -173,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_that_is_down_leaves_the_table_and_one_without_room_is_passed_over() {
+    fn down_node_leaves_the_table_and_full_node_is_skipped() {
         let mut driver = Driver::new("maglev: {table_size: 1009}");
         let mut nodes = nodes(&[1; 5]);
         let keys: Vec<_> = (0..500).map(|key| format!("key-{key}")).collect();

@@ -1,10 +1,6 @@
 //! Modulo hash: the key's hash modulo the sum of the weights.
 //!
-//! nginx, `hash $key`, which agrees with Cache::Memcached: h = (crc32(key) >> 16) & 0x7fff, and h modulo the sum of the
-//! weights falls into the stretch of one node, the weights laid end to end. Even, cheap, and the baseline of consistent
-//! hashing: when the sum changes nearly every key moves, (n − 1) / n of them from n nodes to n − 1. A node that is down
-//! keeps its stretch: the crc32 of the number of the try and the key is added to h for each further try, up to 20, and
-//! then nodes have turns as in `smooth_weighted_round_robin`.
+//! The model is nginx's `hash $key`, which agrees with Cache::Memcached: h = (crc32(key) >> 16) & 0x7fff. With the weights laid end to end, h modulo their sum falls into the interval of one node. This is even and cheap, and the baseline for consistent hashing: when the sum changes nearly every key moves, (n − 1) / n of them from n nodes to n − 1. A node that is down keeps its interval. Each of up to 20 retries adds the hash of the attempt number and the key to h, and after that the choice falls back to `smooth_weighted_round_robin`.
 
 use super::hash::CRC32;
 use super::smooth_weighted_round_robin::RoundRobinState;
@@ -39,11 +35,11 @@ impl Balancer for ModuloHash {
         }
         let key = request.key.to_string();
         let mut sum = 0;
-        for turn in 0..=TRIES {
-            sum += u64::from(hash(turn, &key));
+        for attempt in 0..=TRIES {
+            sum += u64::from(hash(attempt, &key));
             let chosen = node_at_weight(&members, sum % total)?;
             if chosen.eligible {
-                cx.note(chosen.id, turn.into());
+                cx.note(chosen.id, attempt.into());
                 return Some(chosen.id);
             }
         }
@@ -55,21 +51,21 @@ impl Balancer for ModuloHash {
     }
 }
 
-/// The hash of a try, of 15 bits; the first is that of the key alone.
-fn hash(turn: u32, key: &str) -> u32 {
+/// Returns the 15-bit hash for an attempt. Attempt 0 hashes the key alone.
+fn hash(attempt: u32, key: &str) -> u32 {
     let mut digest = CRC32.digest();
-    if turn > 0 {
-        digest.update(turn.to_string().as_bytes());
+    if attempt > 0 {
+        digest.update(attempt.to_string().as_bytes());
     }
     digest.update(key.as_bytes());
     (digest.finalize() >> 16) & 0x7fff
 }
 
-/// The node in whose stretch the `place`-th unit of weight lies.
-fn node_at_weight<'a>(members: &[&'a NodeState], mut place: u64) -> Option<&'a NodeState> {
-    members.iter().copied().find(|node| match place.checked_sub(node.weight.into()) {
+/// Returns the node whose interval contains `offset`, with the weights laid end to end.
+fn node_at_weight<'a>(members: &[&'a NodeState], mut offset: u64) -> Option<&'a NodeState> {
+    members.iter().copied().find(|node| match offset.checked_sub(node.weight.into()) {
         Some(rest) => {
-            place = rest;
+            offset = rest;
             false
         }
         None => true,
@@ -87,9 +83,9 @@ mod tests {
         (0..200).map(pick).map(|node| char::from(b'a' + node)).collect()
     }
 
-    /// A run of nginx: the first of 200 keys, and how many moved between four servers and three.
+    /// The expected values were recorded from nginx: the first picks of 200 keys, and the number of keys that move between four servers and three.
     #[test]
-    fn keys_go_where_nginx_sends_them_and_most_move() {
+    fn picks_match_nginx_and_resizing_moves_many_keys() {
         let three = picks(&nodes(&[1, 1, 1]));
         assert!(three.starts_with("bbcaabaaacccbacabcbcbbacbbbaab"));
         let four = picks(&nodes(&[1, 1, 1, 1]));
@@ -101,19 +97,19 @@ mod tests {
         let mut four = nodes(&[1, 2, 3, 1]);
         let before = picks(&four);
         four[2].eligible = false;
-        let without = picks(&four);
-        let pairs = || before.chars().zip(without.chars());
+        let after = picks(&four);
+        let pairs = || before.chars().zip(after.chars());
         assert!(pairs().all(|(a, b)| if a == 'c' { b != 'c' } else { a == b }));
-        let heirs: Vec<_> = ['a', 'b', 'd'].map(|node| pairs().filter(|(a, b)| *a == 'c' && *b == node).count()).into();
-        assert!(heirs.iter().all(|count| *count > 5), "{heirs:?}");
+        let moved_counts: Vec<_> = ['a', 'b', 'd'].map(|node| pairs().filter(|(a, b)| *a == 'c' && *b == node).count()).into();
+        assert!(moved_counts.iter().all(|count| *count > 5), "{moved_counts:?}");
     }
 
     #[test]
-    fn when_tries_run_out_the_rest_have_turns() {
-        let mut many = nodes(&[1_000_000, 1, 1]);
-        many[0].eligible = false;
-        let seen = picks(&many);
-        assert!(seen.matches('b').count().abs_diff(100) < 20, "{seen}");
-        assert!(!seen.contains('a'), "{seen}");
+    fn exhausted_retries_fall_back_to_round_robin() {
+        let mut lopsided = nodes(&[1_000_000, 1, 1]);
+        lopsided[0].eligible = false;
+        let observed = picks(&lopsided);
+        assert!(observed.matches('b').count().abs_diff(100) < 20, "{observed}");
+        assert!(!observed.contains('a'), "{observed}");
     }
 }

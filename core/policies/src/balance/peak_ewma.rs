@@ -1,15 +1,8 @@
 //! Peak EWMA: the node with the least expected latency, from its response times and its active requests.
 //!
-//! Finagle, `PeakEwma`. Each node has a moving average of its response times; its cost is that average × (unfinished
-//! tasks + 1). Observations come at uneven times, so the old average keeps the share e^(−t / decay) after a time t
-//! (Eckner, *Algorithms for Unevenly Spaced Time Series*). It is sensitive to peaks: a response above the average
-//! becomes the average at once, and one below pulls it down slowly; looking at a node counts as a response of no time,
-//! so an old peak is forgiven. Without `peak` it is the plain average, known as least response time. A node that has
-//! work and has answered nothing yet costs more than any that has; among such, the one with less work is cheaper.
+//! Finagle, `PeakEwma`. Each node has a moving average of its response times; its cost is that average × (unfinished tasks + 1). Observations come at uneven times, so the old average keeps the share e^(−t / decay) after a time t (Eckner, *Algorithms for Unevenly Spaced Time Series*). The average is sensitive to peaks: a response above it replaces it at once, and one below pulls it down slowly. Evaluating a node's cost counts as a response time of zero, so an old peak decays. Without `peak` it is the plain average, known as least response time. A node that has tasks but no response yet costs more than any node with a response; among such nodes, the one with fewer tasks is cheaper.
 //!
-//! As in Finagle, `choices` nodes are drawn and compared, distinct ones here, ties going to the first drawn; with 0 all
-//! are compared, in the order of their ids. A response is the time from giving a task out until its completion is
-//! recorded, waiting in the node's queue and messages included. Tasks taken away count as no response.
+//! As in Finagle, `choices` nodes are sampled (here without replacement) and compared, with ties going to the first drawn; with 0 all are compared in ID order. A response time runs from dispatching a task until its completion is recorded, including queueing at the node and message delays. Tasks taken off a node unfinished are not counted.
 
 use super::power_of_d_choices::{CHOICES_MAX, sample_distinct};
 use super::{Balancer, Context, NodeState, Request};
@@ -17,7 +10,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
-/// Costs more than any response time.
+/// Cost of a busy node that has not responded yet, which exceeds any response time.
 const PENALTY: f64 = 1e18;
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
@@ -63,7 +56,7 @@ struct PeakEwma {
     decay: Duration,
     peak: bool,
     choices: usize,
-    /// By node.
+    /// The moving average of each node, by node index.
     averages: Vec<Average>,
 }
 
@@ -71,17 +64,17 @@ struct PeakEwma {
 #[derive(Clone, Copy, Default)]
 struct Average {
     micros: f64,
-    /// When it last changed.
-    at: Time,
+    /// Time of the last update.
+    /*>>updated_at*/ at: Time,
 }
 
 impl Average {
     fn observe(&mut self, now: Time, micros: f64, decay: Duration, peak: bool) {
-        let kept = libm::exp(-(now.since(self.at).0 as f64) / decay.0 as f64);
+        let old_weight = libm::exp(-(now.since(self.at).0 as f64) / decay.0 as f64);
         self.micros = if peak && micros > self.micros || self.micros == 0.0 {
             micros
         } else {
-            self.micros * kept + micros * (1.0 - kept)
+            self.micros * old_weight + micros * (1.0 - old_weight)
         };
         self.at = now;
     }
@@ -95,7 +88,7 @@ impl PeakEwma {
         &mut self.averages[node.index()]
     }
 
-    /// What a task more would cost on a node, in microseconds.
+    /// Returns the cost of one more task on `node`, in microseconds.
     fn cost(&mut self, now: Time, node: &NodeState) -> f64 {
         let decay = self.decay;
         let peak = self.peak;
@@ -113,16 +106,16 @@ impl PeakEwma {
 
 impl Balancer for PeakEwma {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        let places = match self.choices {
-            0 => (0..nodes.len()).filter(|place| nodes[*place].eligible).collect(),
+        let indices = match self.choices {
+            0 => (0..nodes.len()).filter(|index| nodes[*index].eligible).collect(),
             choices => sample_distinct(cx.rng, nodes, choices),
         };
         let mut best: Option<(f64, NodeId)> = None;
-        for place in places {
-            let node = &nodes[place];
+        for index in indices {
+            let node = &nodes[index];
             let cost = self.cost(cx.now, node);
             cx.note(node.id, cost as i64);
-            if best.is_none_or(|(least, _)| cost < least) {
+            if best.is_none_or(|(min_cost, _)| cost < min_cost) {
                 best = Some((cost, node.id));
             }
         }
@@ -151,7 +144,7 @@ mod tests {
 
     const DECAY: Duration = Duration::from_secs(10);
 
-    fn after(observations: &[(u64, f64)], peak: bool) -> f64 {
+    /*>>average_after*/ fn after(observations: &[(u64, f64)], peak: bool) -> f64 {
         let mut average = Average::default();
         for (second, micros) in observations {
             average.observe(Time(second * SECOND), *micros, DECAY, peak);
@@ -162,15 +155,15 @@ mod tests {
     /// e^-1 = 0.367879, e^-2 = 0.135335.
     #[test]
     fn a_peak_counts_at_once_and_fades_with_the_decay() {
-        let near = |seen: f64, expected: f64| assert!((seen - expected).abs() < 1e-3, "{seen} {expected}");
-        near(after(&[(0, 100.0), (10, 500.0)], true), 500.0);
-        near(after(&[(0, 500.0), (10, 100.0)], true), 500.0 * 0.367_879_441 + 100.0 * 0.632_120_559);
-        near(after(&[(0, 500.0), (20, 0.0)], true), 500.0 * 0.135_335_283);
-        near(after(&[(0, 100.0), (10, 500.0)], false), 100.0 * 0.367_879_441 + 500.0 * 0.632_120_559);
+        let assert_near = |actual: f64, expected: f64| assert!((actual - expected).abs() < 1e-3, "{actual} {expected}");
+        assert_near(after(&[(0, 100.0), (10, 500.0)], true), 500.0);
+        assert_near(after(&[(0, 500.0), (10, 100.0)], true), 500.0 * 0.367_879_441 + 100.0 * 0.632_120_559);
+        assert_near(after(&[(0, 500.0), (20, 0.0)], true), 500.0 * 0.135_335_283);
+        assert_near(after(&[(0, 100.0), (10, 500.0)], false), 100.0 * 0.367_879_441 + 500.0 * 0.632_120_559);
     }
 
     #[test]
-    fn cost_is_the_average_times_the_tasks_in_hand_and_one() {
+    fn cost_is_the_average_times_active_tasks_plus_one() {
         for policy in ["peak_ewma: {choices: 0}", "peak_ewma: {choices: 0, peak: false}", "peak_ewma: {choices: 3}"] {
             let mut driver = Driver::new(policy);
             let mut nodes = nodes(&[1, 1, 1]);

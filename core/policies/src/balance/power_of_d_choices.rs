@@ -1,11 +1,6 @@
-//! Power of d choices: a few nodes drawn at random, the least loaded of them.
+//! Power of d choices: samples a few nodes at random and picks the least loaded.
 //!
-//! Mitzenmacher, *The Power of Two Choices in Randomized Load Balancing* (1996; 2001), and Azar et al., *Balanced
-//! Allocations* (1999): with two choices instead of one the longest queue shrinks from about ln n / ln ln n to ln ln n
-//! / ln 2, a third adds little. `choices` nodes are drawn among those that can be chosen, each with the same chance,
-//! one after the other; the one with the fewest unfinished tasks for its weight is taken, ties go to the one drawn
-//! first. Without `replacement` they are distinct, and all of them when there are no more than `choices`; with it, as
-//! in the paper and in Envoy, one may be drawn twice. Envoy's rule for unequal weights is `weighted_least_request`.
+//! Mitzenmacher, *The Power of Two Choices in Randomized Load Balancing* (1996; 2001), and Azar et al., *Balanced Allocations* (1999): with two choices instead of one the longest queue shrinks from about ln n / ln ln n to ln ln n / ln 2, and a third adds little. `choices` eligible nodes are drawn uniformly, one after another. The one with the fewest unfinished tasks per unit of weight wins, and ties go to the first drawn. Without `replacement` the nodes are distinct, and all are drawn if there are no more than `choices`. With it, as in the paper and in Envoy, a node may be drawn twice. Envoy's rule for unequal weights is `weighted_least_request`.
 
 use super::least_connections::compare;
 use super::{Balancer, Context, NodeState, Request};
@@ -13,7 +8,7 @@ use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 use switchyard_base::rng::Rng;
 
-/// The most nodes that can be asked to be drawn.
+/// Maximum value of the `choices` parameter.
 pub(super) const CHOICES_MAX: i64 = 100;
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
@@ -54,9 +49,9 @@ impl Balancer for PowerOfDChoices {
             sample_distinct(cx.rng, nodes, self.choices)
         };
         let mut best: Option<&NodeState> = None;
-        for (turn, place) in drawn.iter().enumerate() {
-            let node = &nodes[*place];
-            if !drawn[..turn].contains(place) {
+        for (draw, index) in drawn.iter().enumerate() {
+            let node = &nodes[*index];
+            if !drawn[..draw].contains(index) {
                 cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
             }
             if best.is_none_or(|best| compare(node, best).is_lt()) {
@@ -75,12 +70,12 @@ fn eligible_count(nodes: &[NodeState]) -> usize {
     nodes.iter().filter(|node| node.eligible).count()
 }
 
-/// The place of the `rank`-th node that can be chosen.
+/// Returns the index of the `rank`-th eligible node, given that `count` nodes are eligible.
 fn nth_eligible(nodes: &[NodeState], count: usize, rank: usize) -> Option<usize> {
     if count == nodes.len() {
         return Some(rank);
     }
-    nodes.iter().enumerate().filter(|(_, node)| node.eligible).nth(rank).map(|(place, _)| place)
+    nodes.iter().enumerate().filter(|(_, node)| node.eligible).nth(rank).map(|(index, _)| index)
 }
 
 fn sample_with_replacement(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
@@ -91,20 +86,20 @@ fn sample_with_replacement(rng: &mut Rng, nodes: &[NodeState], choices: usize) -
     }
 }
 
-/// The places of so many different nodes that can be chosen, or of all of them, in the order in which they were drawn.
+/// Draws `choices` distinct eligible nodes, or all if there are fewer, and returns their indices in the order drawn.
 pub(super) fn sample_distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
     let count = eligible_count(nodes);
     let mut drawn = Vec::with_capacity(choices.min(count));
     // Ranks drawn so far, ascending: a draw among the others skips over them.
     let mut ranks: Vec<usize> = Vec::with_capacity(choices.min(count));
-    for left in (1..=count).rev().take(choices) {
-        let mut rank = if left == 1 { 0 } else { rng.below(left as u64) as usize };
-        let mut place = 0;
-        while place < ranks.len() && ranks[place] <= rank {
+    for remaining in (1..=count).rev().take(choices) {
+        let mut rank = if remaining == 1 { 0 } else { rng.below(remaining as u64) as usize };
+        let mut index = 0;
+        while index < ranks.len() && ranks[index] <= rank {
             rank += 1;
-            place += 1;
+            index += 1;
         }
-        ranks.insert(place, rank);
+        ranks.insert(index, rank);
         drawn.extend(nth_eligible(nodes, count, rank));
     }
     drawn
@@ -121,19 +116,19 @@ mod tests {
         for (node, active) in nodes.iter_mut().zip([3, 1, 2, 0]) {
             node.active = active;
         }
-        // Of the six pairs, the idlest is in three, the next is best in two, the one after in one.
-        let seen = shares("power_of_d_choices", &nodes, 30_000);
-        for (share, expected) in seen.iter().zip([0.0, 2.0 / 6.0, 1.0 / 6.0, 3.0 / 6.0]) {
-            assert!((share - expected).abs() < 0.012, "{seen:?}");
+        // The idlest node wins three of the six pairs, the second idlest two, and the third one.
+        let observed = shares("power_of_d_choices", &nodes, 30_000);
+        for (share, expected) in observed.iter().zip([0.0, 2.0 / 6.0, 1.0 / 6.0, 3.0 / 6.0]) {
+            assert!((share - expected).abs() < 0.012, "{observed:?}");
         }
     }
 
     #[test]
-    fn with_replacement_even_the_most_loaded_has_a_chance() {
+    fn sampling_with_replacement_can_pick_the_busiest_node() {
         let mut nodes = nodes(&[1, 1]);
         nodes[0].active = 9;
-        let seen = shares("power_of_d_choices: {replacement: true}", &nodes, 30_000);
-        assert!((seen[0] - 0.25).abs() < 0.01, "{seen:?}");
+        let observed = shares("power_of_d_choices: {replacement: true}", &nodes, 30_000);
+        assert!((observed[0] - 0.25).abs() < 0.01, "{observed:?}");
         assert_eq!(shares("power_of_d_choices", &nodes, 1_000)[0], 0.0);
     }
 
@@ -142,15 +137,15 @@ mod tests {
         let mut rng = Rng::stream(3, "test");
         let mut nodes = nodes(&[1; 9]);
         nodes[4].eligible = false;
-        let mut firsts = [0; 9];
+        let mut first_draw_counts = [0; 9];
         for _ in 0..8_000 {
             let drawn = sample_distinct(&mut rng, &nodes, 20);
-            firsts[drawn[0]] += 1;
+            first_draw_counts[drawn[0]] += 1;
             let mut sorted = drawn;
             sorted.sort_unstable();
             assert_eq!(sorted, [0, 1, 2, 3, 5, 6, 7, 8]);
         }
-        assert!(firsts.iter().enumerate().all(|(place, n)| if place == 4 {
+        assert!(first_draw_counts.iter().enumerate().all(|(index, n)| if index == 4 {
             *n == 0
         } else {
             (850..1_150).contains(n)
@@ -160,10 +155,10 @@ mod tests {
         assert!((0..9).all(|node| chosen.contains(&node) == (node != 4)), "{chosen:?}");
     }
 
-    /// Monte Carlo bounds, 1st to 99th percentile of the fullest of n bins after n balls.
+    /// The bounds are Monte Carlo estimates of the 1st and 99th percentile of the fullest of n bins after n balls.
     #[test]
-    fn balls_fill_bins_as_azar_and_others_say() {
-        for (policy, least, most) in [
+    fn maximum_load_matches_the_balls_into_bins_bounds() {
+        for (policy, min, max) in [
             ("power_of_d_choices: {choices: 1, replacement: true}", 4, 7),
             ("power_of_d_choices: {choices: 2, replacement: true}", 3, 3),
             ("power_of_d_choices: {choices: 3, replacement: true}", 2, 3),
@@ -176,7 +171,7 @@ mod tests {
                 bins[chosen.index()].active += 1;
             }
             let fullest = bins.iter().map(|bin| bin.active).max().unwrap();
-            assert!((least..=most).contains(&fullest), "{policy}: {fullest}");
+            assert!((min..=max).contains(&fullest), "{policy}: {fullest}");
         }
     }
 }

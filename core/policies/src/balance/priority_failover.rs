@@ -1,13 +1,8 @@
 //! Priority failover: the nearest region takes all it can, the rest spills to the next.
 //!
-//! Envoy's priority levels, which are made here as Istio's locality failover makes them: level 0 is the region nearest
-//! to the client by latency, ties going to the lower region number, and so on outward. A level's health is min(100,
-//! `overprovisioning_factor` × percent of its nodes that are up), rounded down. Level 0 gets its health in percent of
-//! the tasks, each next one its own of what is left. When all healths together are below 100 they are shares of the
-//! whole. When then every level has fewer than `healthy_panic_threshold` percent up, levels get tasks by their number
-//! of nodes. The level is drawn; in it the node with the fewest unfinished tasks for its weight is chosen, ties go to
-//! the lowest index; when it has no room, the nearest level that has. Left out: sending to nodes that are down while in
-//! panic, which the ledger would refuse.
+//! The model is Envoy's priority levels, assigned as in Istio's locality failover: level 0 is the region nearest to the client by latency, with ties going to the lower region ID, and so on outward. A level's health is min(100, `overprovisioning_factor` × percent of its nodes that are up), rounded down. Each level in turn gets its health as a percentage of the tasks, limited to what is left. If the healths sum to less than 100, they are scaled up to 100. If in addition every level has fewer than `healthy_panic_threshold` percent up, levels get tasks in proportion to their node counts.
+//!
+//! A level is drawn at random; if it has no free capacity, the nearest level that has some is used. Within the level, the node with the fewest unfinished tasks per unit of weight is chosen, and ties go to the lowest index. Sending to nodes that are down in panic mode is not modelled, because the scheduler's ledger would reject it.
 
 use super::locality::{
     HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities, nearest_first,
@@ -32,19 +27,19 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone)]
 struct PriorityFailover {
-    /// In percent.
+    /// The overprovisioning factor, in percent.
     factor: u64,
-    /// In percent.
+    /// The panic threshold, in percent.
     threshold: u64,
 }
 
 impl PriorityFailover {
-    /// The percentage of tasks that each level gets.
+    /// Returns the percentage of tasks that each level gets.
     fn loads(&self, levels: &[Locality]) -> Vec<u64> {
         let healths: Vec<_> =
             levels.iter().map(|level| health(level.up_count, level.node_count, self.factor)).collect();
-        let panics = |level: &Locality| 100 * level.up_count < self.threshold * level.node_count;
-        if healths.iter().sum::<u64>() < 100 && levels.iter().all(panics) {
+        let is_in_panic_mode = |level: &Locality| 100 * level.up_count < self.threshold * level.node_count;
+        if healths.iter().sum::<u64>() < 100 && levels.iter().all(is_in_panic_mode) {
             percents(&levels.iter().map(|level| level.node_count).collect::<Vec<_>>())
         } else {
             loads(&healths)
@@ -52,16 +47,16 @@ impl PriorityFailover {
     }
 }
 
-/// The percentage of tasks that each level gets, by their healths in percent.
+/// Returns the percentage of tasks that each level gets, given the levels' healths in percent.
 pub fn loads(healths: &[u64]) -> Vec<u64> {
     match healths.iter().sum() {
         0 => healths.iter().enumerate().map(|(level, _)| if level == 0 { 100 } else { 0 }).collect(),
         1..100 => percents(healths),
         100.. => {
-            let mut left = 100;
+            let mut remaining = 100;
             let mut take = |health: &u64| {
-                let load = left.min(*health);
-                left -= load;
+                let load = remaining.min(*health);
+                remaining -= load;
                 load
             };
             healths.iter().map(&mut take).collect()
@@ -74,10 +69,10 @@ impl Balancer for PriorityFailover {
         let mut levels = localities(nodes);
         nearest_first(&mut levels, |region| (cx.distance)(request.region, region));
         let loads = self.loads(&levels);
-        let mut left = if loads.contains(&100) { 0 } else { cx.rng.below(100) };
-        let drawn = loads.iter().position(|load| match left.checked_sub(*load) {
+        let mut remaining = if loads.contains(&100) { 0 } else { cx.rng.below(100) };
+        let drawn = loads.iter().position(|load| match remaining.checked_sub(*load) {
             Some(rest) => {
-                left = rest;
+                remaining = rest;
                 false
             }
             None => true,
@@ -100,9 +95,9 @@ mod tests {
     use crate::balance::test_driver::{Driver, nodes, request};
     use switchyard_base::ids::RegionId;
 
-    /// Envoy's tables, by health.
+    /// The expected loads come from Envoy's tables.
     #[test]
-    fn what_a_level_cannot_take_spills_to_the_next() {
+    fn excess_load_spills_to_the_next_level() {
         for (healths, expected) in [
             (&[100, 100][..], &[100, 0][..]),
             (&[99, 100], &[99, 1]),
@@ -119,12 +114,12 @@ mod tests {
         }
     }
 
-    /// Ten nodes in each of three regions, which lie on a line; so many up in each.
+    /// Returns ten nodes for each of three regions on a line, with `up[region]` of them up.
     fn regions(up: [usize; 3]) -> Vec<NodeState> {
         let mut nodes = nodes(&[1; 30]);
-        for (place, node) in nodes.iter_mut().enumerate() {
-            node.region = RegionId(place as u16 / 10);
-            node.up = place % 10 < up[place / 10];
+        for (index, node) in nodes.iter_mut().enumerate() {
+            node.region = RegionId(index as u16 / 10);
+            node.up = index % 10 < up[index / 10];
             node.eligible = node.up;
         }
         nodes
@@ -132,12 +127,12 @@ mod tests {
 
     fn shares(policy: &str, region: u16, nodes: &[NodeState]) -> [f64; 3] {
         let mut driver = Driver::new(policy);
-        let mut seen = [0.0; 3];
+        let mut observed = [0.0; 3];
         for _ in 0..4_000 {
             let chosen = driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes).unwrap();
-            seen[nodes[chosen.index()].region.index()] += 1.0 / 4_000.0;
+            observed[nodes[chosen.index()].region.index()] += 1.0 / 4_000.0;
         }
-        seen
+        observed
     }
 
     #[test]
@@ -150,24 +145,24 @@ mod tests {
             (2, [10, 0, 5], [0.3, 0.0, 0.7]),
             (0, [2, 3, 10], [0.28, 0.42, 0.3]),
         ] {
-            let seen = shares("priority_failover", region, &regions(up));
-            assert!(seen.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03), "{up:?}: {seen:?}");
+            let observed = shares("priority_failover", region, &regions(up));
+            assert!(observed.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03), "{up:?}: {observed:?}");
         }
     }
 
     #[test]
     fn when_every_level_panics_tasks_go_by_the_number_of_nodes() {
         // Healths of 14, 28 and 14 are shares of 25, 50 and 25 percent; in panic each level is a third.
-        let few = regions([1, 2, 1]);
-        let near = |seen: [f64; 3], expected: [f64; 3]| {
-            assert!(seen.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03), "{seen:?}");
+        let mostly_down = regions([1, 2, 1]);
+        let assert_near = |observed: [f64; 3], expected: [f64; 3]| {
+            assert!(observed.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03), "{observed:?}");
         };
-        near(shares("priority_failover", 0, &few), [0.34, 0.33, 0.33]);
-        near(shares("priority_failover: {healthy_panic_threshold: 0}", 0, &few), [0.25, 0.5, 0.25]);
+        assert_near(shares("priority_failover", 0, &mostly_down), [0.34, 0.33, 0.33]);
+        assert_near(shares("priority_failover: {healthy_panic_threshold: 0}", 0, &mostly_down), [0.25, 0.5, 0.25]);
     }
 
     #[test]
-    fn a_level_without_room_passes_its_tasks_on() {
+    fn level_without_capacity_passes_its_tasks_on() {
         let mut nodes = regions([10, 10, 10]);
         nodes[..10].iter_mut().for_each(|node| node.eligible = false);
         assert!(shares("priority_failover", 0, &nodes)[1] > 0.999);

@@ -30,9 +30,9 @@ impl Balancer for Random {
             _ => cx.rng.below(count as u64) as usize,
         };
         let mut chosen = None;
-        for (place, node) in nodes.iter().filter(|node| node.eligible).enumerate() {
-            cx.note(node.id, place as i64);
-            if place == drawn {
+        for (index, node) in nodes.iter().filter(|node| node.eligible).enumerate() {
+            cx.note(node.id, index as i64);
+            if index == drawn {
                 chosen = Some(node.id);
             }
         }
@@ -49,7 +49,7 @@ mod tests {
     use crate::balance::test_driver::{nodes, shares};
 
     #[test]
-    fn every_eligible_node_has_the_same_chance() {
+    fn eligible_nodes_are_equally_likely() {
         let mut nodes = nodes(&[1, 9, 1, 1]);
         nodes[3].eligible = false;
         let [a, b, c, d] = shares("random", &nodes, 30_000)[..] else { panic!("four shares") };

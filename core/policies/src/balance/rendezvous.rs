@@ -3,7 +3,7 @@
 //! Thaler and Ravishankar, *A Name-Based Mapping Scheme for Rendezvous* (1996). A node's score is −w / ln u, w being
 //! its weight and u the hash of its name and the key as a number between 0 and 1 (Schindelhauer and Schomaker,
 //! *Weighted Distributed Hash Tables*, 2005); with equal weights that is the order of the hashes. The hash is murmur3
-//! of name, `-` and key, and ties go to the greater name, as in clandestined. When a node leaves its keys spread over
+//! of name, `-` and key, and ties go to the greater name, as in the `clandestined` library. When a node leaves its keys spread over
 //! all others and no other key moves; when a weight changes keys only move to or from that node. Every node is looked
 //! at for every task, and no table is kept.
 
@@ -44,7 +44,7 @@ impl Balancer for Rendezvous {
     }
 }
 
-/// Above 0. For equal weights a higher hash has the higher score: 64 bits tell the logarithms of all 32-bit ones apart.
+/// Returns the positive score of a node for `key`. For equal weights a higher hash has a higher score, because an `f64` distinguishes the logarithms of all 32-bit hashes.
 fn score(name: &str, weight: u32, key: &str) -> f64 {
     let hash = murmur3(format!("{name}-{key}").as_bytes());
     let u = (f64::from(hash) + 0.5) / 4_294_967_296.0;
@@ -58,7 +58,7 @@ mod tests {
 
     fn numbered(count: usize) -> Vec<NodeState> {
         let mut nodes = nodes(&vec![1; count]);
-        nodes.iter_mut().enumerate().for_each(|(place, node)| node.name = place.to_string().into());
+        nodes.iter_mut().enumerate().for_each(|(index, node)| node.name = index.to_string().into());
         nodes
     }
 
@@ -68,13 +68,13 @@ mod tests {
     }
 
     #[test]
-    fn keys_meet_their_nodes_as_in_clandestined() {
+    fn picks_match_the_clandestined_library() {
         let keys = ["ok", "mykey", "wat", "lol"];
         assert_eq!(picks(&numbered(3), &keys), [0, 1, 2, 2]);
         assert_eq!(picks(&numbered(4), &keys), [0, 1, 2, 3]);
-        let mut two = numbered(3);
-        two[1].eligible = false;
-        assert_eq!(picks(&two, &keys[..3]), [0, 0, 2]);
+        let mut two_eligible = numbered(3);
+        two_eligible[1].eligible = false;
+        assert_eq!(picks(&two_eligible, &keys[..3]), [0, 0, 2]);
         let keys: Vec<_> = (0..1_000).map(|key: u32| key.to_string()).collect();
         let keys: Vec<_> = keys.iter().map(String::as_str).collect();
         let moved = |a: usize, b: usize| {
@@ -90,8 +90,8 @@ mod tests {
         let keys: Vec<_> = keys.iter().map(String::as_str).collect();
         let before = picks(&nodes(&[1, 2, 5]), &keys);
         for (node, share) in [(0, 1.0 / 8.0), (1, 2.0 / 8.0), (2, 5.0 / 8.0)] {
-            let seen = before.iter().filter(|chosen| **chosen == node).count() as f64 / 4_000.0;
-            assert!((seen - share).abs() < 4.0 * (share * (1.0 - share) / 4_000.0).sqrt(), "{node}: {seen}");
+            let observed = before.iter().filter(|chosen| **chosen == node).count() as f64 / 4_000.0;
+            assert!((observed - share).abs() < 4.0 * (share * (1.0 - share) / 4_000.0).sqrt(), "{node}: {observed}");
         }
         let after = picks(&nodes(&[1, 4, 5]), &keys);
         assert!(before.iter().zip(&after).all(|(a, b)| a == b || *b == 1));

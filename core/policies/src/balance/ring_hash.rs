@@ -1,11 +1,6 @@
 //! Ring hash: each node has many points on a ring, and a key goes to the node of the next point.
 //!
-//! Envoy's ring hash, after Karger et al., *Consistent Hashing and Random Trees* (1997). Point i of a node lies at the
-//! hash of its name, `_` and i. Points are shared out by weight so that the lightest node has a whole number of them
-//! and all together at least `minimum_ring_size`; the sums are Envoy's, in floating point, so that the rings are
-//! Envoy's too. With V points a node the loads differ by about 1 / √V of their mean. Because the ring has a size, nodes
-//! get more points when one leaves for good, so a few keys move that were not on it (`ketama` has none of that). A node
-//! that cannot be chosen is passed over, its points stay. No ring has more than 2²⁰ points.
+//! Envoy's ring hash, after Karger et al., *Consistent Hashing and Random Trees* (1997). Point i of a node lies at the hash of its name, `_` and i. Points are allotted by weight so that the lightest node has a whole number of them and the total is at least `minimum_ring_size`. The floating-point arithmetic is Envoy's, so the rings are identical. With V points per node the loads differ by about 1 / √V of their mean. Because the ring has a minimum size, the other nodes gain points when one is removed, so a few of their keys move too (unlike with `ketama`). An ineligible node is skipped but keeps its points. No ring has more than 2²⁰ points.
 
 use super::hash::{HASHES, RingHash};
 use super::ring::{POINTS_MAX, Point, Ring};
@@ -14,14 +9,14 @@ use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
-/// Which hash a ring is made with.
+/// The parameter that selects the ring's hash function.
 pub(super) const HASH: Param = Param {
     key: "hash",
     help: "Hash function for nodes and keys: all balance equally well, but map keys differently.",
     kind: ParamKind::Choice { options: HASHES, default: 0 },
 };
 
-/// How many points it has.
+/// The parameter for the minimum number of points on the ring.
 pub(super) const MINIMUM_RING_SIZE: Param = Param {
     key: "minimum_ring_size",
     help: "Minimum number of points on the ring, over all nodes: more spread the keys more evenly.",
@@ -54,7 +49,7 @@ impl RingHashing {
         Self { hash, minimum, members: MemberSnapshot::default(), ring: Ring::default() }
     }
 
-    /// The nodes in the order in which a key would have them.
+    /// Returns the nodes in ring order, starting at the request's key.
     pub(super) fn walk(&mut self, request: &Request, nodes: &[NodeState]) -> impl Iterator<Item = NodeId> {
         let members = in_service(nodes);
         if self.members.update_if_changed(&members) {
@@ -75,14 +70,14 @@ impl Balancer for RingHashing {
     }
 }
 
-/// How many points a ring has for the whole weight, as Envoy reckons it.
+/// Returns the number of points for the total weight, computed as in Envoy.
 pub fn ring_scale(weights: impl Iterator<Item = u32> + Clone, minimum: u64, maximum: u64) -> f64 {
     let total: f64 = weights.clone().map(f64::from).sum();
-    let least = weights.filter(|weight| *weight > 0).min().map_or(1.0, |least| f64::from(least) / total);
-    ((least * minimum as f64).ceil() / least).min(maximum as f64)
+    let min_share = weights.filter(|weight| *weight > 0).min().map_or(1.0, |weight| f64::from(weight) / total);
+    ((min_share * minimum as f64).ceil() / min_share).min(maximum as f64)
 }
 
-/// The ring of hosts, each with its name and weight. Those of weight 0 have no points.
+/// Builds the ring for `hosts`, given as (ID, name, weight). Hosts of weight 0 get no points.
 pub fn ring(hash: RingHash, hosts: &[(NodeId, &str, u32)], minimum: u64, maximum: u64) -> Ring {
     let weights = hosts.iter().map(|(_, _, weight)| *weight);
     let total: f64 = weights.clone().map(f64::from).sum();
@@ -91,11 +86,11 @@ pub fn ring(hash: RingHash, hosts: &[(NodeId, &str, u32)], minimum: u64, maximum
     let mut target = 0.0;
     for (node, name, weight) in hosts.iter().filter(|(_, _, weight)| *weight > 0) {
         target += scale * (f64::from(*weight) / total);
-        for place in 0.. {
+        for index in 0.. {
             if points.len() as f64 >= target {
                 break;
             }
-            points.push(Point { at: hash.hash(format!("{name}_{place}").as_bytes()), node: *node });
+            points.push(Point { at: hash.hash(format!("{name}_{index}").as_bytes()), node: *node });
         }
     }
     Ring::new(points)
@@ -106,14 +101,14 @@ mod tests {
     use super::*;
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
-    fn places(hash: RingHash, hosts: &[(&str, u32)], minimum: u64) -> Vec<(u64, u16)> {
+    /*>>ring_points*/ fn places(hash: RingHash, hosts: &[(&str, u32)], minimum: u64) -> Vec<(u64, u16)> {
         let hosts: Vec<_> = (0..).map(NodeId).zip(hosts).map(|(id, (name, weight))| (id, *name, *weight)).collect();
         ring(hash, &hosts, minimum, POINTS_MAX).points().iter().map(|point| (point.at, point.node.0)).collect()
     }
 
     /// Envoy, `ring_hash_lb_test`: BasicWithMurmur2, UnevenHosts, HostWeightedTinyRing.
     #[test]
-    fn rings_are_envoys() {
+    fn rings_match_envoy() {
         let hosts = [80, 81, 82, 83, 84, 85].map(|port| format!("127.0.0.1:{port}"));
         let hosts: Vec<_> = hosts.iter().map(|host| (host.as_str(), 1)).collect();
         let murmur = places(RingHash::Murmur2, &hosts, 12);
@@ -143,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_stays_with_its_node_and_goes_on_when_it_is_away() {
+    fn key_moves_only_while_its_node_is_ineligible() {
         let mut driver = Driver::new("ring_hash");
         let mut nodes = nodes(&[1; 5]);
         let keys: Vec<_> = (0..500).map(|key| format!("key-{key}")).collect();
@@ -153,8 +148,8 @@ mod tests {
         let before = picks(&nodes);
         assert_eq!(picks(&nodes), before);
         nodes[2].eligible = false;
-        let without = picks(&nodes);
-        assert!(before.iter().zip(&without).all(|(a, b)| if *a == 2 { *b != 2 } else { a == b }));
+        let after = picks(&nodes);
+        assert!(before.iter().zip(&after).all(|(a, b)| if *a == 2 { *b != 2 } else { a == b }));
         nodes[2].eligible = true;
         assert_eq!(picks(&nodes), before);
     }

@@ -1,8 +1,6 @@
-//! Round robin: each node in turn, in the order of their ids, passing over those that cannot be chosen.
+//! Round robin: picks each node in turn, in ID order, skipping ineligible ones.
 //!
-//! As name servers rotate the addresses of a name (RFC 1794, 1995, section 3). The turn goes on behind the node that
-//! was chosen last. Nothing is left out; weights are ignored, see `smooth_weighted_round_robin` for a turn that heeds
-//! them.
+//! Name servers rotate the addresses of a name in this way (RFC 1794, 1995, section 3). The rotation continues after the node that was chosen last. The algorithm is modelled in full. Weights are ignored; see `smooth_weighted_round_robin` for a weighted rotation.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -20,15 +18,15 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 #[derive(Clone, Default)]
 struct RoundRobin {
-    /// The node whose turn it is, when it can be chosen.
+    /// Index of the node to try first.
     next: usize,
 }
 
 impl Balancer for RoundRobin {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let (before, after) = nodes.split_at(self.next.min(nodes.len()));
-        let (turn, chosen) = after.iter().chain(before).enumerate().find(|(_, node)| node.eligible)?;
-        cx.note(chosen.id, turn as i64);
+        let (skipped, chosen) = after.iter().chain(before).enumerate().find(|(_, node)| node.eligible)?;
+        cx.note(chosen.id, skipped as i64);
         self.next = chosen.id.index() + 1;
         Some(chosen.id)
     }
@@ -43,7 +41,7 @@ mod tests {
     use crate::balance::test_driver::{Driver, nodes};
 
     #[test]
-    fn each_node_has_its_turn_and_the_absent_are_passed_over() {
+    fn nodes_take_turns_and_ineligible_ones_are_skipped() {
         let mut driver = Driver::new("round_robin");
         let mut nodes = nodes(&[1, 1, 1]);
         assert_eq!(driver.picks(&nodes, 4), "abca");

@@ -25,7 +25,7 @@ struct SmoothWeightedRoundRobin {
     round_robin: RoundRobinState,
 }
 
-/// The credits, by node: the state of a smooth weighted round robin, which others use to settle ties.
+/// The state of a smooth weighted round robin: one credit per node. Other balancers use it to break ties.
 #[derive(Clone, Default)]
 pub(super) struct RoundRobinState {
     /// Invariant: the credits of nodes that always took part together sum to 0 between picks.
@@ -33,7 +33,7 @@ pub(super) struct RoundRobinState {
 }
 
 impl RoundRobinState {
-    /// One pick among the nodes for which `takes_part` holds, the credits shown to `note` as they were compared.
+    /// Picks one of the nodes for which `takes_part` holds, and passes each compared credit to `note`.
     pub(super) fn pick(
         &mut self,
         nodes: &[NodeState],
@@ -45,13 +45,13 @@ impl RoundRobinState {
         }
         let mut total = 0;
         let mut best: Option<usize> = None;
-        for (place, node) in nodes.iter().enumerate().filter(|(_, node)| takes_part(node)) {
+        for (index, node) in nodes.iter().enumerate().filter(|(_, node)| takes_part(node)) {
             let weight = i64::from(node.weight);
             total += weight;
-            self.credits[place] += weight;
-            note(node.id, self.credits[place]);
-            if best.is_none_or(|best| self.credits[place] > self.credits[best]) {
-                best = Some(place);
+            self.credits[index] += weight;
+            note(node.id, self.credits[index]);
+            if best.is_none_or(|best| self.credits[index] > self.credits[best]) {
+                best = Some(index);
             }
         }
         let best = best?;
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_that_leaves_takes_no_part_and_one_that_joins_begins_at_nothing() {
+    fn ineligible_node_is_skipped_and_new_node_starts_with_zero_credit() {
         let mut driver = Driver::new("smooth_weighted_round_robin");
         let mut nodes = nodes(&[1, 1, 1]);
         assert_eq!(driver.picks(&nodes, 1), "a");

@@ -1,4 +1,4 @@
-//! A balancer driven by hand, for the tests of the leaves. Nodes are called a, b, c, ...; regions lie on a line.
+//! A test harness that drives a balancer directly. Nodes are called a, b, c, ...; regions lie on a line.
 
 use super::{Balance, Balancer, Context, Key, NodeState, Request};
 use crate::testing::build_policy;
@@ -13,7 +13,7 @@ pub(crate) struct Driver {
 }
 
 impl Driver {
-    /// `policy` as scenarios write it, such as `ring_hash: {hash: murmur2}`.
+    /// Builds `policy`, given in scenario syntax such as `ring_hash: {hash: murmur2}`.
     pub(crate) fn new(policy: &str) -> Self {
         Self { balancer: build_policy::<Balance>(policy), rng: Rng::stream(1, "balance") }
     }
@@ -23,39 +23,39 @@ impl Driver {
     }
 
     pub(crate) fn pick(&mut self, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        let mut why = Vec::new();
+        let mut candidates = Vec::new();
         let distance = |a: RegionId, b: RegionId| Duration(a.0.abs_diff(b.0).into());
-        let known = |region: RegionId| (region.0 < 5).then(|| f64::from(region.0) * 100.0);
-        let kilometres = |a, b| Some((known(a)? - known(b)?).abs());
+        let position_km = |region: RegionId| (region.0 < 5).then(|| f64::from(region.0) * 100.0);
+        let kilometres = |a, b| Some((position_km(a)? - position_km(b)?).abs());
         let rng = &mut self.rng;
-        let why_too = Some(&mut why);
-        let mut cx = Context { now: Time::ZERO, rng, distance: &distance, kilometres: &kilometres, why: why_too };
+        let candidate_sink = Some(&mut candidates);
+        let mut cx = Context { now: Time::ZERO, rng, distance: &distance, kilometres: &kilometres, why: candidate_sink };
         let chosen = self.balancer.pick(&mut cx, request, nodes);
         assert!(chosen.is_none_or(|chosen| nodes[chosen.index()].eligible), "only eligible nodes are chosen");
-        assert_eq!(chosen.is_some(), !why.is_empty(), "a choice lists its candidates");
-        let said: Vec<_> = why.iter().map(|candidate| candidate.who).collect();
-        assert!((1..said.len()).all(|place| !said[..place].contains(&said[place])), "each is named once");
-        assert!(chosen.is_none_or(|chosen| said.contains(&CandidateId::Node(chosen))), "the chosen one is among them");
+        assert_eq!(chosen.is_some(), !candidates.is_empty(), "a choice lists its candidates");
+        let candidate_ids: Vec<_> = candidates.iter().map(|candidate| candidate.who).collect();
+        assert!((1..candidate_ids.len()).all(|index| !candidate_ids[..index].contains(&candidate_ids[index])), "each is named once");
+        assert!(chosen.is_none_or(|chosen| candidate_ids.contains(&CandidateId::Node(chosen))), "the chosen one is among them");
         chosen
     }
 
-    /// So many picks, the nodes' states the same for each.
+    /// Makes `count` picks with unchanged node states, and returns the chosen nodes' names.
     pub(crate) fn picks(&mut self, nodes: &[NodeState], count: usize) -> String {
         (0..count).map(|_| letter(self.pick(&request(1), nodes).unwrap())).collect()
     }
 
-    /// `r` is a request that stays, `- k` ends the k-th; the picks.
+    /// Runs `script` and returns the chosen nodes' names. `r` starts a request, and `- k` finishes request number k.
     pub(crate) fn run_script(&mut self, weights: &[u32], script: &str) -> String {
         let mut nodes = nodes(weights);
         let mut picks: Vec<NodeId> = Vec::new();
-        let mut words = script.split(' ');
-        while let Some(word) = words.next() {
-            if word == "r" {
+        let mut tokens = script.split(' ');
+        while let Some(token) = tokens.next() {
+            if token == "r" {
                 let chosen = self.pick(&request(1), &nodes).unwrap();
                 nodes[chosen.index()].active += 1;
                 picks.push(chosen);
             } else {
-                let ended = picks[words.next().unwrap().parse::<usize>().unwrap()];
+                let ended = picks[tokens.next().unwrap().parse::<usize>().unwrap()];
                 nodes[ended.index()].active -= 1;
                 self.finished(ended, Some(Duration::SECOND));
             }
@@ -64,11 +64,11 @@ impl Driver {
     }
 }
 
-fn letter(node: NodeId) -> char {
+/*>>node_char*/ fn letter(node: NodeId) -> char {
     (b'a' + node.0 as u8) as char
 }
 
-/// The share of `picks` picks that each node got.
+/// Makes `picks` picks and returns each node's share of them.
 pub(crate) fn shares(policy: &str, nodes: &[NodeState], picks: usize) -> Vec<f64> {
     let mut driver = Driver::new(policy);
     let mut counts = vec![0; nodes.len()];
@@ -82,12 +82,12 @@ pub(crate) fn request(work: u64) -> Request<'static> {
     Request { task, work: Duration(work), key: Key::Task(task), region: RegionId(0), demand, vertex: None, weight: 1 }
 }
 
-/// A request about `key`.
+/// Returns a request with the routing key `key`.
 pub(crate) fn keyed_request(key: &str) -> Request<'_> {
     Request { key: Key::Named(key), ..request(1) }
 }
 
-/// Idle nodes of speed 1 with these weights.
+/// Returns idle nodes of speed 1 with these weights.
 pub(crate) fn nodes(weights: &[u32]) -> Vec<NodeState> {
     let node = |(id, &weight): (usize, &u32)| {
         let id = NodeId(id as u16);
@@ -103,7 +103,7 @@ mod tests {
     use switchyard_base::policy::Family;
 
     #[test]
-    fn no_balancer_chooses_when_there_is_nobody_to_choose() {
+    fn balancers_return_none_when_no_node_is_eligible() {
         for entry in Balance::TABLE {
             let mut driver = Driver::new(entry.key);
             let mut nodes = nodes(&[1, 2, 3]);

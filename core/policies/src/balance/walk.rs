@@ -1,21 +1,21 @@
-//! Shared code of the hashing balancers: which nodes their tables are made of, and going on to the next node when the
-//! first cannot be chosen.
+//! Shared code of the hashing balancers: tracking the nodes that a table was built from, and falling back to the next node when the first is ineligible.
 
 use super::{Context, NodeState};
 use switchyard_base::ids::NodeId;
 
-/// The most other nodes that are noted beside the chosen one, and how far they are looked for.
+/// Maximum number of runners-up that are recorded as candidates.
 const NOTED_MAX: usize = 3;
+/// Maximum number of positions that are searched for runners-up.
 const VISITED_MAX: usize = 64;
 
-/// The nodes that a table was made of, to see when it has to be made anew.
+/// The nodes and weights that a table was built from, used to detect when it must be rebuilt.
 #[derive(Clone, Debug, Default)]
 pub(super) struct MemberSnapshot(Vec<(NodeId, u32)>);
 
 impl MemberSnapshot {
-    /// True when `nodes`, or their weights, are others than at the last call.
+    /// Stores `nodes`, and returns whether they or their weights have changed since the last call.
     pub fn update_if_changed(&mut self, nodes: &[&NodeState]) -> bool {
-        let same = |(known, node): (&(NodeId, u32), &&NodeState)| *known == (node.id, node.weight);
+        let same = |(stored, node): (&(NodeId, u32), &&NodeState)| *stored == (node.id, node.weight);
         if self.0.len() == nodes.len() && self.0.iter().zip(nodes).all(same) {
             return false;
         }
@@ -24,13 +24,12 @@ impl MemberSnapshot {
     }
 }
 
-/// The nodes that were not taken out of service, those believed to be down included.
+/// Returns the nodes that have not been removed, including those believed to be down.
 pub(super) fn in_service(nodes: &[NodeState]) -> Vec<&NodeState> {
     nodes.iter().filter(|node| !node.removed).collect()
 }
 
-/// The first node in `order` that can be chosen, or the first of all where the order leaves it out. Notes how many
-/// places were passed until it, and until those that would come next.
+/// Returns the first eligible node in `order`, or else the first eligible one in `nodes`. Records it and the next few as candidates, scored by their position in `order`.
 pub(super) fn first_eligible(
     cx: &mut Context,
     nodes: &[NodeState],
@@ -38,13 +37,13 @@ pub(super) fn first_eligible(
 ) -> Option<NodeId> {
     let mut order = order.enumerate();
     let found = order.find(|(_, node)| nodes[node.index()].eligible);
-    let (turn, chosen) = found.or_else(|| nodes.iter().find(|node| node.eligible).map(|node| (0, node.id)))?;
-    cx.note(chosen, turn as i64);
+    let (position, chosen) = found.or_else(|| nodes.iter().find(|node| node.eligible).map(|node| (0, node.id)))?;
+    cx.note(chosen, position as i64);
     if cx.why.is_some() {
         let mut seen = vec![chosen];
-        for (turn, next) in order.take(VISITED_MAX) {
+        for (position, next) in order.take(VISITED_MAX) {
             if nodes[next.index()].eligible && !seen.contains(&next) {
-                cx.note(next, turn as i64);
+                cx.note(next, position as i64);
                 seen.push(next);
             }
             if seen.len() > NOTED_MAX {

@@ -1,11 +1,6 @@
 //! Weighted least request: turns in proportion to weights that shrink with the active requests.
 //!
-//! Envoy's least request balancer for nodes of unequal weights. Each node has a deadline on a clock of turns; the
-//! earliest is chosen, ties go to the one that has waited longest, and its next deadline is 1 / w later, where w =
-//! weight / (unfinished tasks + 1)^`active_request_bias`, the tasks being those before this one. With a bias of 0 it is
-//! earliest-deadline-first weighted round robin. A deadline that is set stays, whatever becomes of the work in hand
-//! until then. For equal weights Envoy draws two nodes instead, see `power_of_d_choices`. A node that could not be
-//! chosen joins anew.
+//! Envoy's least request balancer for nodes of unequal weights. Each node has a deadline on a virtual clock. The earliest is chosen, and ties go to the node that has waited longest. Its next deadline is 1 / w later, where w = weight / (unfinished tasks + 1)^`active_request_bias`, not counting the new task. With a bias of 0 this is earliest-deadline-first weighted round robin. A deadline stays fixed even if the node's load changes. For equal weights Envoy samples two nodes instead; see `power_of_d_choices`. A node that was ineligible gets a fresh deadline when it returns.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -30,24 +25,24 @@ struct WeightedLeastRequest {
     bias: f64,
     /// The deadline of the last turn.
     clock: f64,
-    /// How many turns were given out.
+    /// Number of turns scheduled so far.
     turns: u64,
-    /// By node; `None` for those that could not be chosen when it was last looked.
+    /// Each node's next turn; `None` for nodes that were ineligible at the last pick.
     waiting: Vec<Option<Turn>>,
 }
 
 #[derive(Clone, Copy)]
 struct Turn {
     deadline: f64,
-    /// Which turn it is, to settle ties.
+    /// Sequence number, used to break ties.
     number: u64,
 }
 
 impl WeightedLeastRequest {
     fn next_turn(&mut self, node: &NodeState) -> Turn {
-        let busy = libm::pow(f64::from(node.active) + 1.0, self.bias);
+        let load_penalty = libm::pow(f64::from(node.active) + 1.0, self.bias);
         self.turns += 1;
-        Turn { deadline: self.clock + busy / f64::from(node.weight.max(1)), number: self.turns }
+        Turn { deadline: self.clock + load_penalty / f64::from(node.weight.max(1)), number: self.turns }
     }
 }
 
@@ -55,13 +50,13 @@ impl Balancer for WeightedLeastRequest {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         self.waiting.resize(nodes.len().max(self.waiting.len()), None);
         let mut best: Option<(Turn, &NodeState)> = None;
-        for (place, node) in nodes.iter().enumerate() {
+        for (index, node) in nodes.iter().enumerate() {
             if !node.eligible {
-                self.waiting[place] = None;
+                self.waiting[index] = None;
                 continue;
             }
-            let turn = self.waiting[place].unwrap_or_else(|| self.next_turn(node));
-            self.waiting[place] = Some(turn);
+            let turn = self.waiting[index].unwrap_or_else(|| self.next_turn(node));
+            self.waiting[index] = Some(turn);
             cx.note(node.id, ((turn.deadline - self.clock) * 1_000.0) as i64);
             let earlier = |best: Turn| (turn.deadline, turn.number) < (best.deadline, best.number);
             if best.is_none_or(|(best, _)| earlier(best)) {
@@ -84,7 +79,7 @@ impl Balancer for WeightedLeastRequest {
 mod tests {
     use crate::balance::test_driver::{Driver, nodes};
 
-    /// Deadlines of a at 1/2, 1, 3/2, ...; of b at 1, 2, ...: a alone, then both at once, a having its turn later.
+    /// Node a has deadlines at 1/2, 1, 3/2, ... and node b at 1, 2, ... When they tie, b goes first.
     #[test]
     fn without_bias_or_work_turns_follow_the_weights() {
         let nodes = nodes(&[2, 1]);
@@ -94,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn work_in_hand_lowers_the_weight() {
+    fn active_tasks_lower_the_effective_weight() {
         let mut nodes = nodes(&[4, 1]);
         nodes[0].active = 7; // as if of weight 4 / 8
         let count = |policy: &str| Driver::new(policy).picks(&nodes, 300).matches('a').count();
@@ -104,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn who_comes_back_has_no_turns_to_catch_up_with() {
+    fn returning_node_does_not_catch_up_on_missed_turns() {
         let mut driver = Driver::new("weighted_least_request");
         let mut nodes = nodes(&[1, 1]);
         nodes[1].eligible = false;

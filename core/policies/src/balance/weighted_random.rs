@@ -1,9 +1,6 @@
 //! Weighted random: every eligible node with a probability proportional to its weight.
 //!
-//! Sampling from a discrete distribution as Knuth has it, *The Art of Computer Programming*, volume 2, section 3.4.1:
-//! weights are laid end to end in the order of the nodes; the node in whose stretch a drawn number falls is chosen. Of
-//! m picks, a node of share p gets mp, give or take a few √(mp(1 − p)). A linear walk: tables for a choice in constant
-//! time (Walker's alias method) are left out, since who can be chosen changes all the time.
+//! Sampling from a discrete distribution follows Knuth, *The Art of Computer Programming*, volume 2, section 3.4.1: the weights are laid end to end in node order, and the node whose interval contains a random number is chosen. Out of m picks, a node with share p gets mp, give or take a few √(mp(1 − p)). The search is linear. Walker's constant-time alias method is not used, because the set of eligible nodes changes all the time.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -28,13 +25,13 @@ impl Balancer for WeightedRandom {
         if total == 0 {
             return None;
         }
-        let mut left = cx.rng.below(total);
+        let mut remaining = cx.rng.below(total);
         let mut chosen = None;
         for node in nodes.iter().filter(|node| node.eligible) {
             cx.note(node.id, node.weight.into());
             if chosen.is_none() {
-                match left.checked_sub(node.weight.into()) {
-                    Some(rest) => left = rest,
+                match remaining.checked_sub(node.weight.into()) {
+                    Some(rest) => remaining = rest,
                     None => chosen = Some(node.id),
                 }
             }
@@ -52,12 +49,12 @@ mod tests {
     use crate::balance::test_driver::{nodes, shares};
 
     #[test]
-    fn chances_follow_the_weights_of_those_that_can_be_chosen() {
+    fn probabilities_follow_the_weights_of_eligible_nodes() {
         let mut nodes = nodes(&[5, 1, 2, 8]);
         nodes[3].eligible = false;
-        let seen = shares("weighted_random", &nodes, 40_000);
-        for (share, expected) in seen.iter().zip([0.625, 0.125, 0.25, 0.0]) {
-            assert!((share - expected).abs() < 0.0097, "{seen:?}");
+        let observed = shares("weighted_random", &nodes, 40_000);
+        for (share, expected) in observed.iter().zip([0.625, 0.125, 0.25, 0.0]) {
+            assert!((share - expected).abs() < 0.0097, "{observed:?}");
         }
     }
 }

@@ -13,50 +13,50 @@ use switchyard_base::clock::{Duration, Time};
 pub struct Gang {
     /// At least 1.
     pub members: u32,
-    /// How long it runs once all members have their slots.
+    /// Running time once all members have their slots.
     pub runs: Duration,
-    /// When it arrives.
+    /// Arrival time.
     pub arrives: Time,
 }
 
-/// How slots are given out.
+/// The rule for assigning slots to gangs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Admission<'a> {
-    /// Whole gangs in their order, up to the first that has arrived and does not fit.
+    /// Admits whole gangs in order, stopping at the first that has arrived and does not fit.
     Strict,
-    /// Whole gangs in their order; one that does not fit is passed.
+    /// Admits whole gangs in order, skipping any that does not fit.
     Skip,
-    /// Single members in this order, each as the place of its gang. No gang stands here more often than it has members.
+    /// Admits single members in this order, each given as its gang's index. No gang appears more often than it has members.
     Members(&'a [usize]),
 }
 
-/// When each gang starts; `None` for never.
+/// Returns each gang's start time, or `None` for a gang that never starts.
 pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
     let mut starts = vec![None; gangs.len()];
     let mut held = vec![0; gangs.len()];
     let mut now = Time::ZERO;
     let mut free = slots;
-    // Every round but the first is at an arrival or frees a gang's slots.
+    // Every iteration after the first handles an arrival or a completion, so the loop ends.
     loop {
-        for (place, gang) in gangs.iter().enumerate() {
-            if starts[place].is_some_and(|start| start + gang.runs <= now) {
-                free += std::mem::take(&mut held[place]);
+        for (index, gang) in gangs.iter().enumerate() {
+            if starts[index].is_some_and(|start| start + gang.runs <= now) {
+                free += std::mem::take(&mut held[index]);
             }
         }
         if let Admission::Members(order) = &mut admission {
-            while let Some((&place, rest)) = order.split_first().filter(|it| free > 0 && gangs[*it.0].arrives <= now) {
+            while let Some((&index, rest)) = order.split_first().filter(|&(&first, _)| free > 0 && gangs[first].arrives <= now) {
                 *order = rest;
                 free -= 1;
-                held[place] += 1;
-                starts[place] = (held[place] == gangs[place].members).then_some(now);
+                held[index] += 1;
+                starts[index] = (held[index] == gangs[index].members).then_some(now);
             }
         } else {
-            for (place, gang) in gangs.iter().enumerate().filter(|(_, gang)| gang.arrives <= now) {
-                match starts[place] {
+            for (index, gang) in gangs.iter().enumerate().filter(|(_, gang)| gang.arrives <= now) {
+                match starts[index] {
                     Some(_) => {}
                     None if gang.members <= free => {
-                        starts[place] = Some(now);
-                        held[place] = gang.members;
+                        starts[index] = Some(now);
+                        held[index] = gang.members;
                         free -= gang.members;
                     }
                     None if admission == Admission::Strict => break,
@@ -64,8 +64,8 @@ pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Optio
                 }
             }
         }
-        let next = |(place, gang): (usize, &Gang)| match starts[place] {
-            Some(start) => (held[place] > 0).then_some(start + gang.runs),
+        let next = |(index, gang): (usize, &Gang)| match starts[index] {
+            Some(start) => (held[index] > 0).then_some(start + gang.runs),
             None => (gang.arrives > now).then_some(gang.arrives),
         };
         let Some(next) = gangs.iter().enumerate().filter_map(next).min() else { return starts };
@@ -82,7 +82,7 @@ mod tests {
     fn whole_gangs_that_fit_alone_all_start_and_never_share_a_slot() {
         for seed in 0..2_000 {
             let mut rng = Rng::stream(seed, "gangs");
-            let mut draw = |most| rng.below(most);
+            let mut draw = |limit| rng.below(limit);
             let gangs =
                 [(); 5].map(|()| Gang { members: 1 + draw(6) as u32, runs: Duration(draw(9)), arrives: Time(draw(9)) });
             for admission in [Admission::Strict, Admission::Skip] {

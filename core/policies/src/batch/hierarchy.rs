@@ -1,13 +1,10 @@
 //! A tree of queues with guaranteed shares, as in YARN's capacity scheduler, Volcano and Kueue's cohorts.
 //!
-//! A queue's share is that of its dominant resource (Ghodsi et al. 2011), with everything below it. From the root down, the
-//! child that has the least of its guarantee is served first, so what a queue leaves idle goes to its siblings before it goes
-//! to others. A share is taken back where the paths of two queues part: the claimant's side stays within its guarantee, and the
-//! other side is above its own. Left out: limits per user, and guarantees per resource.
+//! A queue's share is that of its dominant resource (Ghodsi et al. 2011), including its descendants. From the root down, the child that uses the smallest fraction of its guarantee is served first, so a queue's idle capacity goes to its siblings before other queues. Preemption is decided just below the lowest common ancestor of two queues: the claimant's subtree must stay within its guarantee, and the victim's must be above its own. Limits per user and guarantees per resource are not modelled.
 
 use switchyard_base::order::Sort as _;
 
-/// Shares closer than this are equal: they are quotients of integers.
+/// Tolerance for comparing shares, which are quotients of integers.
 const EPSILON: f64 = 1e-9;
 
 /// Processors, memory and disk, in thousandths.
@@ -16,57 +13,57 @@ pub type Amounts = [i64; 3];
 /// One queue of the tree.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Queue {
-    /// A place before its own.
+    /// Index of the parent queue, which must be lower than this queue's index.
     pub parent: Option<usize>,
-    /// Its part beside its siblings; above 0.
+    /// Weight relative to the sibling queues; above 0.
     pub weight: u32,
-    /// The largest share of the cluster that it may hold.
+    /// The largest share of the cluster that the queue may hold.
     pub max: f64,
 }
 
-/// The tree.
+/// A tree of queues with their guaranteed shares.
 #[derive(Clone, Debug)]
 pub struct Hierarchy {
     queues: Vec<Queue>,
     guaranteed: Vec<f64>,
-    /// By queue, and last for the root.
+    /// The children of each queue. The extra last entry belongs to the root.
     children: Vec<Vec<usize>>,
 }
 
 impl Hierarchy {
-    /// The tree of these queues.
+    /// Builds the tree from `queues`.
     pub fn new(queues: Vec<Queue>) -> Self {
         let mut children = vec![Vec::new(); queues.len() + 1];
-        for (place, queue) in queues.iter().enumerate() {
-            children[queue.parent.unwrap_or(queues.len())].push(place);
+        for (index, queue) in queues.iter().enumerate() {
+            children[queue.parent.unwrap_or(queues.len())].push(index);
         }
         let mut guaranteed: Vec<f64> = Vec::new();
         for queue in &queues {
             let siblings = &children[queue.parent.unwrap_or(queues.len())];
             let weights: f64 = siblings.iter().map(|sibling| f64::from(queues[*sibling].weight)).sum();
-            let whole = queue.parent.map_or(1.0, |parent| guaranteed[parent]);
-            guaranteed.push(whole * f64::from(queue.weight) / weights);
+            let parent_share = queue.parent.map_or(1.0, |parent| guaranteed[parent]);
+            guaranteed.push(parent_share * f64::from(queue.weight) / weights);
         }
         Self { queues, guaranteed, children }
     }
 
-    /// The share of the cluster that a queue is guaranteed.
+    /// Returns the share of the cluster that `queue` is guaranteed.
     pub fn guaranteed(&self, queue: usize) -> f64 {
         self.guaranteed[queue].min(self.queues[queue].max)
     }
 
-    /// A queue and those that it is a part of, upwards.
+    /// Returns `queue` and its ancestors, from the bottom up.
     pub fn path(&self, queue: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(Some(queue), |queue| self.queues[*queue].parent)
     }
 
-    /// Its queues in a cluster of this size, holding nothing.
+    /// Returns an empty usage record for a cluster with `total` resources.
     pub fn usage(&self, total: Amounts) -> Usage<'_> {
         Usage { tree: self, total, held: vec![[0; 3]; self.queues.len()] }
     }
 }
 
-/// What the queues of a tree hold.
+/// The resources held by each queue of a [`Hierarchy`].
 #[derive(Clone, Debug)]
 pub struct Usage<'a> {
     tree: &'a Hierarchy,
@@ -75,69 +72,69 @@ pub struct Usage<'a> {
 }
 
 impl Usage<'_> {
-    /// A queue holds so many times this more; fewer, below 0.
+    /// Adds `times` × `amounts` to `queue` and its ancestors. A negative `times` releases resources.
     pub fn add(&mut self, queue: usize, amounts: Amounts, times: i64) {
         for queue in self.tree.path(queue) {
             (0..3).for_each(|resource| self.held[queue][resource] += amounts[resource] * times);
         }
     }
 
-    /// The share of the cluster that a queue holds.
+    /// Returns the dominant share of the cluster that `queue` holds.
     pub fn share(&self, queue: usize) -> f64 {
         self.share_with(queue, [0; 3])
     }
 
-    fn share_with(&self, queue: usize, more: Amounts) -> f64 {
-        self.dominant(std::array::from_fn(|resource| self.held[queue][resource] + more[resource]))
+    fn share_with(&self, queue: usize, extra: Amounts) -> f64 {
+        self.dominant(std::array::from_fn(|resource| self.held[queue][resource] + extra[resource]))
     }
 
     fn dominant(&self, amounts: Amounts) -> f64 {
-        amounts.iter().zip(self.total).map(|(part, whole)| *part as f64 / whole.max(1) as f64).fold(0.0, f64::max)
+        amounts.iter().zip(self.total).map(|(amount, total)| *amount as f64 / total.max(1) as f64).fold(0.0, f64::max)
     }
 
-    /// The queues on a path that may not hold the whole cluster, each with its `max`.
+    /// Returns `queue` and its ancestors with their `max`, omitting those that may hold the whole cluster.
     fn limits(&self, queue: usize) -> impl Iterator<Item = (usize, f64)> {
         self.tree.path(queue).map(|queue| (queue, self.tree.queues[queue].max)).filter(|(_, max)| *max < 1.0)
     }
 
-    /// Whether a queue and those above it stay within their `max` with so much more.
-    pub fn admits(&self, queue: usize, more: Amounts) -> bool {
-        self.limits(queue).all(|(queue, max)| self.share_with(queue, more) <= max + EPSILON)
+    /// Returns whether `queue` and its ancestors stay within their `max` after adding `extra`.
+    pub fn admits(&self, queue: usize, extra: Amounts) -> bool {
+        self.limits(queue).all(|(queue, max)| self.share_with(queue, extra) <= max + EPSILON)
     }
 
-    /// Whether they would if they held nothing else.
+    /// Returns whether `amounts` would be within the `max` of `queue` and its ancestors if they held nothing else.
     pub fn could_admit(&self, queue: usize, amounts: Amounts) -> bool {
         self.limits(queue).all(|(_, max)| self.dominant(amounts) <= max + EPSILON)
     }
 
-    /// Whether a queue stays within its guarantee with so much more.
-    pub fn is_owed(&self, queue: usize, more: Amounts) -> bool {
-        self.share_with(queue, more) <= self.tree.guaranteed[queue] + EPSILON
+    /// Returns whether `queue` stays within its guarantee after adding `extra`.
+    pub fn is_owed(&self, queue: usize, extra: Amounts) -> bool {
+        self.share_with(queue, extra) <= self.tree.guaranteed[queue] + EPSILON
     }
 
-    /// Whether `claimant` may preempt tasks of `victim` to hold so much more.
-    pub fn may_take(&self, claimant: usize, more: Amounts, victim: usize) -> bool {
-        let side =
-            |own, other| self.tree.path(own).take_while(|queue| self.tree.path(other).all(|it| it != *queue)).last();
-        match (side(claimant, victim), side(victim, claimant)) {
-            (Some(claimant), Some(victim)) => self.is_owed(claimant, more) && !self.is_owed(victim, [0; 3]),
+    /// Returns whether `claimant` may preempt tasks of `victim` to gain `extra` resources.
+    pub fn may_take(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
+        let highest_unshared =
+            |start, other| self.tree.path(start).take_while(|queue| self.tree.path(other).all(|ancestor| ancestor != *queue)).last();
+        match (highest_unshared(claimant, victim), highest_unshared(victim, claimant)) {
+            (Some(claimant), Some(victim)) => self.is_owed(claimant, extra) && !self.is_owed(victim, [0; 3]),
             _ => false,
         }
     }
 
-    /// The queues without parts, in the order in which they are served; ties go to the earlier one.
+    /// Returns the leaf queues in service order; ties go to the lower index.
     pub fn order(&self) -> Vec<usize> {
         let root = self.held.len();
         let mut leaves = Vec::new();
-        let mut open = vec![root];
-        while let Some(queue) = open.pop() {
+        let mut stack = vec![root];
+        while let Some(queue) = stack.pop() {
             let mut children = self.tree.children[queue].clone();
             if children.is_empty() && queue != root {
                 leaves.push(queue);
             }
-            // The bits of numbers that are not negative are in their order.
+            // Non-negative floats sort in the same order as their bit patterns.
             children.order_by_key(|child| (self.share(*child) / self.tree.guaranteed[*child]).to_bits());
-            open.extend(children.into_iter().rev());
+            stack.extend(children.into_iter().rev());
         }
         leaves
     }
@@ -149,7 +146,7 @@ mod tests {
 
     const CPU: Amounts = [1, 0, 0];
 
-    /// Queues 0 and 1 have a half each; 2 and 3 divide the first as 3 to 2, and 3 may hold 30 %.
+    /// Returns a tree where queues 0 and 1 have half each. Queues 2 and 3 split queue 0 at 3:2, and queue 3 is capped at 30 %.
     fn tree() -> Hierarchy {
         let queue = |parent, weight, max| Queue { parent, weight, max };
         Hierarchy::new(vec![queue(None, 1, 1.0), queue(None, 1, 1.0), queue(Some(0), 3, 1.0), queue(Some(0), 2, 0.3)])
@@ -184,12 +181,12 @@ mod tests {
     }
 
     #[test]
-    fn a_share_is_taken_back_where_the_paths_part() {
+    fn preemption_is_decided_below_the_common_ancestor() {
         let tree = tree();
-        // Queue 2 may use its idle sibling's part against a stranger, up to their parent's half.
+        // Against the unrelated queue 1, queue 2 may claim its idle sibling's share, up to their parent's half.
         assert!(holding(&tree, [51, 49, 0]).may_take(2, CPU, 1));
         assert!(!holding(&tree, [50, 50, 0]).may_take(2, CPU, 1));
-        // That sibling takes its part from queue 2, not from the stranger.
+        // The sibling, queue 3, reclaims its share from queue 2 and not from queue 1.
         let usage = holding(&tree, [50, 50, 0]);
         assert_eq!([1, 2, 3].map(|victim| usage.may_take(3, CPU, victim)), [false, true, false]);
     }

@@ -1,7 +1,6 @@
 //! The adaptive detector of Chen, Toueg and Aguilera (2002): the next heartbeat is expected by the sender's schedule.
 //!
-//! It is due one period after the last one left, plus the mean delay, and is missed `margin` later. One late heartbeat hardly moves
-//! that moment, where a timeout moves with it. A heartbeat that was overtaken is ignored.
+//! A heartbeat is due one period after the previous one was sent, plus the mean delay, and counts as missed `margin` later. One late heartbeat hardly moves that deadline, whereas a fixed timeout moves by the full delay. A heartbeat that arrives out of order is ignored.
 
 use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
 use switchyard_base::clock::Time;
@@ -24,7 +23,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 
 #[derive(Clone)]
 struct Chen {
-    /// A period and the margin.
+    /// The heartbeat period plus the margin, in microseconds.
     timeout: f64,
     delays: Window,
     sent: Option<Time>,
@@ -56,9 +55,9 @@ mod tests {
     #[test]
     fn a_late_heartbeat_moves_the_deadline_by_its_share() {
         let mut chen = Chen { timeout: 110.0, delays: Window::new(9), sent: None };
-        let taken =
+        let accepted =
             [(0, 0), (100, 100), (300, 360), (200, 370)].map(|(sent, now)| chen.on_heartbeat(Time(sent), Time(now)));
-        assert_eq!(taken, [true, true, true, false]);
+        assert_eq!(accepted, [true, true, true, false]);
         assert_eq!(chen.deadline(), 430.0);
     }
 }

@@ -1,7 +1,6 @@
 //! A fixed timeout: a worker that is silent for `timeout` is believed to be down.
 //!
-//! Kubernetes watches its nodes so. A crash is noticed between `timeout` − `heartbeat` and `timeout` after it. It decides as
-//! `detect: {heartbeat, timeout}` does, and the run has the figures of a detector besides.
+//! Kubernetes monitors its nodes this way. A crash is detected between `timeout` − `heartbeat` and `timeout` after it happens. The decisions equal those of the scenario setting `detect: {heartbeat, timeout}`, but the run also reports detector metrics.
 
 use super::{Detector, HEARTBEAT, Method, Monitor};
 use switchyard_base::clock::Time;

@@ -1,7 +1,7 @@
-//! Gossip heartbeats, by van Renesse, Minsky and Hayden (1998): each period a member counts up and sends its table to one other.
+//! Gossip heartbeats, by van Renesse, Minsky and Hayden (1998): each period a member increments its counter and sends its table to one other member.
 //!
 //! The receiver keeps the higher counter of each member. A member whose counter has not risen for `fail` has failed. It is
-//! forgotten only after twice that time, or old news would bring it back.
+//! forgotten only after twice that time, or stale gossip would bring it back.
 
 use super::swim::Status;
 use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog};
@@ -30,7 +30,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     },
 };
 
-/// A member's counter, and when it last rose by the clock of the table's owner.
+/// A member's heartbeat counter, and the time of its last increase on the table owner's clock.
 #[derive(Clone, Copy)]
 pub struct Row {
     pub counter: u64,
@@ -38,14 +38,14 @@ pub struct Row {
 }
 
 impl Row {
-    pub fn merge(&mut self, counter: u64, now: Time, forget: Duration) {
-        if counter > self.counter || now.since(self.renewed_at) >= forget {
+    pub fn merge(&mut self, counter: u64, now: Time, cleanup_timeout: Duration) {
+        if counter > self.counter || now.since(self.renewed_at) >= cleanup_timeout {
             *self = Self { counter, renewed_at: now };
         }
     }
 
-    pub fn is_alive(self, now: Time, fail: Duration) -> bool {
-        now.since(self.renewed_at) < fail
+    pub fn is_alive(self, now: Time, fail_timeout: Duration) -> bool {
+        now.since(self.renewed_at) < fail_timeout
     }
 }
 
@@ -53,7 +53,7 @@ impl Row {
 struct Gossip {
     fail_timeout: Duration,
     tables: Vec<Vec<Row>>,
-    /// The failures that each member has taken back.
+    /// Each member's log of the failure verdicts that it later retracted.
     status_logs: Vec<StatusLog>,
 }
 
@@ -67,24 +67,24 @@ impl Gossip {
 
 impl Membership for Gossip {
     fn on_period(&mut self, cx: &mut Context) {
-        let fail = self.fail_timeout;
+        let fail_timeout = self.fail_timeout;
         let target = cx.random_peer();
         let table = self.table(cx);
         table[cx.me] = Row { counter: table[cx.me].counter + 1, renewed_at: cx.now };
-        let alive = table.iter().enumerate().filter(|(_, row)| row.is_alive(cx.now, fail));
-        let news = alive.map(|(member, row)| (member, row.counter)).collect();
-        cx.sends.push((target, Message { kind: Kind::Gossip, origin: cx.me, target, news }));
+        let alive = table.iter().enumerate().filter(|(_, row)| row.is_alive(cx.now, fail_timeout));
+        let updates = alive.map(|(member, row)| (member, row.counter)).collect();
+        cx.sends.push((target, Message { kind: Kind::Gossip, origin: cx.me, target, news: updates }));
     }
 
     fn on_message(&mut self, cx: &mut Context, _from: usize, message: &Message) {
-        let forget = self.fail_timeout + self.fail_timeout;
+        let cleanup_timeout = self.fail_timeout + self.fail_timeout;
         self.table(cx);
         self.status_logs.resize_with(cx.members, StatusLog::default);
         let table = &mut self.tables[cx.me];
         let status_log = &mut self.status_logs[cx.me];
-        for &(member, counter) in message.news.iter().filter(|news| news.0 != cx.me) {
+        for &(member, counter) in message.news.iter().filter(|(member, _)| *member != cx.me) {
             let old = table[member];
-            table[member].merge(counter, cx.now, forget);
+            table[member].merge(counter, cx.now, cleanup_timeout);
             if !old.is_alive(cx.now, self.fail_timeout) && table[member].renewed_at > old.renewed_at {
                 status_log.note(member, old.renewed_at, Status::Suspect);
                 status_log.note(member, old.renewed_at + self.fail_timeout, Status::Confirm);
@@ -98,10 +98,10 @@ impl Membership for Gossip {
         row.map_or(0.0, |row| now.since(row.renewed_at).0 as f64 / self.fail_timeout.0 as f64)
     }
 
-    /// Gossip has no suspicion of its own: that status stands for a counter that has not risen since.
-    fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
-        let Some(row) = self.tables.get(me).and_then(|table| table.get(member)) else { return Opinion::default() };
-        let mut changes = self.status_logs.get(me).map_or_else(Vec::new, |status_log| status_log.changes_of(member));
+    /// Returns the view that `viewer` has of `member`. Gossip has no suspect state, so `Suspect` marks the time since the counter last rose.
+    fn opinion(&self, viewer: usize, member: usize, now: Time) -> Opinion {
+        let Some(row) = self.tables.get(viewer).and_then(|table| table.get(member)) else { return Opinion::default() };
+        let mut changes = self.status_logs.get(viewer).map_or_else(Vec::new, |status_log| status_log.changes_of(member));
         changes.push((row.renewed_at, Status::Suspect));
         changes.extend(
             (!row.is_alive(now, self.fail_timeout)).then_some((row.renewed_at + self.fail_timeout, Status::Confirm)),
@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn old_news_revives_only_a_forgotten_member() {
+    fn stale_counter_revives_only_a_forgotten_member() {
         let mut row = Row { counter: 7, renewed_at: Time::ZERO };
         let alive = [19, 20].map(|now| {
             row.merge(7, Time(now), Duration(20));

@@ -3,7 +3,7 @@
 //! Three formulas have this name. The paper takes gaps between heartbeats as normal, Akka approximates that by a logistic curve
 //! that is too steep beyond four deviations, and Cassandra takes them as exponential. The window starts with `heartbeat` ± a
 //! quarter, as Akka's does. Only the paper's records a gap that ended in suspicion; leaving those out narrows the window's
-//! deviation, so the other two err more often than a low threshold says.
+//! deviation, so the other two err more often than a low threshold implies.
 
 use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
 use std::f64::consts::{LN_10, SQRT_2, TAU};
@@ -45,14 +45,14 @@ const AKKA: usize = 0;
 const EXACT: usize = 1;
 const CASSANDRA: usize = 2;
 
-/// φ by the formula at this place of [`FORMULAS`]. Akka's overflows to infinity, as it does there.
+/// Computes φ with the formula at index `formula` of [`FORMULAS`]. Akka's formula overflows to infinity, as it does in Akka.
 pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
     let y = (silence - mean) / deviation;
     match formula {
         AKKA => libm::log10(1.0 + libm::exp(y * (1.5976 + 0.070_566 * y * y))),
         CASSANDRA => silence / mean / LN_10,
         _ if y < 35.0 => -libm::log10(libm::erfc(y / SQRT_2) / 2.0),
-        // The tail underflows here: its asymptotic series, in logarithms.
+        // The tail probability underflows here, so use the logarithm of its asymptotic series.
         _ => (y * y / 2.0 + libm::log(y * TAU.sqrt()) - libm::log1p((3.0 / (y * y) - 1.0) / (y * y))) / LN_10,
     }
 }
@@ -61,7 +61,7 @@ pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
 pub struct Accrual {
     formula: usize,
     threshold: f64,
-    /// How many deviations above the mean φ reaches the threshold.
+    /// Number of standard deviations above the mean at which φ reaches the threshold.
     critical: f64,
     pause: f64,
     min_deviation: f64,
@@ -72,12 +72,13 @@ pub struct Accrual {
 impl Accrual {
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
-        let first = values.duration("heartbeat").0 as i64;
+        let heartbeat = values.duration("heartbeat").0 as i64;
         let formula = values.choice("formula");
         let threshold = values.real("threshold");
         let mut gaps = Window::new(values.count("window"));
-        gaps.add(first - first / 4);
-        gaps.add(first + first / 4);
+        gaps.add(heartbeat - heartbeat / 4);
+        gaps.add(heartbeat + heartbeat / 4);
+        // φ grows with the silence, so bisection finds where it crosses the threshold.
         let (_, critical) = (0..64).fold((-1.0, 1e3), |(low, high): (f64, f64), _| {
             let y = f64::midpoint(low, high);
             if phi(formula, 1.0 + y, 1.0, 1.0) < threshold { (y, high) } else { (low, y) }
@@ -98,7 +99,7 @@ impl Accrual {
         self.last.map_or(0.0, |last| phi(self.formula, now.since(last).0 as f64, mean, deviation))
     }
 
-    /// Mean and deviation of the next gap. Those of an exponential distribution are equal.
+    /// Returns the mean and standard deviation of the next heartbeat interval. They are equal for an exponential distribution.
     fn expected(&self) -> (f64, f64) {
         let mean = self.gaps.mean().max(1.0);
         match self.formula {
@@ -136,7 +137,7 @@ mod tests {
     use switchyard_base::clock::Time;
 
     #[test]
-    fn the_silence_until_phi_is_8() {
+    fn deadline_is_where_phi_reaches_8() {
         for (formula, ms) in [("akka", 1_522.6), ("exact_normal", 1_561.2), ("cassandra", 18_420.68)] {
             let detector =
                 build_policy::<Detection>(&format!("phi_accrual: {{formula: {formula}, pause: 0, window: 5}}"));

@@ -1,11 +1,8 @@
 //! SWIM, by Das, Gupta and Motivala (2002): each period every member pings one other, chosen at random.
 //!
-//! Without an answer by half of the period it asks `indirect` others to ping for it, and without one by the end it suspects the
-//! target. News rides on pings and answers. A member that hears of its own suspicion refutes it with a higher incarnation;
-//! otherwise the suspicion is confirmed after `suspicion` × max(1, log₁₀ n) periods, as in memberlist.
+//! If no ack arrives by half of the period, the member asks `indirect` others to ping for it; if none arrives by the end, it suspects the target. Updates (rumours) are piggybacked on pings and acks. A member that learns it is suspected refutes that with a higher incarnation number. Otherwise the suspicion is confirmed after `suspicion` × max(1, log₁₀ n) periods, as in memberlist.
 //!
-//! A confirmation is final, so a member that learns of its own joins again as a new generation. One ping in ten may go to a
-//! confirmed member, which mends partitions. Round-robin probing and Lifeguard are left out.
+//! A confirmation is final, so a member that learns it was confirmed dead rejoins as a new generation. One ping in ten may go to a member confirmed dead, which heals partitions. Round-robin probing and Lifeguard are not modelled.
 
 use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog};
 use std::collections::{BTreeMap, VecDeque};
@@ -37,11 +34,11 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     },
 };
 
-/// The most rumours on one message.
+/// Maximum number of rumours piggybacked on one message.
 const PIGGYBACK: usize = 6;
-/// How often a rumour is passed on, for each digit of the number of members.
+/// Number of times a rumour is sent, per decimal digit of the member count.
 const RETRANSMIT: u32 = 4;
-/// One ping in so many goes to any member, confirmed or not.
+/// On average, one in this many pings is blind: it may go to any member, even one confirmed dead.
 const PINGS_PER_BLIND: u64 = 10;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,7 +49,7 @@ pub enum Status {
     Confirm,
 }
 
-/// What is believed of a member.
+/// The believed state of a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Belief {
     pub generation: u32,
@@ -61,14 +58,14 @@ pub struct Belief {
 }
 
 impl Belief {
-    /// Section 4.2 of the paper, within a generation.
+    /// Returns whether this belief replaces `old`. Within a generation, the rule is that of section 4.2 of the paper.
     pub fn overrides(self, old: Self) -> bool {
         let rank =
-            |it: Self| (it.generation, if it.status == Status::Confirm { u32::MAX } else { it.incarnation }, it.status);
+            |belief: Self| (belief.generation, if belief.status == Status::Confirm { u32::MAX } else { belief.incarnation }, belief.status);
         rank(self) > rank(old)
     }
 
-    /// What a member with this belief of itself answers to a rumour about itself.
+    /// Returns the belief with which a member refutes `rumour` about itself, if it needs to. `self` is its current belief about itself.
     pub fn refutation(self, rumour: Self) -> Option<Self> {
         match rumour.status {
             Status::Suspect => Some(Self { incarnation: rumour.incarnation + 1, ..self }),
@@ -90,9 +87,9 @@ impl Belief {
 
 #[derive(Clone, Default)]
 struct Member {
-    /// Only what differs from the start, with the moment since which it is believed.
+    /// The beliefs that differ from the initial one, each with the time when it was adopted.
     table: BTreeMap<usize, (Belief, Time)>,
-    /// Members to tell of, with how many more times; the least told first.
+    /// The members to spread rumours about, each with its remaining transmissions. The least transmitted come first.
     rumours: VecDeque<(usize, u32)>,
     /// The target that has not answered in this period.
     probe: Option<usize>,
@@ -102,14 +99,14 @@ struct Member {
 
 impl Member {
     fn belief_of(&self, member: usize) -> Belief {
-        self.table.get(&member).map_or_else(Belief::default, |known| known.0)
+        self.table.get(&member).map_or_else(Belief::default, |&(belief, _)| belief)
     }
 
     fn adopt(&mut self, cx: &Context, member: usize, belief: Belief) {
         if belief.overrides(self.belief_of(member)) {
             self.table.insert(member, (belief, cx.now));
             self.status_log.note(member, cx.now, belief.status);
-            self.rumours.retain(|rumour| rumour.0 != member);
+            self.rumours.retain(|&(subject, _)| subject != member);
             self.rumours.push_front((member, RETRANSMIT * (cx.members.ilog10() + 1)));
         }
     }
@@ -126,30 +123,31 @@ impl Member {
         self.adopt(cx, member, answer);
     }
 
-    /// What a member concluded while it was cut off or frozen says nothing about the others.
+    /// Drops all suspicions, because those formed while this member was partitioned or paused are no evidence about the others.
     fn forget_suspicions(&mut self, now: Time) {
         self.rumours.clear();
         self.probe = None;
-        for (member, (belief, _)) in self.table.iter_mut().filter(|(_, known)| known.0.status == Status::Suspect) {
+        for (member, (belief, _)) in self.table.iter_mut().filter(|(_, (belief, _))| belief.status == Status::Suspect) {
             belief.status = Status::Alive;
             self.status_log.note(*member, now, Status::Alive);
         }
     }
 
-    /// The news begins with the sender and the receiver.
+    /// Sends a message with the beliefs about the sender and the receiver, followed by piggybacked rumours.
     fn send(&mut self, cx: &mut Context, to: usize, kind: Kind, [origin, target]: [usize; 2]) {
-        let told: Vec<_> = self.rumours.drain(..self.rumours.len().min(PIGGYBACK)).collect();
-        self.rumours.extend(told.iter().filter(|rumour| rumour.1 > 1).map(|&(member, left)| (member, left - 1)));
-        let about = [cx.me, to].into_iter().chain(told.iter().map(|rumour| rumour.0));
-        let news = about.map(|member| (member, self.belief_of(member).encode())).collect();
-        cx.sends.push((to, Message { kind, origin, target, news }));
+        let piggybacked: Vec<_> = self.rumours.drain(..self.rumours.len().min(PIGGYBACK)).collect();
+        self.rumours.extend(piggybacked.iter().filter(|(_, left)| *left > 1).map(|&(member, left)| (member, left - 1)));
+        let subjects = [cx.me, to].into_iter().chain(piggybacked.iter().map(|&(member, _)| member));
+        let updates = subjects.map(|member| (member, self.belief_of(member).encode())).collect();
+        cx.sends.push((to, Message { kind, origin, target, news: updates }));
     }
 
-    /// A member that is neither confirmed nor taken, if a few draws find one.
-    fn pick(&self, cx: &mut Context, taken: &[usize]) -> Option<usize> {
-        (0..32)
+    /// Returns a random peer that is neither confirmed dead nor in `excluded`, if a few draws find one.
+    fn pick(&self, cx: &mut Context, excluded: &[usize]) -> Option<usize> {
+        const DRAWS_MAX: usize = 32;
+(0..DRAWS_MAX)
             .map(|_| cx.random_peer())
-            .find(|other| self.belief_of(*other).status != Status::Confirm && !taken.contains(other))
+            .find(|other| self.belief_of(*other).status != Status::Confirm && !excluded.contains(other))
     }
 }
 
@@ -167,7 +165,7 @@ impl Swim {
         &mut self.members[cx.me]
     }
 
-    /// Microseconds from a suspicion to its confirmation.
+    /// Returns the microseconds from a suspicion to its confirmation.
     fn timeout(&self) -> f64 {
         self.period.0 as f64 * f64::from(self.suspicion) * libm::log10(self.members.len() as f64).max(1.0)
     }
@@ -177,73 +175,73 @@ impl Membership for Swim {
     fn on_period(&mut self, cx: &mut Context) {
         let period = self.period;
         let timeout = self.timeout();
-        let me = self.member(cx);
-        if cx.now.since(std::mem::replace(&mut me.period_began, cx.now)) > period {
-            me.forget_suspicions(cx.now);
+        let local = self.member(cx);
+        if cx.now.since(std::mem::replace(&mut local.period_began, cx.now)) > period {
+            local.forget_suspicions(cx.now);
         }
-        if let Some(silent) = me.probe.filter(|target| me.belief_of(*target).status == Status::Alive) {
+        if let Some(silent) = local.probe.filter(|target| local.belief_of(*target).status == Status::Alive) {
             cx.suspects = Some(silent);
-            me.adopt(cx, silent, Belief { status: Status::Suspect, ..me.belief_of(silent) });
+            local.adopt(cx, silent, Belief { status: Status::Suspect, ..local.belief_of(silent) });
         }
         let is_due =
-            |known: &(Belief, Time)| known.0.status == Status::Suspect && cx.now.since(known.1).0 as f64 >= timeout;
-        let due: Vec<_> = me.table.iter().filter(|(_, known)| is_due(known)).map(|(member, _)| *member).collect();
+            |&(belief, since): &(Belief, Time)| belief.status == Status::Suspect && cx.now.since(since).0 as f64 >= timeout;
+        let due: Vec<_> = local.table.iter().filter(|(_, entry)| is_due(entry)).map(|(member, _)| *member).collect();
         for member in due {
-            me.adopt(cx, member, Belief { status: Status::Confirm, ..me.belief_of(member) });
+            local.adopt(cx, member, Belief { status: Status::Confirm, ..local.belief_of(member) });
         }
-        let living = if cx.rng.below(PINGS_PER_BLIND) == 0 { None } else { me.pick(cx, &[]) };
-        let target = living.unwrap_or_else(|| cx.random_peer());
-        me.probe = Some(target).filter(|target| me.belief_of(*target).status != Status::Confirm);
-        me.send(cx, target, Kind::Ping, [cx.me, target]);
+        let live_peer = if cx.rng.below(PINGS_PER_BLIND) == 0 { None } else { local.pick(cx, &[]) };
+        let target = live_peer.unwrap_or_else(|| cx.random_peer());
+        local.probe = Some(target).filter(|target| local.belief_of(*target).status != Status::Confirm);
+        local.send(cx, target, Kind::Ping, [cx.me, target]);
     }
 
     fn on_half_period(&mut self, cx: &mut Context) {
         let indirect = self.indirect;
-        let me = self.member(cx);
-        let Some(target) = me.probe else { return };
-        let mut taken = vec![target];
+        let local = self.member(cx);
+        let Some(target) = local.probe else { return };
+        let mut excluded = vec![target];
         for _ in 0..indirect {
-            let Some(helper) = me.pick(cx, &taken) else { return };
-            taken.push(helper);
-            me.send(cx, helper, Kind::PingRequest, [cx.me, target]);
+            let Some(helper) = local.pick(cx, &excluded) else { return };
+            excluded.push(helper);
+            local.send(cx, helper, Kind::PingRequest, [cx.me, target]);
         }
     }
 
     fn on_message(&mut self, cx: &mut Context, from: usize, message: &Message) {
-        let me = self.member(cx);
+        let local = self.member(cx);
         for &(member, bits) in &message.news {
-            // A confirmed sender is believed only about itself and the receiver.
-            if member == from || member == cx.me || me.belief_of(from).status != Status::Confirm {
-                me.on_rumour(cx, member, Belief::decode(bits));
+            // A sender that is confirmed dead is believed only about itself and the receiver.
+            if member == from || member == cx.me || local.belief_of(from).status != Status::Confirm {
+                local.on_rumour(cx, member, Belief::decode(bits));
             }
         }
         let probe @ [origin, target] = [message.origin, message.target];
         match message.kind {
-            Kind::Ping => me.send(cx, from, Kind::Ack, probe),
-            Kind::PingRequest => me.send(cx, target, Kind::Ping, probe),
-            Kind::Ack if origin != cx.me => me.send(cx, origin, Kind::Ack, probe),
-            Kind::Ack | Kind::Gossip => me.probe = me.probe.filter(|silent| *silent != target),
+            Kind::Ping => local.send(cx, from, Kind::Ack, probe),
+            Kind::PingRequest => local.send(cx, target, Kind::Ping, probe),
+            Kind::Ack if origin != cx.me => local.send(cx, origin, Kind::Ack, probe),
+            Kind::Ack | Kind::Gossip => local.probe = local.probe.filter(|silent| *silent != target),
         }
     }
 
     fn suspicion(&self, member: usize, now: Time) -> f64 {
-        let known = self.members.get(OBSERVER).and_then(|observer| observer.table.get(&member));
-        known.map_or(0.0, |(belief, since)| match belief.status {
+        let entry = self.members.get(OBSERVER).and_then(|observer| observer.table.get(&member));
+        entry.map_or(0.0, |(belief, since)| match belief.status {
             Status::Alive => 0.0,
             Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.timeout()).min(0.99),
             Status::Confirm => 1.0,
         })
     }
 
-    /// Either may draw the other for a blind ping.
+    /// Returns the mean number of periods until either of two members draws the other for a blind ping.
     fn periods_to_rejoin(&self) -> u64 {
         PINGS_PER_BLIND * self.members.len().saturating_sub(1) as u64 / 2
     }
 
-    fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
-        let known = self.members.get(me).and_then(|me| Some((me, *me.table.get(&member)?)));
-        let Some((me, (belief, since))) = known else { return Opinion::default() };
-        let mut changes = me.status_log.changes_of(member);
+    fn opinion(&self, viewer: usize, member: usize, now: Time) -> Opinion {
+        let entry = self.members.get(viewer).and_then(|local| Some((local, *local.table.get(&member)?)));
+        let Some((local, (belief, since))) = entry else { return Opinion::default() };
+        let mut changes = local.status_log.changes_of(member);
         if changes.is_empty() {
             changes.push((since, belief.status));
         }
@@ -256,7 +254,7 @@ impl Membership for Swim {
     }
 }
 
-/// The expected number of periods until one of the other members pings a crashed one: section 3.1.
+/// Returns the expected number of periods until some member pings a crashed one (section 3.1 of the paper).
 pub fn periods_to_detection(members: f64) -> f64 {
     1.0 / (1.0 - libm::pow(1.0 - 1.0 / (members - 1.0), members - 1.0))
 }

@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_rises_by_one_and_falls_by_a_tenth() {
+    fn limit_rises_by_one_and_falls_by_a_tenth() {
         let mut aimd = Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow_threshold: Duration::SECOND };
         let now = switchyard_base::clock::Time::ZERO;
         let limits = [true, true, false, false].map(|ok| {

@@ -1,4 +1,4 @@
-//! Backpressure by credits, as in Reactive Streams: a client sends only what the server has room for.
+//! Backpressure by credits, as in Reactive Streams: a client sends only what the server has capacity for.
 //!
 //! An attempt takes a credit, and only the server's answer gives it back: a timeout does not. Without a credit a request waits in
 //! the client's buffer. In a chain a layer that waits keeps its own caller's credit, so the queue forms at the first client.
@@ -32,11 +32,11 @@ struct Credits {
 
 impl Gate for Credits {
     fn permit(&mut self, call: &Call) -> Permit {
-        let spent = call.unanswered >= self.credits;
-        if spent && call.held < self.buffer {
+        let is_exhausted = call.unanswered >= self.credits;
+        if is_exhausted && call.held < self.buffer {
             Permit::Wait(Duration::LONGEST)
         } else {
-            Permit::unless(spent, Failure::ConcurrencyLimit)
+            Permit::unless(is_exhausted, Failure::ConcurrencyLimit)
         }
     }
 
@@ -55,7 +55,7 @@ mod tests {
 
     #[test]
     fn an_attempt_that_timed_out_keeps_its_credit() {
-        let ask = |held| Credits { credits: 1, buffer: 1 }.permit(&Call { unanswered: 1, held, ..Call::default() });
-        assert_eq!([ask(0), ask(1)], [Permit::Wait(Duration::LONGEST), Permit::Refuse(Failure::ConcurrencyLimit)]);
+        let permit = |held| Credits { credits: 1, buffer: 1 }.permit(&Call { unanswered: 1, held, ..Call::default() });
+        assert_eq!([permit(0), permit(1)], [Permit::Wait(Duration::LONGEST), Permit::Refuse(Failure::ConcurrencyLimit)]);
     }
 }

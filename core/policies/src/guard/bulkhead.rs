@@ -1,7 +1,6 @@
 //! The bulkhead of resilience4j: a client has at most `calls` attempts in flight.
 //!
-//! Others wait up to `wait` for a place, or fail. Little's law gives the size: rate × response time, with room for the tail. An
-//! attempt that times out frees its place, although the server may still work on it.
+//! Further attempts wait up to `wait` for a slot, or fail. Little's law gives the size: rate × response time, plus headroom for the tail. An attempt that times out frees its slot, although the server may still be working on it.
 
 use super::{Call, Gate, Permit};
 use switchyard_base::clock::Duration;
@@ -50,10 +49,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_full_bulkhead_refuses_or_lets_wait() {
-        let ask = |in_flight, wait| Bulkhead { calls: 2, wait }.permit(&Call { in_flight, ..Call::default() });
-        assert_eq!(ask(1, Duration::ZERO), Permit::Send);
-        assert_eq!(ask(2, Duration::ZERO), Permit::Refuse(Failure::ConcurrencyLimit));
-        assert_eq!(ask(2, Duration::SECOND), Permit::Wait(Duration::SECOND));
+    fn full_bulkhead_refuses_or_delays_attempts() {
+        let permit = |in_flight, wait| Bulkhead { calls: 2, wait }.permit(&Call { in_flight, ..Call::default() });
+        assert_eq!(permit(1, Duration::ZERO), Permit::Send);
+        assert_eq!(permit(2, Duration::ZERO), Permit::Refuse(Failure::ConcurrencyLimit));
+        assert_eq!(permit(2, Duration::SECOND), Permit::Wait(Duration::SECOND));
     }
 }

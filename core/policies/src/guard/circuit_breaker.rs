@@ -1,8 +1,6 @@
-//! The circuit breaker of resilience4j: it opens by the share of failed or slow calls in a sliding window.
+//! The circuit breaker of resilience4j, which opens on the share of failed or slow calls in a sliding window.
 //!
-//! Closed, it judges from `minimum` calls on. Open, it refuses, and the first call more than `wait` later is the first of `trials`.
-//! These are judged by the same thresholds. Each state starts with an empty window, and a window of seconds holds the current
-//! whole second and those before it.
+//! While closed, the breaker evaluates the window once it holds `minimum` calls. While open, it refuses calls, and the first call more than `wait` later is the first of `trials` trial calls. The trials are evaluated against the same thresholds. Each state starts with an empty window, and a time-based window holds the current whole second and those before it.
 
 use super::{Call, Circuit, Ended, Gate, Permit};
 use std::collections::VecDeque;
@@ -32,7 +30,8 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
             by_time: values.choice("window") == 1,
             size: values.count("size"),
             minimum: values.count("minimum"),
-            thresholds: [values.real("failure_percent"), values.real("slow_percent")],
+            failure_percent: values.real("failure_percent"),
+slow_percent: values.real("slow_percent"),
             slow_threshold: values.duration("slow"),
             wait: values.duration("wait"),
             trials: values.count("trials"),
@@ -41,22 +40,45 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     },
 };
 
+#[derive(Clone, Copy, Default)]
+struct CallCounts {
+    failed: u32,
+    slow: u32,
+    calls: u32,
+}
+
+impl CallCounts {
+    fn add(&mut self, other: Self) {
+        self.failed += other.failed;
+        self.slow += other.slow;
+        self.calls += other.calls;
+    }
+
+    fn subtract(&mut self, other: Self) {
+        self.failed -= other.failed;
+        self.slow -= other.slow;
+        self.calls -= other.calls;
+    }
+}
+
 #[derive(Clone, Default)]
 struct Breaker {
     by_time: bool,
     size: u32,
     minimum: u32,
-    /// Percent of failed and of slow calls.
-    thresholds: [f64; 2],
+    /// Percentage of failed calls that opens the circuit.
+    failure_percent: f64,
+/// Percentage of slow calls that opens the circuit.
+slow_percent: f64,
     slow_threshold: Duration,
     wait: Duration,
     trials: u32,
     state: Circuit,
-    since: Time,
-    tried: u32,
-    /// By call or second: failed, slow and all calls.
-    window: VecDeque<(u64, [u32; 3])>,
-    sums: [u32; 3],
+    /*>>state_since*/ since: Time,
+    /*>>trials_sent*/ tried: u32,
+    /// The counts of each slot in the window. A slot is one call, or one second if `by_time` is set.
+    window: VecDeque<(u64, CallCounts)>,
+totals: CallCounts,
 }
 
 impl Breaker {
@@ -64,19 +86,19 @@ impl Breaker {
         self.state = state;
         self.since = now;
         self.tried = 0;
-        self.sums = [0; 3];
+        self.totals = CallCounts::default();
         self.window.clear();
     }
 
-    /// Puts a call into the window, and takes what leaves the window out of the sums.
-    fn slide(&mut self, now: Time, call: [u32; 3]) {
-        let slot = if self.by_time { now.0 / SECOND } else { self.window.back().map_or(0, |last| last.0 + 1) };
-        match self.window.back_mut().filter(|last| last.0 == slot) {
-            Some(last) => (0..3).for_each(|kind| last.1[kind] += call[kind]),
+    /// Adds a call to the window, and subtracts the expired slots from `totals`.
+    fn slide(&mut self, now: Time, call: CallCounts) {
+        let slot = if self.by_time { now.0 / SECOND } else { self.window.back().map_or(0, |(last_slot, _)| last_slot + 1) };
+        match self.window.back_mut().filter(|(last_slot, _)| *last_slot == slot) {
+            Some((_, counts)) => counts.add(call),
             None => self.window.push_back((slot, call)),
         }
-        while let Some((_, old)) = self.window.pop_front_if(|first| first.0 + u64::from(self.size) <= slot) {
-            (0..3).for_each(|kind| self.sums[kind] -= old[kind]);
+        while let Some((_, old)) = self.window.pop_front_if(|(first_slot, _)| *first_slot + u64::from(self.size) <= slot) {
+            self.totals.subtract(old);
         }
     }
 }
@@ -94,8 +116,9 @@ impl Gate for Breaker {
     }
 
     fn on_ended(&mut self, ended: &Ended) {
-        let call = [!ended.ok, ended.now.since(ended.sent) > self.slow_threshold, true].map(u32::from);
-        let most = match self.state {
+        let is_slow = ended.now.since(ended.sent) > self.slow_threshold;
+let call = CallCounts { failed: u32::from(!ended.ok), slow: u32::from(is_slow), calls: 1 };
+let window_size = match self.state {
             Circuit::Closed => {
                 self.slide(ended.now, call);
                 if self.by_time { u32::MAX } else { self.size }
@@ -103,11 +126,12 @@ impl Gate for Breaker {
             Circuit::HalfOpen if ended.sent >= self.since => self.trials,
             _ => return,
         };
-        (0..3).for_each(|kind| self.sums[kind] += call[kind]);
-        if self.sums[2] < self.minimum.min(most) {
+        self.totals.add(call);
+if self.totals.calls < self.minimum.min(window_size) {
             return;
         }
-        if (0..2).any(|kind| f64::from(self.sums[kind]) * 100.0 >= self.thresholds[kind] * f64::from(self.sums[2])) {
+        let reaches = |count: u32, percent: f64| f64::from(count) * 100.0 >= percent * f64::from(self.totals.calls);
+if reaches(self.totals.failed, self.failure_percent) || reaches(self.totals.slow, self.slow_percent) {
             self.enter(Circuit::Open, ended.now);
         } else if self.state == Circuit::HalfOpen {
             self.enter(Circuit::Closed, ended.now);
@@ -124,7 +148,7 @@ impl Gate for Breaker {
 
     fn level(&self, call: &Call) -> [f64; 2] {
         match self.state {
-            Circuit::Closed => [self.sums[0], self.sums[2]].map(f64::from),
+            Circuit::Closed => [self.totals.failed, self.totals.calls].map(f64::from),
             Circuit::Open => [call.now.since(self.since).min(self.wait), self.wait].map(Duration::as_secs_f64),
             Circuit::HalfOpen => [self.tried, self.trials].map(f64::from),
         }

@@ -1,7 +1,6 @@
 //! The circuit breaker of gobreaker: it opens after more than `failures` failures in a row.
 //!
-//! After `wait` it is half open: one failure opens it again, `trials` successes close it. Each state, and each `interval` while
-//! closed, starts with counts of zero and ignores calls that were sent before. `ratio` is the other rule of its documentation.
+//! After `wait` the breaker is half open: one failure opens it again, and `trials` successes close it. Each state, and each `interval` while closed, starts with counts of zero and ignores calls that were sent earlier. `ratio` selects the failure-ratio rule from gobreaker's documentation instead.
 
 use super::{Call, Circuit, Ended, Gate, Permit};
 use switchyard_base::clock::{Duration, Time};
@@ -89,8 +88,8 @@ impl Breaker {
 impl Gate for Breaker {
     fn permit(&mut self, call: &Call) -> Permit {
         self.advance(call.now);
-        let tried = self.state == Circuit::HalfOpen && self.counts.requests >= self.trials;
-        Permit::unless(self.state == Circuit::Open || tried, Failure::BreakerOpen)
+        let trials_exhausted = self.state == Circuit::HalfOpen && self.counts.requests >= self.trials;
+        Permit::unless(self.state == Circuit::Open || trials_exhausted, Failure::BreakerOpen)
     }
 
     fn on_sent(&mut self, _call: &Call) {

@@ -32,38 +32,56 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     },
 };
 
+/// Number of time slices that `ttl` is divided into.
+const SLICES: u64 = 1_000;
+
+#[derive(Clone, Copy, Default)]
+struct Counts {
+    requests: u64,
+    retries: u64,
+}
+
+impl Counts {
+    fn plus(self, other: Self) -> Self {
+        Self { requests: self.requests + other.requests, retries: self.retries + other.retries }
+    }
+
+    fn minus(self, other: Self) -> Self {
+        Self { requests: self.requests - other.requests, retries: self.retries - other.retries }
+    }
+}
+
 #[derive(Clone, Default)]
 struct Budget {
     share: f64,
     reserve: f64,
     ttl: Duration,
     /// The start of each slice, with its requests and its retries.
-    slices: VecDeque<(Time, [u64; 2])>,
-    sums: [u64; 2],
+    slices: VecDeque<(Time, Counts)>,
+totals: Counts,
 }
 
 impl Gate for Budget {
     fn permit(&mut self, call: &Call) -> Permit {
-        while let Some((_, counts)) = self.slices.pop_front_if(|slice| slice.0 + self.ttl <= call.now) {
-            self.sums = [self.sums[0] - counts[0], self.sums[1] - counts[1]];
+        while let Some((_, counts)) = self.slices.pop_front_if(|(start, _)| *start + self.ttl <= call.now) {
+            self.totals = self.totals.minus(counts);
         }
-        let balance = self.reserve + self.share * self.sums[0] as f64 - self.sums[1] as f64;
+        let balance = self.reserve + self.share * self.totals.requests as f64 - self.totals.retries as f64;
         Permit::unless(call.retry && floor(balance) == 0, Failure::BudgetSpent)
     }
 
     fn on_sent(&mut self, call: &Call) {
-        let kind = usize::from(call.retry);
-        self.sums[kind] += 1;
-        match self.slices.back_mut().filter(|slice| call.now.since(slice.0).0 < self.ttl.0 / 1_000) {
-            Some(slice) => slice.1[kind] += 1,
-            None => self.slices.push_back((call.now, [(!call.retry).into(), call.retry.into()])),
+        let sent = Counts { requests: (!call.retry).into(), retries: call.retry.into() };
+self.totals = self.totals.plus(sent);
+match self.slices.back_mut().filter(|(start, _)| call.now.since(*start).0 < self.ttl.0 / SLICES) {
+Some((_, counts)) => *counts = counts.plus(sent),
+None => self.slices.push_back((call.now, sent)),
         }
     }
 
     fn level(&self, call: &Call) -> [f64; 2] {
-        let expired = self.slices.iter().take_while(|slice| slice.0 + self.ttl <= call.now);
-        let [requests, retries] =
-            expired.fold(self.sums, |sums, (_, counts)| [sums[0] - counts[0], sums[1] - counts[1]]);
+        let expired = self.slices.iter().take_while(|(start, _)| *start + self.ttl <= call.now);
+        let Counts { requests, retries } = expired.fold(self.totals, |totals, (_, counts)| totals.minus(*counts));
         let earned = self.reserve + self.share * requests as f64;
         [floor(earned - retries as f64), floor(earned)].map(f64::from)
     }

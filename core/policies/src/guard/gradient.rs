@@ -37,9 +37,9 @@ pub struct Gradient {
     limit: u32,
     min: u32,
     max: u32,
-    ideal: f64,
+    /*>>ideal_micros*/ ideal: f64,
     window: Duration,
-    since: Time,
+    /*>>window_start*/ since: Time,
     sum: f64,
     samples: f64,
 }
@@ -54,7 +54,7 @@ impl Gradient {
         Self { limit, min, max, ideal, window: values.duration("window"), ..Self::default() }
     }
 
-    /// The limit after a window with this response time, in microseconds.
+    /// Updates and returns the limit after a window whose response time was `sample` microseconds.
     pub fn adapt(&mut self, sample: f64) -> u32 {
         let scaled = (self.ideal / sample.max(1.0)).clamp(0.5, 2.0) * f64::from(self.limit);
         self.limit = floor(scaled + scaled.sqrt()).max(self.min).min(self.max);

@@ -1,7 +1,7 @@
-//! A canary: a new balancer first places a share of the tasks, and is put in force only if these fare no worse than the rest.
+//! Canary release: a new balancer first places a share of the tasks, and is adopted only if they do no worse than the rest.
 //!
 //! Beyer et al., *The Site Reliability Workbook*, chapter 16. After `length` it is rolled back if its mean response time or its
-//! share of errors is more than `tolerance` times that of the rest, or if either side has no answer to show. Both sides share the
+//! share of errors is more than `tolerance` times that of the rest, or if either side has no responses. Both sides share the
 //! workers, so harm that comes only with the full load goes unseen.
 
 use super::{Context, Healer, Remedy, Signal};
@@ -31,10 +31,10 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
 };
 
 #[derive(Clone, Copy, Default)]
-struct Side {
+/*>>GroupStats*/ struct Side {
     answers: f64,
     errors: f64,
-    micros: f64,
+    /*>>total_micros*/ micros: f64,
 }
 
 #[derive(Clone, Default)]
@@ -42,9 +42,9 @@ struct Canary {
     percent: u32,
     length: Duration,
     tolerance: f64,
-    ends: Option<Time>,
-    /// The baseline, and the canary.
-    sides: [Side; 2],
+    /*>>trial_end*/ ends: Option<Time>,
+    baseline: Side,
+canary: Side,
 }
 
 impl Healer for Canary {
@@ -52,21 +52,26 @@ impl Healer for Canary {
         match signal {
             Signal::Change => {
                 self.ends = Some(cx.now + self.length);
-                self.sides = Default::default();
+                self.baseline = Side::default();
+self.canary = Side::default();
                 cx.remedies.push(Remedy::Trial { percent: self.percent });
             }
             Signal::Answer { ok, took, canary, .. } => {
-                let side = &mut self.sides[usize::from(canary)];
-                side.answers += 1.0;
-                side.errors += f64::from(u8::from(!ok));
-                side.micros += took.0 as f64;
+                let group = if canary { &mut self.canary } else { &mut self.baseline };
+                group.answers += 1.0;
+                group.errors += f64::from(u8::from(!ok));
+                group.micros += took.0 as f64;
             }
             Signal::Due => {
                 self.ends = None;
-                // A side without answers has means that are no numbers, which fail every comparison.
-                let [old, new] = self.sides.map(|side| [side.micros / side.answers, side.errors / side.answers]);
-                let [baseline, canary] = [old, new].map(|means| Duration(means[0] as u64));
-                cx.remedies.push(if (0..2).all(|figure| new[figure] <= self.tolerance * old[figure]) {
+                // A group without answers has NaN means, which fail every comparison.
+                let mean_micros = |group: Side| group.micros / group.answers;
+let error_rate = |group: Side| group.errors / group.answers;
+let baseline = Duration(mean_micros(self.baseline) as u64);
+let canary = Duration(mean_micros(self.canary) as u64);
+let is_acceptable = mean_micros(self.canary) <= self.tolerance * mean_micros(self.baseline)
+    && error_rate(self.canary) <= self.tolerance * error_rate(self.baseline);
+cx.remedies.push(if is_acceptable {
                     Remedy::Promote { canary, baseline }
                 } else {
                     Remedy::RollBack { canary, baseline }

@@ -1,7 +1,6 @@
 //! Envoy's outlier detection by consecutive errors: a worker that fails `errors` times in a row is ejected at once.
 //!
-//! Timeouts and slow answers count as errors, so it finds a grey worker whose heartbeats are in order. The count starts anew
-//! whether or not the limit allows the ejection. With fewer than ten workers the default limit allows none.
+//! Timeouts and slow answers count as errors, so the rule detects grey failures, where a worker's heartbeats look healthy. The count restarts whether or not `max_percent` allows the ejection. With fewer than ten workers the default limit allows none.
 
 use super::ejection::{BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW};
 use super::{Context, Healer, Signal};
@@ -64,7 +63,7 @@ mod tests {
     fn slow_answers_eject_up_to_the_limit() {
         let slow = [0, 0, 1, 1]
             .map(|node| (1, Signal::Answer { node: NodeId(node), ok: true, took: Duration::SECOND, canary: false }));
-        let done = remedy_log("consecutive_errors: {errors: 2, slow: 999ms, max_percent: 20}", &slow);
-        assert_eq!(done, "1 Eject, 1 Withheld, 40 Return");
+        let log = remedy_log("consecutive_errors: {errors: 2, slow: 999ms, max_percent: 20}", &slow);
+        assert_eq!(log, "1 Eject, 1 Withheld, 40 Return");
     }
 }

@@ -17,7 +17,7 @@ pub(super) const SLOW: Param = Param::millis("slow", 0, 60_000, "An answer that 
 
 #[derive(Clone, Default)]
 pub(super) struct Host {
-    /// The end of its ejection.
+    /// End of the host's ejection, if it is ejected.
     ejected_until: Option<Time>,
     multiplier: u64,
     pub answers: u32,
@@ -36,7 +36,7 @@ pub(super) struct Ejections {
 }
 
 impl Ejections {
-    /// From values that begin with the five parameters above.
+    /// Creates the state from `values`, which must include the five parameters defined in this module.
     pub fn new(values: KeyedValues<'_>) -> Self {
         let interval = values.duration("interval");
         let base = values.duration("base");
@@ -53,15 +53,15 @@ impl Ejections {
         }
     }
 
-    /// `None` while it is ejected.
+    /// Returns the record of `node`, or `None` while it is ejected.
     pub fn host_unless_ejected(&mut self, node: NodeId) -> Option<&mut Host> {
         self.hosts.resize(self.hosts.len().max(node.index() + 1), Host::default());
         Some(&mut self.hosts[node.index()]).filter(|host| host.ejected_until.is_none())
     }
 
     pub fn eject(&mut self, cx: &mut Context, node: NodeId) {
-        let out = 1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();
-        if out as f64 * 100.0 > self.percent * cx.nodes as f64 {
+        let ejected_count = 1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();
+        if ejected_count as f64 * 100.0 > self.percent * cx.nodes as f64 {
             return cx.remedies.push(Remedy::Withheld { node });
         }
         let host = &mut self.hosts[node.index()];

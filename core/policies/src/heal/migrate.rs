@@ -1,4 +1,4 @@
-//! Migration: tasks move from the worker that has most to others, and keep the work that was done on them.
+//! Migration: moves tasks from the busiest worker to others, preserving their progress.
 //!
 //! Eager, Lazowska and Zahorjan (1986) call this sender-initiated load sharing. Half of the difference to the emptiest worker moves,
 //! the newest tasks first. The budget is `tasks` in each `interval`.
@@ -39,10 +39,10 @@ impl Healer for Migrate {
             return;
         }
         self.next = cx.now + self.interval;
-        let least = cx.loads.iter().map(|load| load.1).min().unwrap_or(0);
-        if let Some(&(node, most)) = cx.loads.iter().max_by_key(|load| load.1).filter(|load| load.1 - least >= self.gap)
+        let min_tasks = cx.loads.iter().map(|&(_, tasks)| tasks).min().unwrap_or(0);
+        if let Some(&(node, max_tasks)) = cx.loads.iter().max_by_key(|(_, tasks)| *tasks).filter(|(_, tasks)| tasks - min_tasks >= self.gap)
         {
-            cx.remedies.push(Remedy::Migrate { node, tasks: self.tasks.min((most - least) / 2) });
+            cx.remedies.push(Remedy::Migrate { node, tasks: self.tasks.min((max_tasks - min_tasks) / 2) });
         }
     }
 
@@ -56,7 +56,7 @@ mod tests {
     use crate::heal::remedy_log;
 
     #[test]
-    fn tasks_move_from_the_gap_on() {
+    fn migration_starts_when_the_imbalance_reaches_the_gap() {
         assert_eq!(remedy_log("migrate: {interval: 40s, gap: 12}", &[]), "40 Migrate, 80 Migrate");
         assert_eq!(remedy_log("migrate: {gap: 13}", &[]), "");
     }

@@ -1,6 +1,6 @@
-//! Quarantine: a task that was running on `strikes` workers when they were lost is not given out again.
+//! Quarantine: a task that was running on `strikes` workers when they were lost is not dispatched again.
 //!
-//! Dean and Ghemawat, *MapReduce* (2004), section 4.6, skip such records. It is the budget of requeueing. A harmless task that
+//! Dean and Ghemawat, *MapReduce* (2004), section 4.6, skip such records. The rule limits how often a task is requeued. A harmless task that
 //! shares its workers with a poisonous one may be caught too.
 
 use super::{Context, Healer, Remedy, Signal};

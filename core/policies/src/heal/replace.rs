@@ -1,7 +1,6 @@
 //! Replacement: a worker that stays down is taken out of service, and a new one of its kind joins.
 //!
-//! Cluster API's machine health check does so. `after` covers both the patience and the time to get a machine. The budget is a
-//! stock of machines for the whole run, so a fault of the network cannot order new ones without end.
+//! The model is Cluster API's machine health check. `after` covers both the grace period and the time to provision a machine. The budget is a stock of machines for the whole run, so a network fault cannot trigger endless replacements.
 
 use super::{Context, Healer, Remedy, Signal};
 use std::collections::VecDeque;
@@ -36,7 +35,7 @@ impl Healer for Replace {
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
             Signal::Down(node) => self.planned.push_back((cx.now + self.after, node)),
-            Signal::Up(node) => self.planned.retain(|plan| plan.1 != node),
+            Signal::Up(node) => self.planned.retain(|&(_, other)| other != node),
             Signal::Due => {
                 let Some((_, node)) = self.planned.pop_front() else { return };
                 cx.remedies.push(if self.machines > 0 { Remedy::Replace { node } } else { Remedy::Withheld { node } });
@@ -47,7 +46,7 @@ impl Healer for Replace {
     }
 
     fn next(&self) -> Option<Time> {
-        self.planned.front().map(|plan| plan.0)
+        self.planned.front().map(|&(due, _)| due)
     }
 }
 

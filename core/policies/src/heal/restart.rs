@@ -31,16 +31,24 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     },
 };
 
+#[derive(Clone)]
+struct PlannedRestart {
+    due: Time,
+    /// Time at which the worker was declared down.
+    down_since: Time,
+    node: NodeId,
+}
+
 #[derive(Clone, Default)]
 struct Restart {
     base: Duration,
     cap: Duration,
     budget: usize,
     window: Duration,
-    /// When each restart is due, and since when its worker is given up.
-    planned: Vec<(Time, Time, NodeId)>,
-    done: VecDeque<Time>,
-    /// By worker: its last wait, and when that ended.
+    /// The pending restarts.
+    planned: Vec<PlannedRestart>,
+    /*>>recent_restarts*/ done: VecDeque<Time>,
+    /// Each worker's last backoff delay, and the time at which it ended.
     waits: Vec<(Duration, Time)>,
 }
 
@@ -50,32 +58,32 @@ impl Healer for Restart {
         match signal {
             Signal::Down(node) => {
                 self.waits.resize(self.waits.len().max(node.index() + 1), Default::default());
-                let (last, ended) = self.waits[node.index()];
+                let (last_wait, ended) = self.waits[node.index()];
                 let wait =
-                    if now.since(ended) < self.window { self.base.max(last + last) } else { self.base }.min(self.cap);
+                    if now.since(ended) < self.window { self.base.max(last_wait + last_wait) } else { self.base }.min(self.cap);
                 self.waits[node.index()] = (wait, now + wait);
-                self.planned.push((now + wait, now, node));
+                self.planned.push(PlannedRestart { due: now + wait, down_since: now, node });
             }
-            Signal::Up(node) => self.planned.retain(|plan| plan.2 != node),
+            Signal::Up(node) => self.planned.retain(|plan| plan.node != node),
             Signal::Due => {
                 self.done.retain(|at| *at + self.window > now);
-                for (due, since, node) in self.planned.iter_mut().filter(|plan| plan.0 <= now) {
+                for PlannedRestart { due, down_since, node } in self.planned.iter_mut().filter(|plan| plan.due <= now) {
                     if self.done.len() < self.budget {
                         self.done.push_back(now);
-                        cx.remedies.push(Remedy::Restart { node: *node, after: now.since(*since) });
+                        cx.remedies.push(Remedy::Restart { node: *node, after: now.since(*down_since) });
                     } else {
                         *due = self.done[0] + self.window;
                         cx.remedies.push(Remedy::Withheld { node: *node });
                     }
                 }
-                self.planned.retain(|plan| plan.0 > now);
+                self.planned.retain(|plan| plan.due > now);
             }
             _ => {}
         }
     }
 
     fn next(&self) -> Option<Time> {
-        self.planned.iter().map(|plan| plan.0).min()
+        self.planned.iter().map(|plan| plan.due).min()
     }
 }
 
@@ -86,7 +94,7 @@ mod tests {
     #[test]
     fn waits_double_and_the_budget_puts_a_restart_off() {
         let downs = [0, 10, 20].map(|second| (second, Signal::Down(NodeId(0))));
-        let done = crate::heal::remedy_log("restart: {base: 1s, restarts: 2, window: 60s}", &downs);
-        assert_eq!(done, "1 Restart, 12 Restart, 24 Withheld, 61 Restart");
+        let log = crate::heal::remedy_log("restart: {base: 1s, restarts: 2, window: 60s}", &downs);
+        assert_eq!(log, "1 Restart, 12 Restart, 24 Withheld, 61 Restart");
     }
 }

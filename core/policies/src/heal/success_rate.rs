@@ -45,15 +45,15 @@ impl SuccessRate {
         Self { ejections: Ejections::new(values), volume, hosts, deviations: values.real("deviations") }
     }
 
-    /// From answers and errors by worker: the threshold in percent, and the workers below it.
+    /// Returns the success-rate threshold in percent and the workers below it, given (answers, errors) per worker. Returns `None` if too few workers have enough answers.
     pub fn outliers(&self, counts: &[(u32, u32)]) -> Option<(f64, Vec<usize>)> {
-        let judged = counts.iter().enumerate().filter(|(_, count)| count.0 >= self.volume);
+        let judged = counts.iter().enumerate().filter(|(_, (answers, _))| *answers >= self.volume);
         let rates: Vec<_> =
-            judged.map(|(host, &(all, errors))| (host, 100.0 * f64::from(all - errors) / f64::from(all))).collect();
-        let mean = rates.iter().map(|rate| rate.1).sum::<f64>() / rates.len() as f64;
-        let variance = rates.iter().map(|rate| (rate.1 - mean) * (rate.1 - mean)).sum::<f64>() / rates.len() as f64;
+            judged.map(|(host, &(answers, errors))| (host, 100.0 * f64::from(answers - errors) / f64::from(answers))).collect();
+        let mean = rates.iter().map(|&(_, rate)| rate).sum::<f64>() / rates.len() as f64;
+        let variance = rates.iter().map(|&(_, rate)| (rate - mean) * (rate - mean)).sum::<f64>() / rates.len() as f64;
         let threshold = mean - self.deviations * variance.sqrt();
-        let below = rates.iter().filter(|rate| rate.1 < threshold - 1e-9).map(|rate| rate.0);
+        let below = rates.iter().filter(|(_, rate)| *rate < threshold - 1e-9).map(|&(host, _)| host);
         (rates.len() >= self.hosts).then(|| (threshold, below.collect()))
     }
 }
@@ -95,7 +95,7 @@ mod tests {
     use switchyard_base::{clock::Duration, ids::NodeId};
 
     #[test]
-    fn one_bad_worker_of_five_goes_and_two_stay() {
+    fn one_bad_worker_of_five_is_ejected_but_two_are_not() {
         for (bad, expected) in [(1, "10 Eject, 40 Return"), (2, ""), (5, "")] {
             let answer =
                 |node| (1, Signal::Answer { node: NodeId(node), ok: node >= bad, took: Duration::ZERO, canary: false });

@@ -1,8 +1,6 @@
-//! Assignment: the first of the queue, one for each node with room, so that together they finish soonest.
+//! Optimal assignment: matches the first queued tasks to the nodes with free capacity, one each, minimising total running time.
 //!
-//! The Hungarian method of Kuhn (1955) and Munkres (1957): one to one, at the least sum of running times, exactly and
-//! without a search. Each pair that could be has its running time as its cost. What comes after, and that a node could take
-//! several, is left out; generalised assignment has that.
+//! The Hungarian method of Kuhn (1955) and Munkres (1957) finds the optimal one-to-one matching without a search. The cost of each feasible pair is its running time. Later tasks are ignored, as is the possibility that a node takes several tasks; generalised assignment covers those.
 
 use super::mapping::run_time;
 use super::{Context, NodeState, Placement, Placer, Request};
@@ -23,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     build: |values| Box::new(Assignment { window: values.by_key(ENTRY.params).integer("window") as usize }),
 };
 
-/// Above the sum of all times: a pair that cannot be.
+/// Cost of an infeasible pair, which exceeds the sum of all feasible costs.
 const FORBIDDEN: i64 = 1 << 51;
 
 #[derive(Clone, Copy, Debug)]
@@ -37,20 +35,20 @@ impl Placer for Assignment {
     }
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
-        let open: Vec<&NodeState> =
+        let available: Vec<&NodeState> =
             nodes.iter().filter(|node| waiting.iter().any(|task| node.can_take(task))).collect();
-        let tasks = &waiting[..waiting.len().min(open.len())];
+        let tasks = &waiting[..waiting.len().min(available.len())];
         let cost = |task: &Request, node: &NodeState| {
             if node.can_take(task) { (run_time(task, node) as i64).min(FORBIDDEN / 1_024) } else { FORBIDDEN }
         };
         let costs: Vec<Vec<i64>> =
-            tasks.iter().map(|task| open.iter().map(|node| cost(task, node)).collect()).collect();
+            tasks.iter().map(|task| available.iter().map(|node| cost(task, node)).collect()).collect();
         let (columns, _) = assign(&costs);
         let task = (0..tasks.len()).find(|task| costs[*task][columns[*task]] < FORBIDDEN)?;
-        for (node, cost) in open.iter().zip(&costs[task]).filter(|(_, cost)| **cost < FORBIDDEN) {
+        for (node, cost) in available.iter().zip(&costs[task]).filter(|(_, cost)| **cost < FORBIDDEN) {
             cx.note(node.id, *cost);
         }
-        Some(Placement { task, node: open[columns[task]].id })
+        Some(Placement { task, node: available[columns[task]].id })
     }
 
     fn boxed_clone(&self) -> Box<dyn Placer> {

@@ -1,8 +1,6 @@
-//! No rule of its own: the balancer chooses.
+//! The default placement rule, which leaves the choice to the load balancer.
 //!
-//! Late binding as in a batch system's default: the head of the queue is taken as soon as some node has room for it, and
-//! the balancer says which. It is asked about one task and does not see what else waits. What the balancer is told, it is
-//! told by the world, so this rule never places anything itself.
+//! Late binding works as in a batch system's default: the head of the queue is dispatched as soon as some node has capacity for it, and the balancer chooses the node. The balancer sees one task and not the rest of the queue. The simulation calls the balancer directly, so this rule never places anything itself.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_base::policy::{Entry, Measure};
@@ -40,7 +38,7 @@ mod tests {
     use crate::place::pack::{decide, node, request};
 
     #[test]
-    fn it_places_nothing_itself() {
+    fn rule_defers_and_places_nothing() {
         assert!(PlacePolicy::new("balancer").unwrap().build().defers());
         let (placed, _) = decide("balancer", &[request(0, 1)], &[node(0, 4)]);
         assert_eq!(placed, []);

@@ -1,7 +1,6 @@
 //! Batch placement: a plan for several waiting tasks, made at once and dispatched one task at a time.
 //!
-//! What is left of the best plan is the best plan for what is left, so nothing is searched for twice. When time goes on, or
-//! something does not fit any more, a new plan is made.
+//! The remainder of an optimal plan is optimal for the remaining tasks, so the search is not repeated. A new plan is made when time advances or a task no longer fits.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use std::collections::VecDeque;
@@ -9,19 +8,19 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::policy::KeyedValues;
 
-/// What a search comes to.
+/// The result of a search for placements.
 pub(super) struct Plan {
-    /// Places among the waiting tasks, in their order, and the nodes for them.
+    /// Indices of waiting tasks, in queue order, each with its node.
     pub pairs: Vec<(usize, NodeId)>,
-    /// What the plan is worth, or costs.
+    /// The plan's objective value: a profit or a cost.
     pub value: i64,
-    /// No plan is better than this.
+    /// A bound that no plan can beat.
     pub bound: i64,
-    /// Whether no plan is better than this one.
+    /// Whether the plan is known to be optimal.
     pub is_optimal: bool,
 }
 
-/// Makes a plan for what waits now; `None` when nothing can go.
+/// A function that plans for the waiting tasks, or returns `None` if none can be placed.
 type Solve = fn(&[Request], &[NodeState]) -> Option<Plan>;
 
 /// A rule that plans for a window of waiting tasks.
@@ -33,7 +32,7 @@ pub(super) struct BatchPlacer {
 }
 
 impl BatchPlacer {
-    /// With the values of a leaf's parameters, of which the window is the first.
+    /// Creates a placer from a policy's parameter values, which must include `window`.
     pub fn new(values: KeyedValues<'_>, solve: Solve) -> Self {
         Self { window: values.integer("window") as usize, solve, batch: Batch::default() }
     }
@@ -53,10 +52,10 @@ impl Placer for BatchPlacer {
     }
 }
 
-/// The plan in force.
+/// The plan that is being dispatched.
 #[derive(Clone, Debug, Default)]
 struct Batch {
-    at: Option<Time>,
+    /*>>planned_at*/ at: Option<Time>,
     remaining: VecDeque<(TaskId, NodeId)>,
     value: i64,
     bound: i64,
@@ -64,12 +63,12 @@ struct Batch {
 }
 
 impl Batch {
-    /// The next task of the plan in force, or of the plan that `solve` makes anew.
+    /// Returns the next placement of the current plan, or of a new plan from `solve`.
     fn next(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState], solve: Solve) -> Option<Placement> {
-        let known = if self.at == Some(cx.now) { self.pop(waiting, nodes) } else { None };
-        let next = known.or_else(|| {
+        let planned = if self.at == Some(cx.now) { self.pop(waiting, nodes) } else { None };
+        let next = planned.or_else(|| {
             let plan = solve(waiting, nodes)?;
-            self.remaining = plan.pairs.iter().map(|(place, node)| (waiting[*place].task, *node)).collect();
+            self.remaining = plan.pairs.iter().map(|(index, node)| (waiting[*index].task, *node)).collect();
             self.at = Some(cx.now);
             self.value = plan.value;
             self.bound = plan.bound;
@@ -83,7 +82,7 @@ impl Batch {
     fn pop(&mut self, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
         let (id, node) = self.remaining.pop_front()?;
         let task = waiting.iter().position(|request| request.task == id)?;
-        let has_room = |state: &NodeState| state.id == node && state.can_take(&waiting[task]);
-        nodes.iter().any(has_room).then_some(Placement { task, node })
+        let still_fits = |state: &NodeState| state.id == node && state.can_take(&waiting[task]);
+        nodes.iter().any(still_fits).then_some(Placement { task, node })
     }
 }

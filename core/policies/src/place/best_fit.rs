@@ -1,8 +1,6 @@
-//! Best fit: the node that has the least left once it has taken the task.
+//! Best fit: picks the node with the least free capacity after placing the task.
 //!
-//! Johnson, *Fast Algorithms for Bin Packing* (1974). What is left is the sum of the shares of each resource, as Panigrahy
-//! et al. (2011) have it; of equals the first node. The bounds are those of first fit. Tasks that leave open gaps again,
-//! and the tightest of them is filled first, so that wide ones stay wide.
+//! Johnson, *Fast Algorithms for Bin Packing* (1974). Free capacity is the sum of the free shares of each resource, as in Panigrahy et al. (2011); ties go to the first node. The approximation bounds are those of first fit. Finished tasks open gaps again, and the tightest gap is filled first, so that large gaps are preserved.
 
 use super::size::{PARAMS, TaskOrder, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};
@@ -32,10 +30,10 @@ impl Placer for BestFit {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let request = &waiting[task];
             let fitting = nodes.iter().filter(|node| node.can_take(request));
-            let node = fitting
+            let scored = fitting
                 .map(|node| (free_share_after(node, request), node.id))
-                .inspect(|(left, id)| cx.note(*id, *left));
-            Some(Placement { task, node: node.min()?.1 })
+                .inspect(|(free_share, id)| cx.note(*id, *free_share));
+            Some(Placement { task, node: scored.min()?.1 })
         })
     }
 

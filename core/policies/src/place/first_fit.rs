@@ -1,4 +1,4 @@
-//! First fit: the first node, by number, that has room.
+//! First fit: picks the lowest-numbered node with enough free capacity.
 //!
 //! Johnson, *Fast Algorithms for Bin Packing* (1974): never more than ⌊1.7 OPT⌋ bins, and 11/9 OPT + 6/9 when the largest
 //! items come first (`decreasing`). Nodes are the bins, and tasks leave them again, which the theorems leave out.

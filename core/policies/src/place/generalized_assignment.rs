@@ -1,11 +1,6 @@
-//! Generalised assignment: as many of the waiting tasks to nodes as they have processors for, so that the running times
-//! add up to least.
+//! Generalised assignment: assigns waiting tasks to nodes up to their CPU capacity, minimising total running time.
 //!
-//! Fisher, Jaikumar and Van Wassenhove (1986): every task has a price, every node fills itself with the tasks that are
-//! worth more to it than they take, a knapsack each, and prices move until the nodes agree; where they do not, every
-//! node is tried ([`switchyard_algorithms::optimize::generalized_assignment`]). Exact within a number of steps; what the prices say is a
-//! bound, so a decision tells whether its plan is proved best, and else how far it may be from that. Where the optimal
-//! assignment gives each node one task, this gives it several. What comes later is left out.
+//! Fisher, Jaikumar and Van Wassenhove (1986): every task has a price (a Lagrange multiplier), each node solves a knapsack problem over the tasks whose price exceeds their cost there, and prices are adjusted until the nodes agree. Where they do not, the search branches over all nodes ([`switchyard_algorithms::optimize::generalized_assignment`]). The result is exact within a step budget. The prices give a bound, so each decision reports whether its plan is proved optimal, or else the optimality gap. Unlike the `assignment` policy, a node may get several tasks. Later tasks are ignored.
 
 use super::Placer;
 use super::assignment_problem::{AssignmentProblem, PARAMS, Solution};
@@ -24,26 +19,26 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     build: |values| Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
 };
 
-/// Steps of one plan: some milliseconds.
+/// Search steps allowed for one plan, which take a few milliseconds.
 const BUDGET: Budget = Budget(500_000);
 
-fn plan(question: &AssignmentProblem) -> Option<Plan> {
-    let tasks = question.task_count();
-    let nodes = question.node_count();
-    let load = |node: usize, task: usize| match question.run_time(task, node) {
-        Some(_) => question.cpu_demand(task),
-        None => question.free_cpu(node) + 1,
+fn plan(problem: &AssignmentProblem) -> Option<Plan> {
+    let tasks = problem.task_count();
+    let nodes = problem.node_count();
+    let load = |node: usize, task: usize| match problem.run_time(task, node) {
+        Some(_) => problem.cpu_demand(task),
+        None => problem.free_cpu(node) + 1,
     };
-    let cost = |node: usize, task: usize| question.run_time(task, node).unwrap_or(0);
+    let cost = |node: usize, task: usize| problem.run_time(task, node).unwrap_or(0);
     let mut costs: Vec<Vec<i64>> = (0..nodes).map(|node| (0..tasks).map(|task| cost(node, task)).collect()).collect();
     let mut loads: Vec<Vec<u64>> = (0..nodes).map(|node| (0..tasks).map(|task| load(node, task)).collect()).collect();
-    // One agent more has room for all that waits.
-    costs.push(vec![question.wait_cost; tasks]);
+    // An extra dummy node takes all the tasks that keep waiting.
+    costs.push(vec![problem.wait_cost; tasks]);
     loads.push(vec![0; tasks]);
-    let room: Vec<u64> = (0..nodes).map(|node| question.free_cpu(node)).chain([0]).collect();
-    let found = search(&costs, &loads, &room, BUDGET);
-    let answer: Solution = found.best?.answer.iter().map(|&node| (node < nodes).then_some(node)).collect();
-    Some(question.to_plan(&answer, found.bound))
+    let capacities: Vec<u64> = (0..nodes).map(|node| problem.free_cpu(node)).chain([0]).collect();
+    let result = search(&costs, &loads, &capacities, BUDGET);
+    let solution: Solution = result.best?.answer.iter().map(|&node| (node < nodes).then_some(node)).collect();
+    Some(problem.to_plan(&solution, result.bound))
 }
 
 #[cfg(test)]
@@ -56,11 +51,11 @@ mod tests {
     fn two_tasks_share_the_fast_node_and_the_third_takes_the_slow_one() {
         let fast = NodeState { speed: 2_000, ..node(0, 10) };
         let waiting = [request(0, 6), request(1, 5), request(2, 5)];
-        let (plan, why) = decide("generalized_assignment", &waiting, &[fast, node(1, 6)]);
+        let (plan, candidates) = decide("generalized_assignment", &waiting, &[fast, node(1, 6)]);
         assert_eq!(plan, [(0, 1), (1, 0), (2, 0)]);
-        // A second for the first, half a second each for the others.
-        assert_eq!(why[1].score, 2_000_000);
-        assert_eq!(why[0].score, 2_000_000);
-        assert_eq!(why[0].verdict, Verdict::Proved);
+        // The first task takes one second, and the others half a second each.
+        assert_eq!(candidates[1].score, 2_000_000);
+        assert_eq!(candidates[0].score, 2_000_000);
+        assert_eq!(candidates[0].verdict, Verdict::Proved);
     }
 }

@@ -1,9 +1,6 @@
-//! HEFT, heterogeneous earliest finish time: tasks that wait for each other, planned by falling length of what hangs on
-//! them, each where it finishes first.
+//! HEFT, heterogeneous earliest finish time: schedules dependent tasks by decreasing upward rank, each on the node where it finishes first.
 //!
-//! Topcuoglu, Hariri and Wu (2002), section 4.2: the upward rank of a task is its mean time and the longest of what comes
-//! after it, data on the way included. By falling rank each task goes to the node where it finishes first, into a gap
-//! between tasks that are planned there already if it fits. The plan is made once and kept while the same nodes are up.
+//! Topcuoglu, Hariri and Wu (2002), section 4.2: a task's upward rank is its mean running time plus the longest path after it, including data transfers. In order of decreasing rank, each task goes to the node where it finishes first, into a gap between already planned tasks if it fits. The plan is made once and kept while the same nodes are up.
 
 use super::Placer;
 use super::plan::GraphPlanner;
@@ -25,10 +22,9 @@ mod tests {
     use crate::place::plan::placed_nodes;
     use switchyard_base::ids::NodeId;
 
-    /// Ranks 4.8, 6.25 and 0.75: the fast node has the second until 3 s, then the first until 6.2 s, before the slow one
-    /// would end it; so the last ends sooner on the slow one, at 5 s.
+    /// The ranks are 4.8, 6.25 and 0.75. The fast node runs task 1 until 3 s and then task 0 until 6.2 s, which is sooner than the slow node would finish it. Task 2 therefore ends sooner on the slow node, at 5 s.
     #[test]
-    fn each_goes_where_it_finishes_first_and_the_short_tail_comes_last() {
+    fn tasks_go_by_rank_to_the_node_that_finishes_them_first() {
         assert_eq!(placed_nodes("heft"), [1, 1, 0].map(NodeId));
     }
 }

@@ -1,9 +1,6 @@
-//! Knapsack: fills a node with the waiting tasks that are worth most together.
+//! Knapsack: fills a node with the waiting tasks of maximum total weight.
 //!
-//! Martello and Toth (1990), chapter 2, by Pisinger's (1997) dynamic programming over states around the break item. The
-//! first node with room for anything is filled with the tasks whose weights sum to most, within its free processors; then
-//! the next. It stops after so many steps, so a decision tells whether its choice is proved best. Of room only processors
-//! are counted together; whether the rest fits too is seen to task by task.
+//! Martello and Toth (1990), chapter 2, solved by Pisinger's (1997) dynamic programming over states around the break item. The first node that fits any task is filled with the tasks of maximum total weight within its free CPU, then the next node. The search has a step budget, so each decision reports whether it is proved optimal. Only CPU is summed against capacity; the other resources are checked task by task.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::Budget;
@@ -24,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     build: |values| Box::new(Knapsack { window: values.by_key(ENTRY.params).integer("window") as usize }),
 };
 
-/// Steps of one decision: some milliseconds.
+/// Search steps allowed for one decision, which take a few milliseconds.
 const BUDGET: Budget = Budget(1_000_000);
 
 #[derive(Clone, Copy, Debug)]
@@ -39,13 +36,13 @@ impl Placer for Knapsack {
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
         let node = nodes.iter().find(|node| waiting.iter().any(|task| node.can_take(task)))?;
-        let able: Vec<usize> = (0..waiting.len()).filter(|place| node.can_take(&waiting[*place])).collect();
-        let sizes: Vec<u64> = able.iter().map(|place| waiting[*place].demand.cpu.into()).collect();
-        let worth: Vec<u64> = able.iter().map(|place| waiting[*place].weight.into()).collect();
-        let found = knapsack(node.free.cpu.into(), &sizes, &worth, BUDGET);
-        let best = found.best?;
-        let task = *able.iter().zip(&best.answer).find(|(_, taken)| **taken)?.0;
-        cx.note_search(node.id, best.value, found.bound, found.proved);
+        let fitting: Vec<usize> = (0..waiting.len()).filter(|index| node.can_take(&waiting[*index])).collect();
+        let sizes: Vec<u64> = fitting.iter().map(|index| waiting[*index].demand.cpu.into()).collect();
+        let profits: Vec<u64> = fitting.iter().map(|index| waiting[*index].weight.into()).collect();
+        let result = knapsack(node.free.cpu.into(), &sizes, &profits, BUDGET);
+        let best = result.best?;
+        let task = *fitting.iter().zip(&best.answer).find(|(_, taken)| **taken)?.0;
+        cx.note_search(node.id, best.value, result.bound, result.proved);
         Some(Placement { task, node: node.id })
     }
 
@@ -63,9 +60,9 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     #[test]
-    fn takes_what_is_worth_most_together() {
+    fn picks_the_set_with_the_largest_total_weight() {
         let sized = |id, cpu, weight| Request { weight, ..request(id, cpu) };
-        // Garey and Johnson's point in small: the densest item is in no optimal choice.
+        // A small instance of Garey and Johnson's observation that the densest item may be in no optimal solution.
         let waiting = [sized(0, 6, 30), sized(1, 5, 20), sized(2, 5, 20)];
         let mut rng = Rng::stream(1, "place");
         let mut cx = Context {

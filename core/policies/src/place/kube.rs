@@ -1,15 +1,11 @@
-//! The kube-scheduler's rules for tasks: of the nodes that have room for the head of the queue, the one with the largest
-//! weighted sum of scores; of several, the first.
+//! The kube-scheduler's rules, applied to tasks: among the nodes that fit the head of the queue, picks the one with the largest weighted sum of scores. Ties go to the first.
 //!
-//! A task is a pod that asks for processors, memory and disk and for nothing else, so two scores are left, each from 0
-//! to 100 for a node as it would be with the task there:
+//! A task is treated as a pod that requests only CPU, memory and disk, so two scores apply. Each is from 0 to 100, and rates the node with the task added:
 //!
-//! - `NodeResourcesFit`: over processors and memory the mean of the part that would be left (`least`), or that would be
-//!   taken (`most`), each rounded down to a hundredth;
-//! - `NodeResourcesBalancedAllocation`: 100 less the standard deviation of the parts that would be taken.
+//! - `NodeResourcesFit`: the mean over CPU and memory of the fraction that would be free (`least`) or allocated (`most`), each rounded down to a hundredth;
+//! - `NodeResourcesBalancedAllocation`: 100 minus the standard deviation of the allocated percentages.
 //!
-//! Resources that a node does not have do not count. Labels, taints and neighbours are left out: tasks say nothing of
-//! them. [`switchyard_algorithms::kube`] has the whole; a test holds this against it.
+//! Resources that a node does not have are ignored. Labels, taints and affinities are not modelled, because tasks have none. [`switchyard_algorithms::kube`] is the full scheduler, and a test compares this module with it.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::kube::{Plugin, Profile, SCORE_MAX, Strategy};
@@ -47,35 +43,35 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 #[derive(Clone, Copy, Debug)]
 struct Kube {
     packs: bool,
-    fit: i64,
-    balanced: i64,
+    /*>>fit_weight*/ fit: i64,
+    /*>>balanced_weight*/ balanced: i64,
 }
 
 impl Kube {
-    /// The weighted sum for a node that has room.
+    /// Returns the weighted sum of scores for a node that fits the task.
     fn score(self, node: &NodeState, request: &Request) -> i64 {
-        let whole = &node.capacity;
+        let capacity = &node.capacity;
         let free = &node.free;
-        let asked = &request.demand;
-        // What is there, and what would be taken.
-        let cpu = (i64::from(whole.cpu), i64::from(whole.cpu - free.cpu + asked.cpu));
-        let memory = (i64::from(whole.memory), i64::from(whole.memory - free.memory + asked.memory));
-        let parts = || [cpu, memory].into_iter().filter(|(whole, _)| *whole > 0);
-        let count = parts().count() as i64;
-        let fit: i64 = parts().map(|(whole, taken)| self.resource_score(whole, taken)).sum();
-        let is_asked = asked.cpu > 0 || asked.memory > 0;
-        let balanced = if is_asked { balance(parts().map(|(whole, taken)| taken as f64 / whole as f64)) } else { 0 };
+        let demand = &request.demand;
+        // Each pair is the capacity and the amount that would be allocated.
+        let cpu = (i64::from(capacity.cpu), i64::from(capacity.cpu - free.cpu + demand.cpu));
+        let memory = (i64::from(capacity.memory), i64::from(capacity.memory - free.memory + demand.memory));
+        let resources = || [cpu, memory].into_iter().filter(|(capacity, _)| *capacity > 0);
+        let count = resources().count() as i64;
+        let fit: i64 = resources().map(|(capacity, allocated)| self.resource_score(capacity, allocated)).sum();
+        let has_demand = demand.cpu > 0 || demand.memory > 0;
+        let balanced = if has_demand { balance(resources().map(|(capacity, allocated)| allocated as f64 / capacity as f64)) } else { 0 };
         self.fit * fit.checked_div(count).unwrap_or(0) + self.balanced * balanced
     }
 
-    fn resource_score(self, whole: i64, taken: i64) -> i64 {
-        (if self.packs { taken } else { whole - taken }) * SCORE_MAX / whole
+    fn resource_score(self, capacity: i64, allocated: i64) -> i64 {
+        (if self.packs { allocated } else { capacity - allocated }) * SCORE_MAX / capacity
     }
 }
 
-/// Of two parts the standard deviation is half of their difference, of one it is nothing.
-fn balance(mut parts: impl Iterator<Item = f64>) -> i64 {
-    let deviation = match (parts.next(), parts.next()) {
+/// Returns the balanced-allocation score. The standard deviation of two fractions is half their difference, and that of one is zero.
+fn balance(mut fractions: impl Iterator<Item = f64>) -> i64 {
+    let deviation = match (fractions.next(), fractions.next()) {
         (Some(first), Some(second)) => ((first - second) / 2.0).abs(),
         _ => 0.0,
     };
@@ -89,7 +85,7 @@ impl Placer for Kube {
         for node in nodes.iter().filter(|node| node.can_take(request)) {
             let score = self.score(node, request);
             cx.note(node.id, score);
-            if best.is_none_or(|(most, _)| score > most) {
+            if best.is_none_or(|(best_score, _)| score > best_score) {
                 best = Some((score, node));
             }
         }
@@ -117,41 +113,41 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     #[test]
-    fn spreads_or_packs_as_the_strategy_says() {
+    fn strategy_selects_spreading_or_packing() {
         assert_eq!(pack("kube", 10, "6 5 5 4"), [1, 2, 3, 2]);
         assert_eq!(pack(r#"{"kube": {"strategy": "most"}}"#, 10, "6 5 5 4"), [1, 2, 2, 1]);
     }
 
     #[test]
-    fn what_would_be_taken_evenly_wins_when_fullness_does_not_count() {
+    fn balanced_node_wins_when_the_fit_weight_is_zero() {
         let policy: crate::place::PlacePolicy = serde_json::from_str(r#"{"kube": {"fit": 0}}"#).unwrap();
         let Some(profile) = policy.build().profile() else { panic!("it has one") };
         assert_eq!(profile.weight(Plugin::NodeResourcesFit), 0);
-        let of = |cpu, memory| Resources { cpu, memory, disk: 0 };
-        let whole = of(10_000, 10_000);
-        let lopsided = NodeState { capacity: whole, free: of(10_000, 4_000), ..node(0, 10) };
-        let even = NodeState { capacity: whole, free: of(3_000, 3_000), ..node(1, 10) };
+        let resources = |cpu, memory| Resources { cpu, memory, disk: 0 };
+        let capacity = resources(10_000, 10_000);
+        let lopsided = NodeState { capacity, free: resources(10_000, 4_000), ..node(0, 10) };
+        let even = NodeState { capacity, free: resources(3_000, 3_000), ..node(1, 10) };
         let kube = Kube { packs: false, fit: 0, balanced: 1 };
-        let task = Request { demand: of(1_000, 1_000), ..request(0, 1) };
-        // 0.1 and 0.7 of the first would be taken, 0.8 and 0.8 of the second.
+        let task = Request { demand: resources(1_000, 1_000), ..request(0, 1) };
+        // The allocated fractions would be 0.1 and 0.7 on the first node, and 0.8 and 0.8 on the second.
         assert_eq!(kube.score(&lopsided, &task), 70);
         assert_eq!(kube.score(&even, &task), 100);
     }
 
-    fn quantities(of: &Resources) -> Quantities {
-        let named = [("cpu", of.cpu), ("memory", of.memory), ("ephemeral-storage", of.disk)];
+    fn quantities(resources: &Resources) -> Quantities {
+        let named = [("cpu", resources.cpu), ("memory", resources.memory), ("ephemeral-storage", resources.disk)];
         named.map(|(name, amount)| (name.to_owned(), i64::from(amount))).into()
     }
 
-    fn pod(of: &Resources) -> PodTemplate {
-        let container = Container { requests: quantities(of), ..Container::default() };
+    fn pod(resources: &Resources) -> PodTemplate {
+        let container = Container { requests: quantities(resources), ..Container::default() };
         PodTemplate { containers: vec![container], ..PodTemplate::default() }
     }
 
     #[test]
-    fn scores_are_those_of_the_whole_scheduler() {
+    fn scores_match_the_full_scheduler() {
         let mut rng = Rng::stream(7, "kube");
-        let mut draw = |most: u32| rng.below(u64::from(most) + 1) as u32;
+        let mut draw = |max: u32| rng.below(u64::from(max) + 1) as u32;
         for round in 0..300 {
             let kube = Kube { packs: draw(1) == 1, fit: i64::from(draw(3)), balanced: i64::from(draw(3)) };
             let mut scheduler = Scheduler::new(kube.profile().unwrap()).unwrap();
@@ -163,10 +159,10 @@ mod tests {
                     let mut free = capacity;
                     free.take(&held);
                     let name = format!("n{id}");
-                    let known = Node { name, allocatable: quantities(&capacity), ..Node::default() };
-                    let known = scheduler.add_node(known).unwrap();
+                    let kube_node = Node { name, allocatable: quantities(&capacity), ..Node::default() };
+                    let node_index = scheduler.add_node(kube_node).unwrap();
                     let held = scheduler.template(pod(&held)).unwrap();
-                    scheduler.bind(held, known, 0).unwrap();
+                    scheduler.bind(held, node_index, 0).unwrap();
                     NodeState { capacity, free, ..node(id, 0) }
                 })
                 .collect();

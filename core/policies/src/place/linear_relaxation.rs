@@ -1,12 +1,6 @@
-//! Linear programming relaxation and rounding: the same question as generalised assignment, with tasks that may be
-//! split, which is a linear program; what its solution does not split stays, what it splits goes where there is room.
+//! Linear programming relaxation and rounding: solves generalised assignment with divisible tasks, which is a linear program. Tasks that the solution does not split keep their node, and split tasks go wherever they fit.
 //!
-//! Shmoys and Tardos, *An Approximation Algorithm for the Generalized Assignment Problem* (1993), section 2, round the
-//! solution of this program. Here a task takes the same processors on every node, so the program is a transportation
-//! problem, solved in whole numbers ([`switchyard_algorithms::optimize::transport`]) with no need of a simplex method. Split tasks are
-//! rounded one after the other, in the queue's order, to the node with room where they are shortest, and not by the
-//! paper's matching, under which nodes may be overfull. The program's value is a bound, so a decision tells how far its
-//! plan may be from the best. Nothing is searched for, so it takes many tasks where the exact rule runs out of steps.
+//! Shmoys and Tardos, *An Approximation Algorithm for the Generalized Assignment Problem* (1993), section 2, round the solution of this program. Here a task needs the same CPU on every node, so the program is a transportation problem, solved in integers ([`switchyard_algorithms::optimize::transport`]) without the simplex method. Split tasks are rounded one by one, in queue order, to the fastest node that fits them. The paper's matching is not used, because it may overfill nodes. The program's value is a bound, so each decision reports its optimality gap. There is no search, so the rule copes with task counts at which the exact rule runs out of steps.
 
 use super::Placer;
 use super::assignment_problem::{AssignmentProblem, PARAMS, Solution};
@@ -26,45 +20,45 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     build: |values| Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
 };
 
-/// Far above what the largest window takes.
+/// The solver's step budget, far above what the largest window needs.
 const BUDGET: Budget = Budget(100_000_000);
 
-/// The cost of a thousandth of a processor is counted in so many parts of a microsecond: 2 to this power.
-const PARTS: u32 = 20;
+/// Number of fractional bits in the fixed-point cost, which is in microseconds per thousandth of a CPU.
+/*>>FRACTION_BITS*/ const PARTS: u32 = 20;
 
-fn plan(question: &AssignmentProblem) -> Option<Plan> {
-    let tasks = question.task_count();
-    let nodes = question.node_count();
-    let sizes: Vec<u64> = (0..tasks).map(|task| question.cpu_demand(task)).collect();
-    let unit = |task: usize, cost: i64| (cost << PARTS) / sizes[task] as i64;
-    // One sink more has room for all that waits.
+fn plan(problem: &AssignmentProblem) -> Option<Plan> {
+    let tasks = problem.task_count();
+    let nodes = problem.node_count();
+    let sizes: Vec<u64> = (0..tasks).map(|task| problem.cpu_demand(task)).collect();
+    let unit_cost = |task: usize, cost: i64| (cost << PARTS) / sizes[task] as i64;
+    // An extra sink has capacity for all the tasks that keep waiting.
     let row = |task: usize| {
-        let times = (0..nodes).map(|node| question.run_time(task, node));
-        times.chain([Some(question.wait_cost)]).map(|cost| Some(unit(task, cost?))).collect()
+        let times = (0..nodes).map(|node| problem.run_time(task, node));
+        times.chain([Some(problem.wait_cost)]).map(|cost| Some(unit_cost(task, cost?))).collect()
     };
     let costs: Vec<Vec<Option<i64>>> = (0..tasks).map(row).collect();
-    let mut room: Vec<u64> = (0..nodes).map(|node| question.free_cpu(node)).chain([sizes.iter().sum()]).collect();
-    let relaxed = transport(&sizes, &room, &costs, BUDGET)?;
-    // Units were rounded down, and the value of a plan is whole.
+    let mut capacities: Vec<u64> = (0..nodes).map(|node| problem.free_cpu(node)).chain([sizes.iter().sum()]).collect();
+    let relaxed = transport(&sizes, &capacities, &costs, BUDGET)?;
+    // Unit costs were rounded down and a plan's cost is an integer, so the bound may be rounded up.
     let bound = (relaxed.cost + (1 << PARTS) - 1) >> PARTS;
-    let mut answer: Solution = vec![None; tasks];
+    let mut solution: Solution = vec![None; tasks];
     for task in 0..tasks {
-        answer[task] = (0..nodes).find(|&node| relaxed.amount[task][node] == sizes[task]);
-        if let Some(node) = answer[task] {
-            room[node] -= sizes[task];
+        solution[task] = (0..nodes).find(|&node| relaxed.amount[task][node] == sizes[task]);
+        if let Some(node) = solution[task] {
+            capacities[node] -= sizes[task];
         }
     }
-    let mut rest: Vec<usize> = (0..tasks).filter(|&task| answer[task].is_none()).collect();
-    rest.order_by_key(|&task| relaxed.amount[task][nodes] == sizes[task]);
-    for task in rest {
-        let fitting = (0..nodes).filter(|&node| room[node] >= sizes[task]);
-        let shortest = fitting.filter_map(|node| Some((question.run_time(task, node)?, node))).min();
+    let mut unassigned: Vec<usize> = (0..tasks).filter(|&task| solution[task].is_none()).collect();
+    unassigned.order_by_key(|&task| relaxed.amount[task][nodes] == sizes[task]);
+    for task in unassigned {
+        let fitting = (0..nodes).filter(|&node| capacities[node] >= sizes[task]);
+        let shortest = fitting.filter_map(|node| Some((problem.run_time(task, node)?, node))).min();
         if let Some((_, node)) = shortest {
-            answer[task] = Some(node);
-            room[node] -= sizes[task];
+            solution[task] = Some(node);
+            capacities[node] -= sizes[task];
         }
     }
-    Some(question.to_plan(&answer, bound as i64))
+    Some(problem.to_plan(&solution, bound as i64))
 }
 
 #[cfg(test)]
@@ -74,28 +68,28 @@ mod tests {
     use switchyard_base::candidate::Verdict;
 
     #[test]
-    fn what_is_split_goes_where_there_is_room_and_the_bound_tells_what_that_costs() {
+    fn split_tasks_are_rounded_and_the_bound_shows_the_gap() {
         let fast = NodeState { speed: 2_000, ..node(0, 10) };
         let waiting = [request(0, 6), request(1, 5), request(2, 5)];
-        let (plan, why) = decide("linear_relaxation", &waiting, &[fast.clone(), node(1, 6)]);
-        // The fast node saves most for each processor of the small ones.
+        let (plan, candidates) = decide("linear_relaxation", &waiting, &[fast.clone(), node(1, 6)]);
+        // The small tasks save the most time per CPU on the fast node.
         assert_eq!(plan, [(0, 1), (1, 0), (2, 0)]);
-        assert_eq!(why[1].score, 2_000_000);
-        assert_eq!(why[0].score, 2_000_000);
-        assert_eq!(why[0].verdict, Verdict::Proved);
-        // The second whole and five sixths of the first, whose last sixth waits: 0.5 + 5/6 * 0.5 + 1/6 * 1 s.
-        let (plan, why) = decide("linear_relaxation", &[request(0, 6), request(1, 5)], &[fast]);
+        assert_eq!(candidates[1].score, 2_000_000);
+        assert_eq!(candidates[0].score, 2_000_000);
+        assert_eq!(candidates[0].verdict, Verdict::Proved);
+        // The bound runs all of the second task and 5/6 of the first, whose last sixth waits: 0.5 + 5/6 * 0.5 + 1/6 * 1 s.
+        let (plan, candidates) = decide("linear_relaxation", &[request(0, 6), request(1, 5)], &[fast]);
         assert_eq!(plan.len(), 1);
-        assert_eq!(why[0].score, 1_083_334);
-        assert_eq!(why[0].verdict, Verdict::Unproved);
-        assert_eq!(why[1].score, 1_500_000);
+        assert_eq!(candidates[0].score, 1_083_334);
+        assert_eq!(candidates[0].verdict, Verdict::Unproved);
+        assert_eq!(candidates[1].score, 1_500_000);
     }
 
     #[test]
     fn tasks_that_are_nowhere_split_are_proved_best() {
         let waiting = [request(0, 4), request(1, 0), request(2, 3)];
-        let (plan, why) = decide("linear_relaxation", &waiting, &[node(0, 4), node(1, 4)]);
+        let (plan, candidates) = decide("linear_relaxation", &waiting, &[node(0, 4), node(1, 4)]);
         assert_eq!(plan.len(), 3);
-        assert_eq!(why[0].verdict, Verdict::Proved);
+        assert_eq!(candidates[0].verdict, Verdict::Proved);
     }
 }

@@ -1,5 +1,4 @@
-//! Shared code of the heuristics for independent tasks on heterogeneous machines: the whole window is mapped, as if nothing
-//! more came, and of that the tasks are given out that can start now. The next decision maps anew.
+//! Shared code of the heuristics for independent tasks on heterogeneous machines. The whole window is mapped as if no more tasks will arrive, and the tasks that can start now are dispatched. Each decision computes a new mapping.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::list::{Rule, map};
@@ -22,7 +21,7 @@ pub(super) struct Mapper {
 }
 
 impl Mapper {
-    /// With the values of [`PARAMS`].
+    /// Creates a mapper from the values of [`PARAMS`].
     pub fn new(rule: Rule, values: &Values) -> Self {
         Self { rule, window: values.by_key(PARAMS).integer("window") as usize }
     }
@@ -42,8 +41,7 @@ impl Placer for Mapper {
     }
 }
 
-/// The next task to give out under `rule`: the one whose mapped start is earliest, of those that are first on a node
-/// with room for them.
+/// Returns the next task to dispatch under `rule`. Among the tasks that are first on their node and fit there now, it is the one with the earliest mapped start.
 fn next_placement(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
     let machines: Vec<&NodeState> = nodes.iter().filter(|node| node.up).collect();
     if machines.is_empty() || waiting.is_empty() {
@@ -54,7 +52,7 @@ fn next_placement(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[No
     let ready: Vec<u64> = machines.iter().map(|node| ready_time(node)).collect();
     let mapping = map(rule, &time, &ready);
     let start = |task: usize| mapping.finish[task] - time[task][mapping.machine[task]];
-    // The first that is mapped to each machine; on a machine later tasks wait for it.
+    // Find the first task mapped to each machine; its later tasks have to wait.
     let mut first: Vec<Option<usize>> = vec![None; machines.len()];
     for task in 0..waiting.len() {
         let first = &mut first[mapping.machine[task]];
@@ -62,34 +60,35 @@ fn next_placement(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[No
             *first = Some(task);
         }
     }
-    let can_go = |(machine, task): (usize, Option<usize>)| {
+    let startable = |(machine, task): (usize, Option<usize>)| {
         let task = task?;
         machines[machine].can_take(&waiting[task]).then(|| (start(task), task, machines[machine].id))
     };
-    let (_, task, node) = first.into_iter().enumerate().filter_map(can_go).min()?;
-    for (place, machine) in machines.iter().enumerate().filter(|(place, _)| time[task][*place] < NEVER) {
-        cx.note(machine.id, (ready[place] + time[task][place]).min(i64::MAX as u64) as i64);
+    let (_, task, node) = first.into_iter().enumerate().filter_map(startable).min()?;
+    for (index, machine) in machines.iter().enumerate().filter(|(index, _)| time[task][*index] < NEVER) {
+        cx.note(machine.id, (ready[index] + time[task][index]).min(i64::MAX as u64) as i64);
     }
     Some(Placement { task, node })
 }
 
-/// How long a node needs for a task, alone.
+/// Returns the microseconds that `node` needs to run `task` alone, or `NEVER` if the task cannot fit.
 pub(super) fn run_time(task: &Request, node: &NodeState) -> u64 {
-    // What a node without tasks lacks is held by containers, and is not worth waiting for.
+    // On a node without tasks, any used capacity is held by containers and is not worth waiting for.
     let is_idle = node.active == 0 && node.backlog.is_zero();
-    if if is_idle { node.free } else { node.capacity }.fits(&task.demand) {
+    let available = if is_idle { node.free } else { node.capacity };
+if available.fits(&task.demand) {
         node.time_for(task.work).0.min(NEVER / 2)
     } else {
         NEVER
     }
 }
 
-/// When a node will have done what it has, as far as the dispatcher knows: what it has, on all its processors.
+/// Returns the estimated microseconds until `node` finishes its backlog, spread over all its CPUs.
 fn ready_time(node: &NodeState) -> u64 {
     node.time_for(node.backlog).0.min(NEVER) / u64::from((node.capacity.cpu / 1_000).max(1))
 }
 
-/// The nodes of some tasks in the order of their ids, for the tests of the leaves.
+/// Simulates `policy` and returns the node of each task, in task order. The policies' tests use it.
 #[cfg(test)]
 pub(super) fn placed_nodes(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<switchyard_base::ids::NodeId> {
     use crate::place::PlacePolicy;
@@ -101,7 +100,7 @@ pub(super) fn placed_nodes(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<s
     let mut nodes: Vec<NodeState> = speeds.iter().enumerate().map(node).collect();
     let task = |(id, work): (usize, &u64)| Request { work: Duration::from_secs(*work), ..request(id as u32, 1) };
     let mut waiting: Vec<Request> = works.iter().enumerate().map(task).collect();
-    let mut places = vec![NodeId(0); works.len()];
+    let mut assigned = vec![NodeId(0); works.len()];
     let mut rng = switchyard_base::rng::Rng::stream(1, "place");
     let mut running: Vec<(Time, Request, NodeId)> = Vec::new();
     let mut now = Time::ZERO;
@@ -115,7 +114,7 @@ pub(super) fn placed_nodes(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<s
                 node.free.take(&request.demand);
                 node.backlog += request.work;
                 running.push((now + node.time_for(request.work), request, placement.node));
-                places[request.task.index()] = placement.node;
+                assigned[request.task.index()] = placement.node;
             }
             None => {
                 running.sort_by_key(|(end, request, _)| (*end, request.task));
@@ -127,5 +126,5 @@ pub(super) fn placed_nodes(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<s
             }
         }
     }
-    places
+    assigned
 }

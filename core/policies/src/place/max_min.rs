@@ -1,8 +1,8 @@
-//! Max-min: of all waiting tasks the one that would finish last, were each on its best node, goes there first.
+//! Max-min: the waiting task whose earliest completion time is the latest goes to its best node first.
 //!
 //! Maheswaran et al. (1999), section 4.2: as min-min, but the task whose earliest finish is the latest comes first, so
-//! that long tasks run beside many short ones instead of after them. Ties go to the earlier task and to the first node.
-//! Only what can start now is given out; the next decision maps anew.
+//! that long tasks run alongside many short ones instead of after them. Ties go to the earlier task and to the first node.
+//! Only tasks that can start now are dispatched; each decision computes a new mapping.
 
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};
@@ -25,7 +25,7 @@ mod tests {
     use switchyard_base::ids::NodeId;
 
     #[test]
-    fn the_long_one_has_a_node_for_itself() {
+    fn long_task_gets_a_node_to_itself() {
         assert_eq!(placed_nodes("max_min", &[6, 2, 2, 1], &[1, 1]), [0, 1, 1, 1].map(NodeId));
     }
 }

@@ -1,10 +1,6 @@
-//! Cost-minimal placement: what waits onto the idle nodes that cost least, exactly.
+//! Minimum-cost placement: packs the waiting tasks onto the cheapest set of idle nodes, exactly.
 //!
-//! The variable-sized bin packing of Friesen and Langston (1986), with several resources: sets of nodes are met in the
-//! order of what they must cost at least, and the first that all can be packed into is the cheapest
-//! ([`switchyard_algorithms::optimize::min_cost`]). A node costs what the scenario says an hour of it costs; one that has tasks already
-//! costs nothing more. It stops after so many steps, so a decision tells whether its plan is proved cheapest, and else
-//! how far it may be from that. How long tasks run is left out.
+//! The problem is the variable-sized bin packing of Friesen and Langston (1986), with several resources. Sets of nodes are enumerated by a lower bound on their cost, and the first set that fits all tasks is the cheapest ([`switchyard_algorithms::optimize::min_cost`]). A node costs its hourly price from the scenario, or nothing if it already has tasks. The search has a step budget, so each decision reports whether its plan is proved optimal, or else the optimality gap. Running times are ignored.
 
 use super::Placer;
 use super::batch::BatchPlacer;
@@ -30,15 +26,15 @@ mod tests {
     use switchyard_base::candidate::Verdict;
 
     #[test]
-    fn two_cheap_nodes_do_for_one_that_is_dear() {
-        let dear = NodeState { price: 25_000, ..node(0, 16) };
-        let nodes = [dear, node(1, 8), node(2, 8), node(3, 8)];
+    fn two_cheap_nodes_beat_one_expensive_node() {
+        let expensive = NodeState { price: 25_000, ..node(0, 16) };
+        let nodes = [expensive, node(1, 8), node(2, 8), node(3, 8)];
         let waiting = [request(0, 5), request(1, 4), request(2, 3), request(3, 4)];
-        let (plan, why) = decide("min_cost", &waiting, &nodes);
+        let (plan, candidates) = decide("min_cost", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node != 0), "{plan:?}");
-        assert_eq!(why[1].score, 16_000);
-        assert_eq!(why[0].score, 16_000);
-        assert_eq!(why[0].verdict, Verdict::Proved);
+        assert_eq!(candidates[1].score, 16_000);
+        assert_eq!(candidates[0].score, 16_000);
+        assert_eq!(candidates[0].verdict, Verdict::Proved);
         let (plan, _) = decide("vector_packing", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node == 0), "{plan:?}");
     }

@@ -1,8 +1,6 @@
-//! Min-min: of all waiting tasks the one that can finish first goes to the node where it does.
+//! Min-min: the waiting task with the earliest completion time goes to its best node first.
 //!
-//! Maheswaran et al. (1999), section 4.1: for every task the node where it would finish first, and of those the task that
-//! finishes first of all; that node is then busy until then, and the same is asked of what is left. Ties go to the earlier
-//! task and to the first node. Only what can start now is given out; the next decision maps anew.
+//! Maheswaran et al. (1999), section 4.1: find the node where each task would finish first, and assign the task that finishes earliest of all. That node is busy until then, and the step repeats for the remaining tasks. Ties go to the earlier task and to the first node. Only tasks that can start now are dispatched; each decision computes a new mapping.
 
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};

@@ -1,8 +1,6 @@
-//! Next fit: the node that took the last task, and when it has no room the next one.
+//! Next fit: stays with the node that took the last task, and moves to the next when a task does not fit.
 //!
-//! Johnson, *Fast Algorithms for Bin Packing* (1974): at most 2 OPT − 1 bins, for one place to remember. A bin that was left
-//! is not looked at again in the paper; here tasks leave, so after the last node comes the first again. The search goes
-//! once round, and stays where it was when nothing has room.
+//! Johnson, *Fast Algorithms for Bin Packing* (1974): at most 2 OPT − 1 bins, with a single index as state. The paper never returns to an earlier bin; here tasks finish, so the search wraps around after the last node. It visits each node once, and keeps its position if no node fits.
 
 use super::size::{PARAMS, TaskOrder};
 use super::{Context, NodeState, Placement, Placer, Request};
@@ -21,7 +19,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 #[derive(Clone, Copy, Debug)]
 struct NextFit {
     order: TaskOrder,
-    /// The place of the node that took the last task.
+    /// Index of the node that took the last task.
     last_index: usize,
 }
 
@@ -32,11 +30,11 @@ impl Placer for NextFit {
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
-            let turn = (0..nodes.len()).map(|step| (step, (self.last_index + step) % nodes.len()));
-            let (step, place) = turn.into_iter().find(|(_, place)| nodes[*place].can_take(&waiting[task]))?;
-            self.last_index = place;
-            cx.note(nodes[place].id, step as i64);
-            Some(Placement { task, node: nodes[place].id })
+            let rotation = (0..nodes.len()).map(|step| (step, (self.last_index + step) % nodes.len()));
+            let (step, index) = rotation.into_iter().find(|(_, index)| nodes[*index].can_take(&waiting[task]))?;
+            self.last_index = index;
+            cx.note(nodes[index].id, step as i64);
+            Some(Placement { task, node: nodes[index].id })
         })
     }
 

@@ -1,6 +1,4 @@
-//! The node selection problem: pack all waiting tasks so that the idle nodes that they open cost least. A node that has
-//! tasks already costs nothing more. CPU, memory and disk count, and nodes may differ. When not all waiting tasks fit, the
-//! problem is solved for the first ones of the queue that do.
+//! The node selection problem: pack all waiting tasks while minimising the cost of the idle nodes that they use. A node that already has tasks costs nothing. CPU, memory and disk all count, and nodes may differ. If not all waiting tasks fit, the problem is solved for the longest prefix of the queue that does.
 
 use super::batch::Plan;
 use super::{NodeState, Request};
@@ -17,45 +15,45 @@ pub(super) const PARAMS: &[Param] = &[Param {
     kind: ParamKind::Integer { min: 1, max: 64, default: 16 },
 }];
 
-/// Steps of one plan: some milliseconds.
+/// Search steps allowed for one plan, which take a few milliseconds.
 const BUDGET: u64 = 1_000_000;
 
-/// The cheapest way to place what waits, when `cost` is what it costs to use an idle node.
+/// Returns the cheapest plan for the waiting tasks, where `cost` gives the cost of using an idle node.
 pub(super) fn cheapest_plan(waiting: &[Request], nodes: &[NodeState], cost: fn(&NodeState) -> u64) -> Option<Plan> {
-    let is_open = |node: &&NodeState| waiting.iter().any(|task| node.can_take(task));
-    let mut open: Vec<&NodeState> = nodes.iter().filter(is_open).collect();
+    let is_usable = |node: &&NodeState| waiting.iter().any(|task| node.can_take(task));
+    let mut usable: Vec<&NodeState> = nodes.iter().filter(is_usable).collect();
     let mut tasks: Vec<usize> =
-        (0..waiting.len()).filter(|task| open.iter().any(|node| node.can_take(&waiting[*task]))).collect();
+        (0..waiting.len()).filter(|task| usable.iter().any(|node| node.can_take(&waiting[*task]))).collect();
     let cost = |node: &NodeState| if node.active > 0 { 0 } else { cost(node) };
-    let is_cut = open.len() > NODES_MAX;
-    open.order_by_key(|node| (cost(node), Reverse(node.free.cpu), node.id));
-    open.truncate(NODES_MAX);
-    let amounts = |of: &Resources| vec![of.cpu.into(), of.memory.into(), of.disk.into()];
-    let room: Vec<Node> = open.iter().map(|node| Node { capacity: amounts(&node.free), cost: cost(node) }).collect();
+    let is_truncated = usable.len() > NODES_MAX;
+    usable.order_by_key(|node| (cost(node), Reverse(node.free.cpu), node.id));
+    usable.truncate(NODES_MAX);
+    let amounts = |resources: &Resources| vec![resources.cpu.into(), resources.memory.into(), resources.disk.into()];
+    let bins: Vec<Node> = usable.iter().map(|node| Node { capacity: amounts(&node.free), cost: cost(node) }).collect();
     let mut steps = BUDGET;
     while !tasks.is_empty() {
         let items: Vec<Vec<u64>> = tasks.iter().map(|task| amounts(&waiting[*task].demand)).collect();
-        let found = search(&room, &items, &[], Budget(steps));
-        if let Some(best) = found.best {
-            let named = first_alike(&room, &best.answer);
-            let pairs = tasks.iter().zip(named).map(|(task, node)| (*task, open[node].id)).collect();
-            let bound = if is_cut { 0 } else { found.bound.min(best.value) };
-            return Some(Plan { pairs, value: best.value, bound, is_optimal: found.proved && !is_cut });
+        let result = search(&bins, &items, &[], Budget(steps));
+        if let Some(best) = result.best {
+            let assignment = first_alike(&bins, &best.answer);
+            let pairs = tasks.iter().zip(assignment).map(|(task, node)| (*task, usable[node].id)).collect();
+            let bound = if is_truncated { 0 } else { result.bound.min(best.value) };
+            return Some(Plan { pairs, value: best.value, bound, is_optimal: result.proved && !is_truncated });
         }
-        steps = steps.saturating_sub(found.steps);
+        steps = steps.saturating_sub(result.steps);
         tasks.pop();
     }
     None
 }
 
-/// The same answer, with the first nodes of those that are alike.
-fn first_alike(room: &[Node], answer: &[usize]) -> Vec<usize> {
-    let mut used: Vec<usize> = answer.to_vec();
+/// Returns an equivalent assignment that uses the lowest-numbered nodes of each group of identical ones.
+/*>>canonicalize*/ fn first_alike(bins: &[Node], assignment: &[usize]) -> Vec<usize> {
+    let mut used: Vec<usize> = assignment.to_vec();
     used.sort_unstable();
     used.dedup();
-    let name = |node: &usize| {
-        let before = used.iter().take_while(|other| *other < node).filter(|other| room[**other] == room[*node]).count();
-        (0..room.len()).filter(|other| room[*other] == room[*node]).nth(before).unwrap_or(*node)
+    let canonical_node = |node: &usize| {
+        let rank = used.iter().take_while(|other| *other < node).filter(|other| bins[**other] == bins[*node]).count();
+        (0..bins.len()).filter(|other| bins[*other] == bins[*node]).nth(rank).unwrap_or(*node)
     };
-    answer.iter().map(name).collect()
+    assignment.iter().map(canonical_node).collect()
 }

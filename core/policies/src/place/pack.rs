@@ -7,15 +7,14 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::rng::Rng;
 
-/// Places tasks that need so many processors each on three nodes of `capacity`; the node of each, counted from 1.
-/// Panics when one has to wait.
+/// Places `tasks`, a space-separated list of CPU demands, on three nodes with `capacity` CPUs. Returns each task's node, counted from 1. Panics if a task has to wait.
 pub(crate) fn pack(policy: &str, capacity: u32, tasks: &str) -> Vec<usize> {
     let policy = PlacePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap());
     let mut placer = policy.build();
     let mut nodes: Vec<NodeState> = (0..3).map(|id| node(id, capacity)).collect();
     let demands: Vec<u32> = tasks.split(' ').map(|cpu| cpu.parse().unwrap()).collect();
     let mut waiting: Vec<Request> = demands.iter().enumerate().map(|(id, cpu)| request(id as u32, *cpu)).collect();
-    let mut places = vec![0; waiting.len()];
+    let mut assigned = vec![0; waiting.len()];
     let mut rng = Rng::stream(1, "place");
     while !waiting.is_empty() {
         let mut cx = Context {
@@ -25,19 +24,18 @@ pub(crate) fn pack(policy: &str, capacity: u32, tasks: &str) -> Vec<usize> {
             kilometres: &|_, _| None,
             why: None,
         };
-        let shown = &waiting[..waiting.len().min(placer.window())];
-        let placement = placer.place(&mut cx, shown, &nodes).expect("there is room");
+        let window = &waiting[..waiting.len().min(placer.window())];
+        let placement = placer.place(&mut cx, window, &nodes).expect("there is room");
         let request = waiting.remove(placement.task);
         nodes[placement.node.index()].free.take(&request.demand);
         nodes[placement.node.index()].active += 1;
         nodes[placement.node.index()].backlog += request.work;
-        places[request.task.index()] = placement.node.index() + 1;
+        assigned[request.task.index()] = placement.node.index() + 1;
     }
-    places
+    assigned
 }
 
-/// What a rule gives out one after the other until nothing more can go, as places of tasks and nodes, the tasks in their
-/// order; and what was compared for the first.
+/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task order, and the candidates of the first decision.
 pub(crate) fn decide(
     policy: &str,
     tasks: &[Request<'static>],
@@ -46,31 +44,31 @@ pub(crate) fn decide(
     let mut placer = PlacePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap()).build();
     let mut waiting = tasks.to_vec();
     let mut nodes = nodes.to_vec();
-    let mut given = Vec::new();
-    let mut first = Vec::new();
+    let mut assigned = Vec::new();
+    let mut first_candidates = Vec::new();
     let mut rng = Rng::stream(1, "place");
     loop {
-        let mut why = Vec::new();
+        let mut candidates = Vec::new();
         let mut cx = Context {
             now: Time(0),
             rng: &mut rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
-            why: Some(&mut why),
+            why: Some(&mut candidates),
         };
         let Some(placement) = placer.place(&mut cx, &waiting, &nodes) else { break };
-        if given.is_empty() {
-            first = why;
+        if assigned.is_empty() {
+            first_candidates = candidates;
         }
         let request = waiting.remove(placement.task);
         let node = nodes.iter_mut().find(|node| node.id == placement.node).unwrap();
         assert!(node.can_take(&request), "it has room");
         node.free.take(&request.demand);
         node.active += 1;
-        given.push((request.task.index(), placement.node.index()));
+        assigned.push((request.task.index(), placement.node.index()));
     }
-    given.sort_unstable();
-    (given, first)
+    assigned.sort_unstable();
+    (assigned, first_candidates)
 }
 
 pub(crate) fn node(id: u16, cpu: u32) -> NodeState {

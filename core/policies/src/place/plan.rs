@@ -1,9 +1,6 @@
-//! Shared code of the policies for task graphs: a schedule of the whole graph is made once for the
-//! nodes that are up, and anew when others are; then each node is given its tasks in the order of that schedule.
+//! Shared code of the policies for task graphs. The whole graph is scheduled once for the nodes that are up, and again when that set changes. Each node then gets its tasks in the order of the schedule.
 //!
-//! The schedule knows the work that tasks say and no other load, so what really happens may fall behind it; the order
-//! and the nodes are kept all the same. Tasks that are not part of the graph go to the first node with room. When nothing
-//! runs and the next of the schedule cannot come, as when one was not taken in, the schedule is not waited for.
+//! The schedule accounts only for the declared work of the graph's tasks, so the run may fall behind it; its order and nodes are kept regardless. Tasks outside the graph go to the first node that fits. If nothing is running and the next scheduled task cannot start, for example because it was not admitted, the schedule is bypassed.
 
 use super::mapping::run_time;
 use super::{Context, NodeState, Outline, Placement, Placer, Request};
@@ -13,10 +10,10 @@ use switchyard_algorithms::optimize::heft::{Dag, Schedule};
 use switchyard_base::ids::{NodeId, RegionId, TaskId};
 use switchyard_base::order::Sort as _;
 
-/// A schedule is made for at most so many pairs of a task and a node.
+/// Maximum number of (task, node) pairs for which a schedule is computed.
 const PAIRS_MAX: usize = 4_000_000;
 
-/// How many waiting tasks are looked at.
+/// Number of waiting tasks that are considered.
 const WINDOW: usize = 10_000;
 
 /// A rule that makes a schedule of the whole graph.
@@ -37,8 +34,8 @@ impl Placer for GraphPlanner {
         WINDOW
     }
 
-    fn prepare(&mut self, outline: &Outline) {
-        self.plan.prepare(outline);
+    fn prepare(&mut self, graph_info: &Outline) {
+        self.plan.prepare(graph_info);
     }
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
@@ -50,13 +47,13 @@ impl Placer for GraphPlanner {
     }
 }
 
-/// What is known of the tasks, and the schedule in force.
+/// The task graph and the current schedule.
 #[derive(Clone, Debug, Default)]
 struct Plan {
     tasks: Option<Arc<Tasks>>,
     nodes: Vec<NodeId>,
     schedule: Option<Arc<Order>>,
-    /// By vertex: it was given out.
+    /// Whether each vertex has been dispatched.
     is_dispatched: Vec<bool>,
 }
 
@@ -66,36 +63,36 @@ struct Tasks {
     edges: Vec<(usize, usize, u64)>,
 }
 
-/// Where each vertex goes, and the order on each node.
+/// The planned start and node of each vertex, and the order on each node.
 #[derive(Debug)]
 struct Order {
     start: Vec<u64>,
     node: Vec<NodeId>,
-    /// By node as they were when the schedule was made, its vertices in their order.
+    /// The vertices of each node in execution order, indexed like the nodes that were up at planning time.
     queues: Vec<Vec<usize>>,
 }
 
 impl Plan {
-    pub fn prepare(&mut self, outline: &Outline) {
+    pub fn prepare(&mut self, graph_info: &Outline) {
         let request = |vertex: usize| Request {
             task: TaskId(0),
             vertex: Some(vertex as u32),
-            work: outline.work[vertex],
+            work: graph_info.work[vertex],
             region: RegionId(0),
-            demand: outline.demand[vertex],
+            demand: graph_info.demand[vertex],
             weight: 1,
             key: Key::Task(TaskId(0)),
         };
         let edge = |from: usize| {
-            let after = outline.graph.after(from).iter();
-            after.map(move |to| (from, *to as usize, outline.fetch[from].0))
+            let after = graph_info.graph.after(from).iter();
+            after.map(move |to| (from, *to as usize, graph_info.fetch[from].0))
         };
-        let count = outline.graph.len();
+        let count = graph_info.graph.len();
         let tasks = Tasks { requests: (0..count).map(request).collect(), edges: (0..count).flat_map(edge).collect() };
         *self = Self { tasks: Some(Arc::new(tasks)), is_dispatched: vec![false; count], ..Self::default() };
     }
 
-    /// The next task to give out under the schedule that `rule` makes.
+    /// Returns the next task to dispatch under the schedule computed by `rule`.
     pub fn next(
         &mut self,
         rule: fn(&Dag) -> Schedule,
@@ -115,9 +112,9 @@ impl Plan {
             return Some(self.dispatch(placement, waiting));
         }
         let idle = nodes.iter().all(|node| !node.up || node.active == 0);
-        let free = |request: &Request| idle || self.schedule.is_none() || request.vertex.is_none();
+        let may_bypass = |request: &Request| idle || self.schedule.is_none() || request.vertex.is_none();
         let task =
-            waiting.iter().position(|request| free(request) && nodes.iter().any(|node| node.can_take(request)))?;
+            waiting.iter().position(|request| may_bypass(request) && nodes.iter().any(|node| node.can_take(request)))?;
         let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
         Some(self.dispatch(Placement { task, node }, waiting))
     }
@@ -129,19 +126,19 @@ impl Plan {
         placement
     }
 
-    /// Of the waiting tasks that are the next of their nodes, or were given out before, the one that is planned first.
+    /// Returns the planned start and placement of the earliest waiting task that fits its node, and is either next on that node or was dispatched before.
     fn planned(&self, order: &Order, waiting: &[Request], nodes: &[NodeState]) -> Option<(u64, Placement)> {
         let next: Vec<Option<usize>> =
-            order.queues.iter().map(|queue| queue.iter().copied().find(|it| !self.is_dispatched[*it])).collect();
-        let can_go = |(task, request): (usize, &Request)| {
+            order.queues.iter().map(|queue| queue.iter().copied().find(|vertex| !self.is_dispatched[*vertex])).collect();
+        let startable = |(task, request): (usize, &Request)| {
             let vertex = request.vertex? as usize;
             let node = order.node[vertex];
-            let machine = self.nodes.iter().position(|known| *known == node)?;
-            let turn = self.is_dispatched[vertex] || next[machine] == Some(vertex);
-            let room = nodes.iter().any(|state| state.id == node && state.can_take(request));
-            (turn && room).then_some((order.start[vertex], Placement { task, node }))
+            let machine = self.nodes.iter().position(|candidate| *candidate == node)?;
+            let is_due = self.is_dispatched[vertex] || next[machine] == Some(vertex);
+            let fits = nodes.iter().any(|state| state.id == node && state.can_take(request));
+            (is_due && fits).then_some((order.start[vertex], Placement { task, node }))
         };
-        waiting.iter().enumerate().filter_map(can_go).min_by_key(|(start, placement)| (*start, placement.task))
+        waiting.iter().enumerate().filter_map(startable).min_by_key(|(start, placement)| (*start, placement.task))
     }
 }
 
@@ -166,8 +163,7 @@ impl Tasks {
     }
 }
 
-/// Where a graph of three tasks goes, for the tests of the leaves: one on its own, of 6.4 s, and one of 6 s whose data
-/// takes a second to the next, of 1 s; on a node of speed 1 and one of speed 2.
+/// Returns the nodes that `policy` picks for a test graph. Task 0 is independent and takes 6.4 s. Task 1 takes 6 s, and its output needs 1 s to reach task 2, which takes 1 s. The two nodes have speeds 1 and 2.
 #[cfg(test)]
 pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     use crate::place::PlacePolicy;
@@ -185,7 +181,7 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     let waiting =
         |vertex: usize| Request { vertex: Some(vertex as u32), work: work[vertex], ..request(vertex as u32, 1) };
     let mut rng = switchyard_base::rng::Rng::stream(1, "place");
-    let mut places = vec![NodeId(0); 3];
+    let mut assigned = vec![NodeId(0); 3];
     for mut ready in [vec![waiting(0), waiting(1)], vec![waiting(2)]] {
         while !ready.is_empty() {
             let mut cx = Context {
@@ -196,8 +192,8 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
                 why: None,
             };
             let Some(placement) = placer.place(&mut cx, &ready, &nodes) else { break };
-            places[ready.remove(placement.task).task.index()] = placement.node;
+            assigned[ready.remove(placement.task).task.index()] = placement.node;
         }
     }
-    places
+    assigned
 }

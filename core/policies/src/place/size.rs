@@ -5,12 +5,12 @@ use switchyard_base::ids::Resources;
 use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{Param, ParamKind, Values};
 
-/// Thousandths of a node that something takes: of every resource that the node has, the largest share.
+/// Returns the largest share of `capacity` that `amount` takes of any resource that the node has, in thousandths.
 pub(super) fn dominant_share(amount: &Resources, capacity: &Resources) -> i64 {
     shares(amount, capacity).max().unwrap_or(0)
 }
 
-/// Thousandths of a node that something takes, over all resources that the node has.
+/// Returns the sum of the shares of `capacity` that `amount` takes of each resource that the node has, in thousandths.
 pub(super) fn share_sum(amount: &Resources, capacity: &Resources) -> i64 {
     shares(amount, capacity).sum()
 }
@@ -18,10 +18,10 @@ pub(super) fn share_sum(amount: &Resources, capacity: &Resources) -> i64 {
 fn shares(amount: &Resources, capacity: &Resources) -> impl Iterator<Item = i64> {
     let pairs =
         [(amount.cpu, capacity.cpu), (amount.memory, capacity.memory), (amount.disk, capacity.disk)].into_iter();
-    pairs.filter(|(_, whole)| *whole > 0).map(|(part, whole)| i64::from(part) * 1_000 / i64::from(whole))
+    pairs.filter(|(_, total)| *total > 0).map(|(used, total)| i64::from(used) * 1_000 / i64::from(total))
 }
 
-/// The parameters of the rules that take one task after the other.
+/// The parameters of the rules that place one task at a time.
 pub(super) const PARAMS: &[Param] = &[
     Param {
         key: "decreasing",
@@ -36,7 +36,7 @@ pub(super) const PARAMS: &[Param] = &[
     },
 ];
 
-/// Which of the waiting tasks comes next.
+/// The order in which waiting tasks are tried.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TaskOrder {
     decreasing: bool,
@@ -44,7 +44,7 @@ pub(super) struct TaskOrder {
 }
 
 impl TaskOrder {
-    pub fn of(values: &Values) -> Self {
+    /*>>from_values*/ pub fn of(values: &Values) -> Self {
         let values = values.by_key(PARAMS);
         Self { decreasing: values.flag("decreasing"), window: values.integer("window") as usize }
     }
@@ -53,24 +53,23 @@ impl TaskOrder {
         if self.decreasing { self.window } else { 1 }
     }
 
-    /// The places of the waiting tasks in the order in which they are tried: the queue's, or by falling size beside the
-    /// largest node. With the queue's order only its head is tried: what does not fit blocks what comes after it.
+    /// Returns the indices of the waiting tasks to try, in order. With `decreasing`, they are sorted by decreasing size relative to the largest node. Otherwise only the head of the queue is tried, so a task that does not fit blocks those behind it.
     pub fn task_indices(self, waiting: &[Request], nodes: &[NodeState]) -> Vec<usize> {
-        let mut places: Vec<usize> = (0..waiting.len().min(self.window())).collect();
+        let mut indices: Vec<usize> = (0..waiting.len().min(self.window())).collect();
         if self.decreasing {
-            let most = |amount: fn(&Resources) -> u32| nodes.iter().map(|node| amount(&node.capacity)).max();
+            let max_capacity = |amount: fn(&Resources) -> u32| nodes.iter().map(|node| amount(&node.capacity)).max();
             let largest = Resources {
-                cpu: most(|it| it.cpu).unwrap_or(0),
-                memory: most(|it| it.memory).unwrap_or(0),
-                disk: most(|it| it.disk).unwrap_or(0),
+                cpu: max_capacity(|capacity| capacity.cpu).unwrap_or(0),
+                memory: max_capacity(|capacity| capacity.memory).unwrap_or(0),
+                disk: max_capacity(|capacity| capacity.disk).unwrap_or(0),
             };
-            places.order_by_key(|place| std::cmp::Reverse(dominant_share(&waiting[*place].demand, &largest)));
+            indices.order_by_key(|index| std::cmp::Reverse(dominant_share(&waiting[*index].demand, &largest)));
         }
-        places
+        indices
     }
 }
 
-/// What a node has left of itself, in thousandths over all resources, once it has taken a task.
+/// Returns the free shares of `node` after placing the task, in thousandths, summed over all resources.
 pub(super) fn free_share_after(node: &NodeState, request: &Request) -> i64 {
     let mut free = node.free;
     free.take(&request.demand);

@@ -1,8 +1,6 @@
 //! Sufferage: a node goes to the task that would lose most if it did not get it.
 //!
-//! Maheswaran et al. (1999), section 4.3: what a task suffers is the difference between its earliest finish and the
-//! earliest on any other node. Of the tasks that want the same node the one that suffers most gets it; the others are asked
-//! again. Ties go to the earlier task and to the first node. Only what can start now is given out.
+//! Maheswaran et al. (1999), section 4.3: a task's sufferage is the difference between its best and second-best completion time over all nodes. Among the tasks that prefer the same node, the one with the highest sufferage gets it, and the others are reconsidered. Ties go to the earlier task and to the first node. Only tasks that can start now are dispatched.
 
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};

@@ -1,11 +1,6 @@
-//! Vector packing: what waits into the fewest nodes, exactly, in processors, memory and disk.
+//! Vector packing: packs the waiting tasks onto the fewest nodes, exactly, in CPU, memory and disk.
 //!
-//! Rules of thumb pack one task after the other, which may open a node too many: Panigrahy et al. (2011) compare them with
-//! the exact packing. Here sets of nodes are met in the order of how many were idle, and for each it is searched whether
-//! all fits, bin by bin, as Korf (2003) does for one resource ([`switchyard_algorithms::optimize::min_cost`], whose nodes may be unlike
-//! and have tasks already, which [`switchyard_algorithms::optimize::vector_packing`] leaves out). It stops after so many steps, so a
-//! decision tells whether its plan is proved best. Nodes that have tasks already count nothing, and what has been placed
-//! is not moved.
+//! Heuristics that pack one task at a time may use more nodes than necessary; Panigrahy et al. (2011) compare them with the exact packing. Here sets of nodes are enumerated by their number of idle nodes, and each is tested by a bin-by-bin search, as Korf (2003) does for one resource. The solver is [`switchyard_algorithms::optimize::min_cost`], which allows unequal and partly used nodes, unlike [`switchyard_algorithms::optimize::vector_packing`]. The search has a step budget, so each decision reports whether its plan is proved optimal. Nodes that already have tasks are not counted, and placed tasks never move.
 
 use super::Placer;
 use super::batch::BatchPlacer;
@@ -28,7 +23,7 @@ mod tests {
     use switchyard_base::candidate::Verdict;
 
     #[test]
-    fn two_nodes_do_where_rules_of_thumb_open_three() {
+    fn exact_packing_needs_two_nodes_where_heuristics_need_three() {
         let nodes = |policy: &str| pack(policy, 10, "3 2 2 4 4 5").into_iter().max();
         let decreasing = r#"{"best_fit": {"decreasing": true}}"#;
         assert_eq!(nodes("first_fit"), Some(3));
@@ -38,21 +33,21 @@ mod tests {
     }
 
     #[test]
-    fn what_has_tasks_already_is_used_first_and_the_plan_is_proved() {
+    fn busy_nodes_are_used_first_and_the_plan_is_proved_optimal() {
         let mut busy = node(1, 10);
         busy.active = 1;
         busy.free.cpu = 7_000;
         let nodes = [node(0, 10), busy, node(2, 10)];
         let waiting = [request(0, 4), request(1, 9), request(2, 3)];
-        let (plan, why) = decide("vector_packing", &waiting, &nodes);
+        let (plan, candidates) = decide("vector_packing", &waiting, &nodes);
         assert_eq!(plan.iter().map(|(_, node)| *node).filter(|node| *node == 1).count(), 2);
-        assert_eq!(why[1].score, 1);
-        assert_eq!(why[0].score, 1);
-        assert_eq!(why[0].verdict, Verdict::Proved);
+        assert_eq!(candidates[1].score, 1);
+        assert_eq!(candidates[0].score, 1);
+        assert_eq!(candidates[0].verdict, Verdict::Proved);
     }
 
     #[test]
-    fn when_not_all_fits_the_first_of_the_queue_go() {
+    fn earliest_tasks_are_placed_when_not_all_fit() {
         let waiting = [request(0, 6), request(1, 6), request(2, 4)];
         let (plan, _) = decide("vector_packing", &waiting, &[node(0, 10)]);
         assert_eq!(plan, [(0, 0), (2, 0)]);

@@ -1,8 +1,6 @@
-//! Worst fit: the node that has the most left once it has taken the task.
+//! Worst fit: picks the node with the most free capacity after placing the task.
 //!
-//! Johnson, *Fast Algorithms for Bin Packing* (1974): at most 2 OPT − 1 bins, no better than next fit. What is left is the
-//! sum of the shares of each resource; of equals the first node. It evens out the load of nodes, which is what it is for
-//! here.
+//! Johnson, *Fast Algorithms for Bin Packing* (1974): at most 2 OPT − 1 bins, no better than next fit. Free capacity is the sum of the free shares of each resource; ties go to the first node. The rule is included because it evens out the load on nodes.
 
 use super::size::{PARAMS, TaskOrder, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};
@@ -33,10 +31,10 @@ impl Placer for WorstFit {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let request = &waiting[task];
             let fitting = nodes.iter().filter(|node| node.can_take(request));
-            let node = fitting
+            let scored = fitting
                 .map(|node| (free_share_after(node, request), node.id))
-                .inspect(|(left, id)| cx.note(*id, *left));
-            Some(Placement { task, node: node.max_by_key(|(left, id)| (*left, Reverse(*id)))?.1 })
+                .inspect(|(free_share, id)| cx.note(*id, *free_share));
+            Some(Placement { task, node: scored.max_by_key(|(free_share, id)| (*free_share, Reverse(*id)))?.1 })
         })
     }
 
@@ -50,7 +48,7 @@ mod tests {
     use crate::place::pack::pack;
 
     #[test]
-    fn spreads() {
+    fn tasks_are_spread_over_the_nodes() {
         assert_eq!(pack("worst_fit", 10, "6 5 4 2"), [1, 2, 3, 3]);
     }
 }

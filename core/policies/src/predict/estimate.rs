@@ -1,9 +1,6 @@
-//! Estimate: what the task's owner says, times a factor.
+//! Estimate: predicts the owner's estimate times a factor.
 //!
-//! Owners of batch jobs say how long a job may run (the requested time of a workload log), and say too much: Mu'alem and
-//! Feitelson, *Utilization, Predictability, Workloads, and User Runtime Estimates in Scheduling the IBM SP2 with
-//! Backfilling* (2001), found that backfilling gains from estimates twice as long, which is what `factor` is for. A task
-//! whose owner says nothing is taken for what it really is. Correcting owners by what they said before is left out.
+//! Owners of batch jobs declare how long a job may run (the requested time in a workload log), and they overestimate. Mu'alem and Feitelson, *Utilization, Predictability, Workloads, and User Runtime Estimates in Scheduling the IBM SP2 with Backfilling* (2001), found that backfilling gains from doubling the estimates, which is what `factor` is for. A task without an estimate uses its true work. Estimates are not corrected from an owner's history.
 
 use super::{Features, Predictor, to_duration};
 use switchyard_base::clock::Duration;
@@ -46,7 +43,7 @@ mod tests {
     use switchyard_base::policy::Value;
 
     #[test]
-    fn a_task_is_as_long_as_its_owner_says() {
+    fn prediction_is_the_estimate_times_the_factor() {
         let task = Features { estimate: Some(Duration(300)), ..features(0) };
         let half = PredictPolicy::new("estimate").unwrap().with("factor", Value::Real(0.5));
         assert_eq!(read("estimate").predict(&task), Some(Duration(300)));

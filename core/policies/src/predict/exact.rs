@@ -1,7 +1,6 @@
 //! Exact: the prediction is the task's true work.
 //!
-//! What textbooks assume of shortest job first and its like: Silberschatz, Galvin and Gagne, *Operating System Concepts*,
-//! chapter 5, where the bursts are given. Nothing is predicted. It is what other predictors are measured by.
+//! Textbooks assume this for shortest job first and similar disciplines; see Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5, where the bursts are given. Nothing is predicted. It is the baseline for the other predictors.
 
 use super::{Features, Predictor};
 use switchyard_base::clock::Duration;
@@ -37,7 +36,7 @@ mod tests {
     use switchyard_base::clock::Duration;
 
     #[test]
-    fn every_task_is_what_it_is() {
+    fn prediction_is_always_the_true_work() {
         let mut predictor = read("exact");
         predictor.learn(&features(0), Duration(7));
         assert_eq!(predictor.predict(&Features { estimate: Some(Duration(9)), ..features(0) }), None);

@@ -1,8 +1,8 @@
-//! Exponential average: the next task is as long as the last ones, the newest counting most.
+//! Exponential average: predicts a weighted average of past task lengths, in which the newest counts most.
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5: τ' = α t + (1 − α) τ, where t is the length of the
 //! task that was just done and τ what was predicted before, τ₀ at the start. α = 0 keeps τ₀ for ever, α = 1 repeats the last
-//! length. There is one τ for each class (or tenant, or one for all). What tasks tell of themselves is not used.
+//! length. There is one τ for each class (or tenant, or one for all). A task's other attributes are not used.
 
 use super::per_scope::{PER, PerScope};
 use super::{Features, Predictor, to_duration};
@@ -40,13 +40,13 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
 struct ExponentialAverage {
     alpha: f64,
     initial: Duration,
-    /// In microseconds; `None` before the first.
+    /// The average of each scope, in microseconds; `None` before its first task completes.
     averages: PerScope<Option<f64>>,
 }
 
-/// What comes after `before` when so much was observed.
-pub fn next_average(alpha: f64, before: f64, observed: f64) -> f64 {
-    alpha * observed + (1.0 - alpha) * before
+/// Returns the average that follows `previous` after observing `observed`.
+pub fn next_average(alpha: f64, previous: f64, observed: f64) -> f64 {
+    alpha * observed + (1.0 - alpha) * previous
 }
 
 impl ExponentialAverage {
@@ -75,14 +75,14 @@ mod tests {
     use switchyard_base::clock::Duration;
 
     #[test]
-    fn the_average_of_the_book() {
+    fn predictions_match_the_textbook_example() {
         let mut predictor = read(r#"{"exponential_average": {"initial": "10us"}}"#);
-        let mut seen = vec![predictor.predict(&features(0)).unwrap().0];
+        let mut predictions = vec![predictor.predict(&features(0)).unwrap().0];
         for work in [6, 4, 6, 4, 13, 13, 13] {
             predictor.learn(&features(0), Duration(work));
-            seen.push(predictor.predict(&features(0)).unwrap().0);
+            predictions.push(predictor.predict(&features(0)).unwrap().0);
         }
-        assert_eq!(seen, [10, 8, 6, 6, 5, 9, 11, 12]);
+        assert_eq!(predictions, [10, 8, 6, 6, 5, 9, 11, 12]);
         assert_eq!(predictor.predict(&features(3)), Some(Duration(10)), "another class has a past of its own");
     }
 
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn all_may_share_one_past() {
+    fn scope_all_shares_one_history() {
         let mut predictor = read(r#"{"exponential_average": {"alpha": 1, "per": "all"}}"#);
         predictor.learn(&features(0), Duration(7));
         assert_eq!(predictor.predict(&features(3)), Some(Duration(7)));

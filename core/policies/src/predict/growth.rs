@@ -1,5 +1,4 @@
-//! The cost of a prediction after many tasks: see [`switchyard_support::growth`]. A predictor keeps nothing of tasks that wait, so
-//! here the sizes count those that it has learnt from.
+//! Tests of how the cost of a prediction grows; see [`switchyard_support::growth`]. A predictor stores nothing about waiting tasks, so the sizes here count the tasks that it has learnt from.
 
 use super::tests::{features, read};
 use super::{Features, Predict};
@@ -8,8 +7,9 @@ use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
 use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
 
-const TURNS: u64 = 50;
+/*>>STEPS*/ const TURNS: u64 = 50;
 
+/// Runs the measured decisions of every policy at every size. `assert_no_bend` finds this test by its name.
 #[test]
 fn decides() {
     for entry in Predict::TABLE {
@@ -29,6 +29,7 @@ fn decides() {
     }
 }
 
+/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test` selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = Predict::TABLE.iter().map(|entry| Row { policy: entry.key.to_owned(), window: 1 }).collect();

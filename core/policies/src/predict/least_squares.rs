@@ -1,13 +1,8 @@
 //! Recursive least squares: a linear regression of work on the attributes of tasks.
 //!
-//! Plackett (1950); Haykin, *Adaptive Filter Theory*, chapters 10 and 14. The work is taken for θ·x, with x = (1, the owner's
-//! estimate, whether there is one, processors, memory, disk, priority). θ is what has the least sum of squared errors over
-//! the tasks done so far, the last counting 1, the one before λ, the one before that λ², with λ the parameter `forgetting`:
-//! a λ below 1 remembers about 1 / (1 − λ) tasks. It is kept as the triangle R and the vector z of R θ = z, into which each
-//! task is turned by Givens rotations; the usual recursion on an inverse is the same in exact arithmetic, and loses digits.
+//! Plackett (1950); Haykin, *Adaptive Filter Theory*, chapters 10 and 14. The work is predicted as θ·x, with x = (1, the owner's estimate, whether there is one, CPU, memory, disk, priority). θ minimises the weighted sum of squared errors over the completed tasks, with weights 1, λ, λ², ... from the newest, where λ is the parameter `forgetting`. A λ below 1 remembers about 1 / (1 − λ) tasks. The model is stored as the triangular matrix R and the vector z of R θ = z, and updated by Givens rotations. The usual recursion on an inverse matrix is equivalent in exact arithmetic, but loses precision.
 //!
-//! Until as many tasks were done as there are unknowns, the line says little: `initial` is used for the first, and no
-//! prediction is longer than twice the longest task seen, or shorter than half the shortest. Times are in seconds.
+//! The fit is unreliable until there are as many tasks as unknowns. So `initial` is used for the first task, and predictions are clamped between half the shortest and twice the longest task seen. Times are in seconds.
 
 use super::per_scope::{PER, PerScope};
 use super::{Features, Predictor, to_duration};
@@ -41,7 +36,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     },
 };
 
-/// How many numbers tell of a task.
+/// Length of a task's feature vector.
 const FEATURE_COUNT: usize = 7;
 #[derive(Clone)]
 struct LeastSquares {
@@ -50,41 +45,41 @@ struct LeastSquares {
     observations: PerScope<Option<Observations>>,
 }
 
-/// What was learnt of some tasks.
+/// The fitted model and the range of observed lengths for one scope.
 #[derive(Clone)]
 struct Observations {
-    line: LinearModel<FEATURE_COUNT>,
+    /*>>model*/ line: LinearModel<FEATURE_COUNT>,
     shortest: f64,
     longest: f64,
 }
 
-/// A line through points, one after the other.
+/// A linear model that is fitted one observation at a time.
 #[derive(Clone)]
 pub struct LinearModel<const N: usize> {
-    /// Upper triangular.
+    /// The upper triangular matrix R of R θ = z.
     r: [[f64; N]; N],
     z: [f64; N],
 }
 
-/// What a triangle begins with: so little that it pulls on nothing, and what was never seen has no part.
+/// Initial diagonal of R. It is too small to bias the fit, and gives features that never occur a coefficient of zero.
 const INITIAL_DIAGONAL: f64 = 1e-8;
-/// Less than this is nothing: forgotten, or never seen.
+/// Threshold below which a diagonal entry counts as zero, because its feature was forgotten or never seen.
 const NEGLIGIBLE: f64 = 1e-150;
 
 impl<const N: usize> LinearModel<N> {
-    /// A line that begins with so little of nothing; with 0 it is that of ordinary least squares.
-    pub fn new(start: f64) -> Self {
+    /// Creates a model whose R has `diagonal` on its diagonal. With 0 the fit is ordinary least squares.
+    pub fn new(diagonal: f64) -> Self {
         let mut r = [[0.0; N]; N];
-        (0..N).for_each(|place| r[place][place] = start);
+        (0..N).for_each(|index| r[index][index] = diagonal);
         Self { r, z: [0.0; N] }
     }
 
-    /// Takes in that `x` led to `y`, after all before lost some weight.
+    /// Adds the observation (`x`, `y`), after multiplying the weight of all earlier ones by `forgetting`.
     pub fn learn(&mut self, mut x: [f64; N], mut y: f64, forgetting: f64) {
-        let kept = forgetting.sqrt();
+        let decay = forgetting.sqrt();
         for row in 0..N {
-            self.r[row][row..].iter_mut().for_each(|entry| *entry *= kept);
-            self.z[row] *= kept;
+            self.r[row][row..].iter_mut().for_each(|entry| *entry *= decay);
+            self.z[row] *= decay;
             if x[row] == 0.0 {
                 continue;
             }
@@ -92,22 +87,24 @@ impl<const N: usize> LinearModel<N> {
             let length = (a * a + b * b).sqrt();
             let cosine = a / length;
             let sine = b / length;
-            for (kept, new) in self.r[row].iter_mut().zip(&mut x).skip(row) {
-                let (a, b) = (*kept, *new);
-                *kept = cosine * a + sine * b;
-                *new = cosine * b - sine * a;
+            for (r_entry, x_entry) in self.r[row].iter_mut().zip(&mut x).skip(row) {
+                let (a, b) = (*r_entry, *x_entry);
+                *r_entry = cosine * a + sine * b;
+                *x_entry = cosine * b - sine * a;
             }
-            (self.z[row], y) = (cosine * self.z[row] + sine * y, cosine * y - sine * self.z[row]);
+            let old_z = self.z[row];
+self.z[row] = cosine * old_z + sine * y;
+y = cosine * y - sine * old_z;
         }
     }
 
-    /// The line's numbers: what each part of `x` counts for.
+    /// Returns the coefficients θ, by back substitution.
     pub fn theta(&self) -> [f64; N] {
         let mut theta = [0.0; N];
         for row in (0..N).rev() {
-            let known: f64 = (row + 1..N).map(|column| self.r[row][column] * theta[column]).sum();
-            let whole = self.r[row][row];
-            theta[row] = if whole.abs() > NEGLIGIBLE { (self.z[row] - known) / whole } else { 0.0 };
+            let solved_terms: f64 = (row + 1..N).map(|column| self.r[row][column] * theta[column]).sum();
+            let pivot = self.r[row][row];
+            theta[row] = if pivot.abs() > NEGLIGIBLE { (self.z[row] - solved_terms) / pivot } else { 0.0 };
         }
         theta
     }
@@ -116,26 +113,26 @@ impl<const N: usize> LinearModel<N> {
 fn feature_vector(task: &Features) -> [f64; FEATURE_COUNT] {
     let amount = |thousandths: u32| f64::from(thousandths) / 1_000.0;
     let estimate = task.estimate.map_or(0.0, |estimate| estimate.0 as f64 / 1e6);
-    let told = f64::from(u8::from(task.estimate.is_some()));
+    let has_estimate = f64::from(u8::from(task.estimate.is_some()));
     let demand = task.demand;
-    [1.0, estimate, told, amount(demand.cpu), amount(demand.memory), amount(demand.disk), f64::from(task.priority)]
+    [1.0, estimate, has_estimate, amount(demand.cpu), amount(demand.memory), amount(demand.disk), f64::from(task.priority)]
 }
 
 impl Predictor for LeastSquares {
     fn predict(&self, task: &Features) -> Option<Duration> {
-        let Some(Some(past)) = self.observations.get(task) else { return Some(self.initial) };
-        let seconds: f64 = past.line.theta().iter().zip(feature_vector(task)).map(|(theta, x)| theta * x).sum();
-        Some(to_duration(seconds.clamp(past.shortest / 2.0, past.longest * 2.0) * 1e6))
+        let Some(Some(history)) = self.observations.get(task) else { return Some(self.initial) };
+        let seconds: f64 = history.line.theta().iter().zip(feature_vector(task)).map(|(theta, x)| theta * x).sum();
+        Some(to_duration(seconds.clamp(history.shortest / 2.0, history.longest * 2.0) * 1e6))
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
         let seconds = work.0 as f64 / 1e6;
         let forgetting = self.forgetting;
-        let new = || Observations { line: LinearModel::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
-        let past = self.observations.get_mut(task).get_or_insert_with(new);
-        past.line.learn(feature_vector(task), seconds, forgetting);
-        past.shortest = past.shortest.min(seconds);
-        past.longest = past.longest.max(seconds);
+        let new_history = || Observations { line: LinearModel::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
+        let history = self.observations.get_mut(task).get_or_insert_with(new_history);
+        history.line.learn(feature_vector(task), seconds, forgetting);
+        history.shortest = history.shortest.min(seconds);
+        history.longest = history.longest.max(seconds);
     }
 
     fn boxed_clone(&self) -> Box<dyn Predictor> {
@@ -189,32 +186,32 @@ mod tests {
     ];
 
     #[test]
-    fn one_task_after_the_other_leads_to_the_line_through_all() {
-        let mut line = LinearModel::new(0.0);
+    fn incremental_fit_matches_the_certified_regression() {
+        let mut model = LinearModel::new(0.0);
         for (x, y) in NORRIS {
-            line.learn([1.0, x], y, 1.0);
+            model.learn([1.0, x], y, 1.0);
         }
-        let [intercept, slope] = line.theta();
+        let [intercept, slope] = model.theta();
         assert!((intercept + 0.262_323_073_774_029).abs() < 1e-11, "{intercept}");
         assert!((slope - 1.002_116_818_020_45).abs() < 1e-13, "{slope}");
     }
 
     #[test]
-    fn an_owner_who_always_says_three_times_as_much_is_seen_through() {
+    fn constant_overestimation_is_corrected() {
         let mut predictor = read("least_squares");
-        let says = |seconds| Features { estimate: Some(Duration::from_secs(seconds)), ..features(0) };
-        assert_eq!(predictor.predict(&says(30)), Some(Duration::from_secs(10)), "nothing is known yet");
+        let with_estimate = |seconds| Features { estimate: Some(Duration::from_secs(seconds)), ..features(0) };
+        assert_eq!(predictor.predict(&with_estimate(30)), Some(Duration::from_secs(10)), "nothing is known yet");
         for work in [4, 9, 2, 7, 5] {
-            predictor.learn(&says(3 * work), Duration::from_secs(work));
+            predictor.learn(&with_estimate(3 * work), Duration::from_secs(work));
         }
-        let seen = predictor.predict(&says(18)).unwrap().as_secs_f64();
-        assert!((seen - 6.0).abs() < 1e-3, "{seen}");
-        let bounded = predictor.predict(&says(3_000)).unwrap().as_secs_f64();
+        let predicted = predictor.predict(&with_estimate(18)).unwrap().as_secs_f64();
+        assert!((predicted - 6.0).abs() < 1e-3, "{predicted}");
+        let bounded = predictor.predict(&with_estimate(3_000)).unwrap().as_secs_f64();
         assert_eq!(bounded, 18.0, "no longer than twice the longest");
     }
 
     #[test]
-    fn what_was_long_ago_is_forgotten() {
+    fn forgetting_discounts_old_tasks() {
         let mut steady = read("least_squares");
         let mut forgetful = read(r#"{"least_squares": {"forgetting": 0.8}}"#);
         for work in [[3; 30], [9; 30]].concat() {
@@ -227,13 +224,13 @@ mod tests {
     }
 
     #[test]
-    fn tasks_without_end_and_without_length_do_no_harm() {
+    fn extreme_lengths_keep_predictions_in_range() {
         let mut predictor = read(r#"{"least_squares": {"forgetting": 0.5}}"#);
         for round in 0..2_000_u64 {
             let work = if round % 3 == 0 { Duration::ZERO } else { Duration(LONGEST) };
             predictor.learn(&Features { priority: round as i32, ..features(0) }, work);
-            let seen = predictor.predict(&features(0)).unwrap();
-            assert!((1..=LONGEST).contains(&seen.0));
+            let predicted = predictor.predict(&features(0)).unwrap();
+            assert!((1..=LONGEST).contains(&predicted.0));
         }
     }
 }

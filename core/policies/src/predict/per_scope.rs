@@ -3,18 +3,22 @@
 use super::Features;
 use switchyard_base::policy::{Param, ParamKind};
 
-/// Whose past tells of a task.
+/// The parameter that selects which tasks share a history.
 pub(super) const PER: Param = Param {
     key: "per",
     help: "Scope of the history: per class, per tenant, or all tasks.",
     kind: ParamKind::Choice { options: &["class", "tenant", "all"], default: 0 },
 };
 
+// Indices among the options of `PER`.
+const PER_CLASS: usize = 0;
+const PER_TENANT: usize = 1;
+
 #[derive(Clone)]
 pub(super) struct PerScope<T> {
-    /// A place among the options of [`PER`].
+    /// Index of the selected option of [`PER`].
     scope: usize,
-    known: Vec<T>,
+    /*>>states*/ known: Vec<T>,
 }
 
 impl<T: Clone + Default> PerScope<T> {
@@ -24,23 +28,23 @@ impl<T: Clone + Default> PerScope<T> {
 
     fn index(&self, task: &Features) -> usize {
         match self.scope {
-            0 => task.class.index(),
-            1 => task.tenant.index(),
+            PER_CLASS => task.class.index(),
+            PER_TENANT => task.tenant.index(),
             _ => 0,
         }
     }
 
-    /// What is known of those like `task`; `None` when that is nothing.
+    /// Returns the state of the scope of `task`, or `None` if it has not been created.
     pub fn get(&self, task: &Features) -> Option<&T> {
         self.known.get(self.index(task))
     }
 
-    /// The same, to be changed.
+    /// Returns the state of the scope of `task` mutably, creating it if necessary.
     pub fn get_mut(&mut self, task: &Features) -> &mut T {
-        let place = self.index(task);
-        if self.known.len() <= place {
-            self.known.resize(place + 1, T::default());
+        let index = self.index(task);
+        if self.known.len() <= index {
+            self.known.resize(index + 1, T::default());
         }
-        &mut self.known[place]
+        &mut self.known[index]
     }
 }

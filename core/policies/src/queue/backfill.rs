@@ -1,17 +1,10 @@
-//! Backfilling: tasks wait in the order of arrival, the first of them with room set aside, and a later one may jump ahead
-//! when that delays no reservation.
+//! Backfilling: tasks wait in arrival order, and the first ones hold reservations. A later task may jump ahead if that delays no reservation.
 //!
-//! Every look begins with what the machines have free and when the tasks there are predicted to end ([`Plan`]). Room that
-//! was set aside before stays where it is. Then, in the order of arrival, each task moves to the earliest room there is
-//! for it, which is never later than what it had. The first task whose room begins now runs; when there is none, the
-//! first of those without room that fits in between does.
+//! Every scheduling pass (`watch`) starts from the machines' free resources and the predicted ends of their tasks ([`Plan`]). Existing reservations stay in place. Then, in arrival order, each task moves to its earliest possible slot, which is never later than its current one. The first task whose reservation begins now runs; if there is none, the first task without a reservation that fits into a gap runs.
 //!
-//! When a task outlives its prediction or a machine is lost, room that was set aside may be gone. Then all of it is
-//! set aside anew in the order of arrival, and tasks may start later than they were promised.
+//! When a task runs longer than predicted or a machine is lost, reservations may become infeasible. All of them are then remade in arrival order, and tasks may start later than promised.
 //!
-//! What did not change is not looked at. A task can only move to earlier room when as much as it needs became free
-//! somewhere since it last looked: after a task that ended as predicted no task looks, and after one that ended early those
-//! that are small enough.
+//! Passes are incremental. A task can only move earlier if at least its demand became free somewhere since its last search. So no task searches after a task ends as predicted, and only small enough tasks search after one ends early.
 
 mod profile;
 mod wait_list;
@@ -29,17 +22,18 @@ use wait_list::{WaitList, Waiting};
 
 #[derive(Clone)]
 pub(super) struct Backfill {
-    /// In the order in which they came. The item's mark is the start of its room, counted from 1; 0 while it has none.
+    /// The waiting tasks in arrival order. An item's `mark` is its reserved start time plus 1, or 0 if it has no reservation.
     waiting: WaitList,
-    /// How many of the first have room set aside.
+    /// Number of tasks at the front of the queue that get a reservation.
     reservations: usize,
-    /// How many looked for room, and the place behind the last of them: all before it did.
+    /// Number of waiting tasks that have searched for a reservation.
     reserved_count: usize,
+    /// Index in `waiting` before which every task has searched for a reservation.
     front: usize,
-    /// The starts of all room that is set aside, with the places of its tasks.
+    /// The start time of every reservation, with its task's index in `waiting`.
     starts: BTreeSet<(Time, usize)>,
     plan: Plan,
-    /// Who runs next, and where.
+    /// Index and node of the task that runs next.
     next: Option<(usize, NodeId)>,
 }
 
@@ -56,60 +50,60 @@ impl Backfill {
         })
     }
 
-    /// Gives a task other room than it had, or none.
-    fn set_slot(&mut self, place: usize, slot: Option<ReservedSlot>) {
-        let Some(Waiting { item, slot: had }) = self.waiting.get_mut(place) else { return };
-        if let Some(had) = had.take() {
-            self.starts.remove(&(had.start, place));
+    /// Replaces or clears the reservation of the task at `index`.
+    fn set_slot(&mut self, index: usize, slot: Option<ReservedSlot>) {
+        let Some(Waiting { item, slot: current }) = self.waiting.get_mut(index) else { return };
+        if let Some(current) = current.take() {
+            self.starts.remove(&(current.start, index));
         }
         item.mark = slot.map_or(0, |slot| slot.start.0 as i64 + 1);
-        *had = slot;
-        self.starts.extend(slot.map(|slot| (slot.start, place)));
+        *current = slot;
+        self.starts.extend(slot.map(|slot| (slot.start, index)));
     }
 
-    /// Lets room that should have been taken by now begin now.
+    /// Moves reservations whose start has passed to `now`.
     fn postpone_overdue(&mut self, now: Time) {
-        while let Some((_, place)) = self.starts.first().copied().filter(|(start, _)| *start < now) {
-            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(place).cloned() else { return };
+        while let Some((_, index)) = self.starts.first().copied().filter(|(start, _)| *start < now) {
+            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(index).cloned() else { return };
             self.plan.remove(slot, &item);
             let slot = ReservedSlot { start: now, ..slot };
             self.plan.insert(slot, &item);
-            self.set_slot(place, Some(slot));
+            self.set_slot(index, Some(slot));
         }
     }
 
-    /// Sets all room aside that was set aside before; false when not all of it is there.
+    /// Reinserts all reservations into a fresh plan. Returns `false` if the machine of one is gone.
     fn restore_reservations(&mut self, now: Time) -> bool {
-        let places: Vec<usize> = self.starts.iter().map(|(_, place)| *place).collect();
-        places.into_iter().all(|place| {
-            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(place).cloned() else { return true };
+        let indices: Vec<usize> = self.starts.iter().map(|(_, index)| *index).collect();
+        indices.into_iter().all(|index| {
+            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(index).cloned() else { return true };
             let slot = ReservedSlot { start: slot.start.max(now), ..slot };
-            self.set_slot(place, Some(slot));
+            self.set_slot(index, Some(slot));
             self.plan.insert(slot, &item)
         })
     }
 
-    /// Takes all promises back.
+    /// Cancels all reservations.
     fn clear_reservations(&mut self) {
-        for (_, place) in std::mem::take(&mut self.starts) {
-            self.set_slot(place, None);
+        for (_, index) in std::mem::take(&mut self.starts) {
+            self.set_slot(index, None);
         }
         self.reserved_count = 0;
         self.front = 0;
         self.plan.reset();
     }
 
-    /// Lets each task move to the earliest room there is for it.
+    /// Moves each reservation to its earliest possible slot, and makes the missing ones.
     fn reserve(&mut self) {
         if let Some(mut freed) = self.plan.max_freed.take() {
             let mut from = 0;
-            while let Some(place) = self.waiting.find(from, |least| fits(&freed, &least.need())) {
-                if place >= self.front {
+            while let Some(index) = self.waiting.find(from, |min_request| fits(&freed, &min_request.need())) {
+                if index >= self.front {
                     break;
                 }
-                self.find_gap(place);
+                self.find_gap(index);
                 freed = max_amounts(freed, self.plan.max_freed);
-                from = place + 1;
+                from = index + 1;
             }
         }
         while self.reserved_count < self.reservations.min(self.waiting.len()) {
@@ -121,50 +115,50 @@ impl Backfill {
         }
     }
 
-    fn find_gap(&mut self, place: usize) {
-        let Some(Waiting { item, slot }) = self.waiting.get(place) else { return };
+    fn find_gap(&mut self, index: usize) {
+        let Some(Waiting { item, slot }) = self.waiting.get(index) else { return };
         let Some(earlier) = self.plan.earliest_slot(item, *slot) else { return };
         match *slot {
             Some(slot) => self.plan.shift(slot, earlier, item),
             None => drop(self.plan.insert(earlier, item)),
         }
-        self.set_slot(place, Some(earlier));
+        self.set_slot(index, Some(earlier));
     }
 
-    /// The first of those without room that can run now and be done before that delays a reservation.
+    /// Returns the first task without a reservation that can run now without delaying any reservation, and its node.
     fn backfill_candidate(&self) -> Option<(usize, NodeId)> {
         let gaps = self.plan.gaps(&self.waiting.min_request().need());
-        let place =
-            self.waiting.find(self.front, |least| gaps.first_fitting_node(&least.need(), least.work).is_some())?;
-        let item = &self.waiting.get(place)?.item;
-        Some((place, gaps.first_fitting_node(&item.demand.amounts(), item.remaining)?))
+        let index =
+            self.waiting.find(self.front, |min_request| gaps.first_fitting_node(&min_request.need(), min_request.work).is_some())?;
+        let item = &self.waiting.get(index)?.item;
+        Some((index, gaps.first_fitting_node(&item.demand.amounts(), item.remaining)?))
     }
 
-    fn take(&mut self, place: usize) -> Option<Waiting> {
-        let waiting = self.waiting.take(place)?;
-        self.reserved_count -= usize::from(place < self.front);
+    fn take(&mut self, index: usize) -> Option<Waiting> {
+        let waiting = self.waiting.take(index)?;
+        self.reserved_count -= usize::from(index < self.front);
         if let Some(slot) = waiting.slot {
-            self.starts.remove(&(slot.start, place));
+            self.starts.remove(&(slot.start, index));
         }
         Some(waiting)
     }
 
-    /// Makes place for one more.
+    /// Compacts the wait list so that another task can be pushed, and updates the stored indices.
     fn compact(&mut self) {
         self.front = self.waiting.count_before(self.front);
-        self.next = self.next.map(|(place, node)| (self.waiting.count_before(place), node));
+        self.next = self.next.map(|(index, node)| (self.waiting.count_before(index), node));
         self.waiting.compact();
         let slots = self.waiting.iter().enumerate();
-        self.starts = slots.filter_map(|(place, waiting)| Some((waiting.slot?.start, place))).collect();
+        self.starts = slots.filter_map(|(index, waiting)| Some((waiting.slot?.start, index))).collect();
     }
 }
 
-fn max_amounts(freed: Amounts, also: Option<Amounts>) -> Amounts {
-    also.map_or(freed, |also| [0, 1, 2].map(|resource| freed[resource].max(also[resource])))
+fn max_amounts(freed: Amounts, other: Option<Amounts>) -> Amounts {
+    other.map_or(freed, |other| [0, 1, 2].map(|resource| freed[resource].max(other[resource])))
 }
 
 impl QueueDiscipline for Backfill {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         if !self.waiting.has_space() {
             self.compact();
         }
@@ -172,13 +166,13 @@ impl QueueDiscipline for Backfill {
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
-        let (place, _) = self.next?;
-        self.waiting.get(place).map(|waiting| &waiting.item)
+        let (index, _) = self.next?;
+        self.waiting.get(index).map(|waiting| &waiting.item)
     }
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
-        let (place, _) = self.next.take()?;
-        let Waiting { item, slot } = self.take(place)?;
+        let (index, _) = self.next.take()?;
+        let Waiting { item, slot } = self.take(index)?;
         if let Some(slot) = slot {
             self.plan.start(slot, &item);
         }
@@ -186,9 +180,9 @@ impl QueueDiscipline for Backfill {
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.waiting.index_of(task)?;
+        let index = self.waiting.index_of(task)?;
         self.next = None;
-        let Waiting { item, slot } = self.take(place)?;
+        let Waiting { item, slot } = self.take(index)?;
         if let Some(slot) = slot {
             self.plan.remove(slot, &item);
         }
@@ -199,11 +193,11 @@ impl QueueDiscipline for Backfill {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(|waiting| is(&waiting.item))
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(|waiting| predicate(&waiting.item))
     }
 
-    /// When the task is planned to start; last for those without room.
+    /// Returns the task's planned start time. Tasks without a reservation sort last.
     fn key(&self, _now: Time, item: &Item) -> i64 {
         if item.mark > 0 { item.mark - 1 } else { i64::MAX }
     }
@@ -213,18 +207,18 @@ impl QueueDiscipline for Backfill {
     }
 
     fn watch(&mut self, now: Time, cluster: &Cluster) {
-        let kept = if self.plan.observe(now, cluster) {
+        let is_intact = if self.plan.observe(now, cluster) {
             self.postpone_overdue(now);
             true
         } else {
             self.restore_reservations(now)
         };
-        if !kept || self.plan.is_overdrawn() {
+        if !is_intact || self.plan.is_overdrawn() {
             self.clear_reservations();
         }
         self.reserve();
-        let due = self.starts.first().filter(|(start, _)| *start <= now).map(|(_, place)| *place);
-        let due = due.and_then(|place| Some((place, self.waiting.get(place)?.slot?.node)));
+        let due = self.starts.first().filter(|(start, _)| *start <= now).map(|(_, index)| *index);
+        let due = due.and_then(|index| Some((index, self.waiting.get(index)?.slot?.node)));
         self.next = due.or_else(|| self.backfill_candidate());
     }
 

@@ -1,11 +1,6 @@
 //! Completely fair scheduling: the task that has run least, measured against its weight, runs next.
 //!
-//! Molnár's scheduler of Linux (2007), as Arpaci-Dusseau and Arpaci-Dusseau, *Operating Systems: Three Easy Pieces*,
-//! chapter 9, describe it. Running moves a task's virtual runtime on by the time it ran, times 1024 (the weight of
-//! nice 0), divided by its weight. The lowest runs for its share of `sched_latency` by weight among all that want to
-//! run, but for no less than `min_granularity`. An arrival joins at the lowest virtual runtime, and a task that comes
-//! back from an I/O there or at its own, whichever is more: neither can claim the time it was away. Ties go to the
-//! earlier arrival, then to the lower id. Preemption at wake-up, groups and balancing between processors are left out.
+//! Molnár's Linux scheduler (2007), as described by Arpaci-Dusseau and Arpaci-Dusseau, *Operating Systems: Three Easy Pieces*, chapter 9. A task's virtual runtime advances by the time it ran, times 1024 (the weight of nice 0), divided by its weight. The task with the lowest runs for its weighted share of `sched_latency` among all runnable tasks, but for at least `min_granularity`. A new task starts at the minimum virtual runtime, and a task returning from I/O at the larger of that and its own, so neither gets credit for the time it was away. Ties go to the earlier arrival, then to the lower ID. Wake-up preemption, groups and balancing between processors are not modelled.
 
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -46,34 +41,33 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 /// The weight of nice 0.
 const NICE_0: i128 = 1_024;
 
-/// No virtual runtime goes beyond this.
+/// Upper limit on virtual runtimes.
 const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 
 #[derive(Clone)]
 struct Cfs {
     waiting: TaskHeap,
-    /// Invariant: the sum of the weights of those that wait.
+    /// Invariant: the sum of the weights of the waiting tasks.
     weights: u64,
     latency: Duration,
     granularity: Duration,
-    /// The highest virtual runtime at which a task was put to run: all that have been here since are at no less.
+    /// The highest virtual runtime at which a task started running. No task that has been queued since is below it.
     min_virtual_runtime: i64,
 }
 
 impl Cfs {
-    /// How far its own work has moved a task's virtual runtime.
+    /// Returns the virtual runtime that a task has accumulated through its own work.
     fn virtual_work(item: &Item) -> i64 {
         let virtual_work = i128::from(item.done.0) * NICE_0 / i128::from(item.weight.max(1));
         virtual_work.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
-    /// The mark of a task whose virtual runtime is this now: where it would be without the task's own work, which stays
-    /// the same as long as the task only runs. Twice that and one more, since 0 means no task.
+    /// Encodes `virtual_runtime` for `Item::mark`. The mark holds the virtual runtime minus the task's own work, which stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
     fn mark(virtual_runtime: i64, item: &Item) -> i64 {
         2 * (virtual_runtime.min(VIRTUAL_TIME_MAX) - Self::virtual_work(item)) + 1
     }
 
-    /// The share by weight, beside all that wait.
+    /// Returns a task's time slice: its weighted share of the latency against all waiting tasks, and at least the granularity.
     fn share(&self, item: &Item) -> Duration {
         let weight = u128::from(item.weight.max(1));
         let share = u128::from(self.latency.0) * weight / (weight + u128::from(self.weights));
@@ -83,12 +77,12 @@ impl Cfs {
 
 impl QueueDiscipline for Cfs {
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
-        let own = self.key(now, &item);
+        let current = self.key(now, &item);
         let virtual_runtime = match reason {
             _ if item.mark == 0 => self.min_virtual_runtime,
             EnqueueReason::Arrived => self.min_virtual_runtime,
-            EnqueueReason::Unblocked => own.max(self.min_virtual_runtime),
-            EnqueueReason::Preempted | EnqueueReason::Expired => own,
+            EnqueueReason::Unblocked => current.max(self.min_virtual_runtime),
+            EnqueueReason::Preempted | EnqueueReason::Expired => current,
         };
         let mark = Self::mark(virtual_runtime, &item);
         self.weights += u64::from(item.weight.max(1));
@@ -116,16 +110,16 @@ impl QueueDiscipline for Cfs {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(|waiting| is(&waiting.item))
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(|waiting| predicate(&waiting.item))
     }
 
-    /// The virtual runtime, microseconds.
+    /// Returns the virtual runtime, in microseconds.
     fn key(&self, _now: Time, item: &Item) -> i64 {
         (item.mark >> 1) + Self::virtual_work(item)
     }
 
-    /// What `dequeue` gave; beyond that, what it would give now.
+    /// Returns the slice assigned by `dequeue`, or a fresh one if that is used up.
     fn slice(&self, item: &Item) -> Option<Duration> {
         Some(if item.unspent.is_zero() { self.share(item) } else { item.unspent })
     }
@@ -165,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn an_arrival_starts_where_the_others_are() {
+    fn new_task_starts_at_the_minimum_virtual_runtime() {
         let policy = r#"{"cfs": {"sched_latency": "2us", "min_granularity": "1us"}}"#;
         let bars = run(&mut *parse_policy(policy).build(), &weighted(&[(0, 14, 1_024), (10, 3, 1_024)]));
         assert_eq!(format_bars(&bars), "P1 0-10 P2 10-12 P1 12-13 P2 13-14 P1 14-17");

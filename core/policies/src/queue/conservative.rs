@@ -1,10 +1,9 @@
-//! Conservative backfilling: every waiting task has room set aside on arrival, and a later one may jump ahead if that
-//! delays no reservation.
+//! Conservative backfilling: every waiting task gets a reservation on arrival, and a later one may jump ahead if that delays no reservation.
 //!
 //! Feitelson and Mu'alem Weil, *Utilization and Predictability in Scheduling the IBM SP2 with Backfilling* (1998). When
 //! tasks end earlier than predicted, those that wait move forward in the order of arrival, never back. No task starts later
 //! than it was first promised, as long as none outlives its prediction. The price: fewer gaps are filled than by EASY
-//! backfilling. `reservations` bounds how many are promised room, as in Maui's reservation depth; a plan for n tasks takes
+//! backfilling. `reservations` bounds how many tasks get a reservation, as in Maui's reservation depth; a plan for n tasks takes
 //! about n² steps.
 
 use super::QueueDiscipline;
@@ -35,20 +34,19 @@ mod tests {
     }
 
     #[test]
-    fn an_early_end_moves_nobody_back() {
-        // Promised: J3 at 10, J4 from 4 to 10. J1 ends at 2 instead of 10. Anew in the order of arrival, J3 would run from
-        // 4 to 9 and J4 only then; instead J4 moves to 2, then J3 to 8.
+    fn early_completion_never_delays_a_reservation() {
+        // J3 is reserved at 10, and J4 from 4 to 10. J1 ends at 2 instead of 10. Replanning in arrival order would run J3 from 4 to 9 and J4 only then; instead J4 moves to 2, then J3 to 8.
         let jobs = "0,2,c1,e10 0,4,c1 0,5,c2 0,6,c1";
         assert_eq!(promised_starts("conservative", 2, jobs), [Some(10), Some(4)]);
         assert_eq!(gantt("conservative", 2, jobs), "J1 0-2 J2 0-4 J4 2-8 J3 8-13");
     }
 
     #[test]
-    fn with_one_reservation_it_is_easy() {
-        let one = r#"{"conservative": {"reservations": 1}}"#;
+    fn one_reservation_matches_easy_backfilling() {
+        let one_reservation = r#"{"conservative": {"reservations": 1}}"#;
         for jobs in ["0,10,c3 1,5,c2 2,9,c2 3,12,c1", "0,10,c2 1,5,c4 2,8,c2 2,9,c1", "0,2,c1,e10 0,4,c1 0,5,c2 0,6,c1"]
         {
-            assert_eq!(gantt(one, 4, jobs), gantt("easy", 4, jobs));
+            assert_eq!(gantt(one_reservation, 4, jobs), gantt("easy", 4, jobs));
         }
     }
 }

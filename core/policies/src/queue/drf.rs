@@ -31,14 +31,14 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 };
 
 fn dominant_share(held: &Amounts, total: &Amounts) -> Share {
-    let mut most = Share { numerator: 0, denominator: 1 };
+    let mut largest = Share { numerator: 0, denominator: 1 };
     for (held, total) in held.iter().zip(total).filter(|(_, total)| **total > 0) {
         let share = Share { numerator: *held, denominator: u128::from(*total) };
-        if u128::from(most.numerator) * share.denominator < u128::from(share.numerator) * most.denominator {
-            most = share;
+        if u128::from(largest.numerator) * share.denominator < u128::from(share.numerator) * largest.denominator {
+            largest = share;
         }
     }
-    most
+    largest
 }
 
 #[cfg(test)]
@@ -47,28 +47,28 @@ mod tests {
 
     /// Section 4.1: 9 processors and 18 GB; tasks of A need <1, 4>, those of B <3, 1>.
     #[test]
-    fn the_example_of_the_paper() {
+    fn allocation_matches_the_papers_example() {
         let jobs = ["0,9,c1,m4,u0"; 5].into_iter().chain(["0,9,c3,m1,u1"; 5]).collect::<Vec<_>>().join(" ");
         let started = |policy| {
             let chart = gantt_with_memory(policy, 9, 18, &jobs);
             chart.split(' ').step_by(2).take(5).map(|job| if job < "J6" { 'A' } else { 'B' }).collect::<String>()
         };
-        // A tie at the start goes to A; in the order of their starts A B A B A, three and two.
+        // The initial tie goes to A. The tasks start in the order A B A B A, so A gets three and B two.
         assert_eq!(started("drf"), "ABABA");
-        // By processors alone A goes on until it has as many as B, and its memory is gone.
+        // Counting only processors, A continues until it has as many as B, which uses up the memory.
         assert_eq!(started("max_min"), "ABAAA");
     }
 
     #[test]
     fn a_tenant_of_twice_the_weight_has_twice_the_share() {
         let jobs = ["0,9,c1,u0"; 9].into_iter().chain(["0,9,c1,u1,w2"; 9]).collect::<Vec<_>>().join(" ");
-        let of_second = |policy| {
+        let started_by_second_tenant = |policy| {
             let chart = gantt_with_memory(policy, 6, 0, &jobs);
             let started = chart.split(' ').step_by(2).take(6);
             started.filter(|job| job[1..].parse::<u32>().unwrap() > 9).count()
         };
-        assert_eq!(of_second("drf"), 4);
-        assert_eq!(of_second(r#"{"drf": {"weighted": false}}"#), 3);
+        assert_eq!(started_by_second_tenant("drf"), 4);
+        assert_eq!(started_by_second_tenant(r#"{"drf": {"weighted": false}}"#), 3);
     }
 
     #[test]

@@ -5,9 +5,7 @@
 //! does, and its largest lateness is the smallest there is. An arrival takes the worker only when its deadline is
 //! strictly earlier; ties go to the earlier arrival, then to the lower id. Tasks without a deadline come last.
 //!
-//! A task that is past its deadline keeps its place and runs on (`abort_on_miss` false elsewhere), so under overload one
-//! that is late makes the next late, and the next. Giving up late tasks is left out. Without `preemptive` it is Jackson's
-//! rule, earliest due date, which is optimal when all arrive together.
+//! A task that misses its deadline keeps its priority and continues (as with `abort_on_miss` set to false in other tools), so under overload one late task makes the next ones late. Aborting late tasks is not modelled. Without `preemptive` this is Jackson's rule, earliest due date, which is optimal when all tasks arrive together.
 
 use super::QueueDiscipline;
 use super::keyed_queue::{KeyedQueue, time_key};
@@ -39,7 +37,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tie_does_not_cost_a_switch_and_who_has_no_deadline_is_last() {
+    fn ties_do_not_preempt_and_tasks_without_deadline_run_last() {
         assert_eq!(gantt("edf", "0,5,d9 1,2,d9 2,1,d8 2,1"), "P1 0-2 P3 2-3 P1 3-6 P2 6-8 P4 8-9");
     }
 

@@ -1,6 +1,6 @@
-//! First come, first served: tasks run in the order in which they came into the queue, each to its end.
+//! First come, first served: tasks run to completion in the order in which they entered the queue.
 //!
-//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. Nothing is left out.
+//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. The algorithm is modelled in full.
 
 use super::{EnqueueReason, Item, QueueDiscipline, top_k};
 use std::collections::VecDeque;
@@ -21,15 +21,14 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[derive(Clone, Default)]
 struct Fcfs {
     waiting: VecDeque<Item>,
-    /// Invariant: tasks that were queued from this moment on stand in the order of key, arrival and id. Before it, one that
-    /// came back may stand behind younger ones of the same moment.
+    /// Invariant: tasks queued at or after this time are sorted by key, arrival and ID. Before it, a requeued task may be behind younger tasks that were queued at the same instant.
     ordered_from: Time,
 }
 
 impl QueueDiscipline for Fcfs {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
-        let claim = |item: &Item| (item.queued, item.arrival, item.task);
-        if let Some(last) = self.waiting.back().filter(|last| claim(last) > claim(&item)) {
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
+        let sort_key = |item: &Item| (item.queued, item.arrival, item.task);
+        if let Some(last) = self.waiting.back().filter(|last| sort_key(last) > sort_key(&item)) {
             self.ordered_from = self.ordered_from.max(last.queued + Duration(1));
         }
         self.waiting.push_back(item);
@@ -44,23 +43,23 @@ impl QueueDiscipline for Fcfs {
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.waiting.iter().position(|item| item.task == task)?;
-        self.waiting.remove(place)
+        let index = self.waiting.iter().position(|item| item.task == task)?;
+        self.waiting.remove(index)
     }
 
     fn len(&self) -> usize {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(predicate)
     }
 
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
-        // Keys never fall along the queue, so only ties with the last of the first can stand further back.
+        // Keys never decrease along the queue, so only tasks that tie with the `count`-th can belong further forward.
         let disordered = self.waiting.get(count.saturating_sub(1)).filter(|last| last.queued < self.ordered_from);
         let end = disordered.map_or(count, |last| self.waiting.partition_point(|item| item.queued <= last.queued));
-        top_k::first(count, &|item| self.key(now, item), &|is| self.waiting.iter().take(end).any(is))
+        top_k::first(count, &|item| self.key(now, item), &|predicate| self.waiting.iter().take(end).any(predicate))
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {

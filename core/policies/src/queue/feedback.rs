@@ -1,9 +1,9 @@
-//! Multilevel feedback without preemption: a task sinks one level with every quantum that it uses up.
+//! Multilevel feedback without preemption: a task is demoted one level with every quantum that it uses up.
 //!
 //! Stallings, *Operating Systems: Internals and Design Principles*, chapter 9 (his FB). A task enters at the highest
 //! level; each level is first come, first served; the head of the highest level that is not empty runs for one quantum
 //! that nothing interrupts, and then goes to the end of the next level. A task with none waiting behind it goes on with a
-//! new quantum and does not sink: his printed table needs that. A task that arrives as a quantum ends is queued first.
+//! new quantum and is not demoted, which is needed to reproduce the book's table. A task that arrives as a quantum ends is queued first.
 //! On level i a quantum is `quantum` times `growth` to the power of i: 1 and 2 are the book's two versions. After an
 //! I/O a task returns to the end of its level. Raising tasks that have waited long on the lowest level is left out.
 
@@ -86,8 +86,8 @@ impl QueueDiscipline for Feedback {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(predicate)
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
@@ -95,8 +95,8 @@ impl QueueDiscipline for Feedback {
     }
 
     fn slice(&self, item: &Item) -> Option<Duration> {
-        let times = self.growth.saturating_pow(self.level_of(item) as u32);
-        Some(Duration(self.quantum.0.saturating_mul(times).min(LONGEST)))
+        let factor = self.growth.saturating_pow(self.level_of(item) as u32);
+        Some(Duration(self.quantum.0.saturating_mul(factor).min(LONGEST)))
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
@@ -110,7 +110,7 @@ mod tests {
 
     /// Stallings, table 9.5.
     #[test]
-    fn what_has_run_least_goes_first() {
+    fn schedule_matches_the_textbook_table() {
         let jobs = "0,3 2,6 4,4 6,5 8,2";
         assert_eq!(
             gantt(r#"{"feedback": {"quantum": "1us"}}"#, jobs),

@@ -1,4 +1,4 @@
-//! The cost of a discipline's decision while tasks wait in it: see [`switchyard_support::growth`].
+//! Tests of how the cost of a discipline's decision grows with the queue length; see [`switchyard_support::growth`].
 
 use super::one_worker::{item, parse_policy};
 use super::{Cluster, EnqueueReason, Held, Item, Machine, Queue, QueueDiscipline};
@@ -8,27 +8,26 @@ use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
 use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
 
-const TURNS: u64 = 50;
+/*>>STEPS*/ const TURNS: u64 = 50;
 
-/// Every discipline as it is without parameters; where all would have room set aside, a hundred do. And
-/// `priority` with aging.
+/// Returns every discipline with default parameters, except that `conservative` is limited to 100 reservations, plus `priority` with aging.
 fn policies() -> Vec<String> {
-    let spelt = |key: &str| match key {
+    let spec = |key: &str| match key {
         "conservative" => r#"{"conservative": {"reservations": 100}}"#.to_owned(),
         _ => key.to_owned(),
     };
     let aging = r#"{"priority": {"aging_interval": "1s"}}"#.to_owned();
-    Queue::TABLE.iter().map(|entry| spelt(entry.key)).chain([aging]).collect()
+    Queue::TABLE.iter().map(|entry| spec(entry.key)).chain([aging]).collect()
 }
 
-/// A machine that is always busy, and a queue that stays as long as it is.
-struct Busy {
+/// A machine that is always busy, with a queue of constant length.
+/*>>BusyMachine*/ struct Busy {
     queue: Box<dyn QueueDiscipline>,
     machine: Machine,
     held: Vec<Held>,
     rng: Rng,
     now: Time,
-    next: u32,
+    /*>>next_task*/ next: u32,
 }
 
 impl Busy {
@@ -59,7 +58,7 @@ impl Busy {
         self.queue.enqueue(self.now, item, EnqueueReason::Arrived);
     }
 
-    /// Puts tasks to run as long as there is room.
+    /// Starts tasks for as long as they fit.
     fn fill(&mut self) {
         loop {
             if self.queue.watches() {
@@ -75,19 +74,19 @@ impl Busy {
         }
     }
 
-    /// The next running task ends as it was predicted to, or its slice does; another arrives.
-    fn turn(&mut self) {
+    /// Advances to the next end of a task or slice. A finished task is replaced by a new arrival.
+    /*>>step*/ fn turn(&mut self) {
         let end = |held: &Held| {
             held.since
                 + self.queue.slice(&held.item).map_or(held.item.remaining, |slice| slice.min(held.item.remaining))
         };
-        let Some(place) = (0..self.held.len()).min_by_key(|place| end(&self.held[*place])) else { return };
-        let now = end(&self.held[place]);
-        let Held { item, since, .. } = self.held.remove(place);
+        let Some(index) = (0..self.held.len()).min_by_key(|index| end(&self.held[*index])) else { return };
+        let now = end(&self.held[index]);
+        let Held { item, since, .. } = self.held.remove(index);
         self.machine.free.give(&item.demand);
         self.now = self.now.max(now);
-        let did = now.since(since);
-        let item = Item { remaining: item.remaining - did, done: item.done + did, queued: self.now, ..item };
+        let elapsed = now.since(since);
+        let item = Item { remaining: item.remaining - elapsed, done: item.done + elapsed, queued: self.now, ..item };
         if item.remaining.is_zero() {
             self.arrive()
         } else {
@@ -97,6 +96,7 @@ impl Busy {
     }
 }
 
+/// Runs the measured decisions of every policy at every size. `assert_no_bend` finds this test by its name.
 #[test]
 fn decides() {
     for policy in policies() {
@@ -108,6 +108,7 @@ fn decides() {
     }
 }
 
+/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test` selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = policies().into_iter().map(|policy| Row { policy, window: 1 }).collect();

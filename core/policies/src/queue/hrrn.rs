@@ -27,42 +27,40 @@ struct Hrrn {
     waiting: KineticTournament<Ratio>,
 }
 
-/// Ratios are straight lines over time: two of them cross once.
+/// The order by response ratio. Ratios are linear in time, so two of them cross at most once.
 #[derive(Clone)]
 struct Ratio;
 
 impl KineticOrder for Ratio {
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
-        let first = compare(now, a, b).is_lt();
-        (first, if first { overtakes(now, b, a) } else { overtakes(now, a, b) })
+        let a_is_first = compare(now, a, b).is_lt();
+        (a_is_first, if a_is_first { overtakes(now, b, a) } else { overtakes(now, a, b) })
     }
 }
 
-/// When `behind` may have the higher ratio, which grows by 1 / length: from where
-/// (t − s) · length' = (t − s') · length, with s the moment from which on it waits, on.
+/// Returns the earliest time at which `behind` may overtake `ahead`. A ratio grows at the rate 1 / length, so they meet at the t where (t − s) · length' = (t − s') · length, with s the time from which a task counts as waiting.
 fn overtakes(now: Time, behind: &Item, ahead: &Item) -> Time {
     let waits_from = |item: &Item| item.arrival + item.done;
     let from = waits_from(behind);
     let ahead_from = waits_from(ahead);
     if now < from.max(ahead_from) {
-        return now + Duration(1); // it did more than it had time for, on a fast worker
+        return now + Duration(1); // On a fast worker, the work done can exceed the elapsed time.
     }
     if behind.work.is_zero() || behind.work >= ahead.work {
         return Time::NEVER;
     }
-    let reach = |from: Time, length: Duration| u128::from(from.0) * u128::from(length.0);
-    let lead = reach(from, ahead.work).saturating_sub(reach(ahead_from, behind.work));
-    let meet = lead.div_ceil(u128::from((ahead.work - behind.work).0));
-    Time(u64::try_from(meet).unwrap_or(u64::MAX)).max(now + Duration(1))
+    let product = |from: Time, length: Duration| u128::from(from.0) * u128::from(length.0);
+    let lead = product(from, ahead.work).saturating_sub(product(ahead_from, behind.work));
+    let crossing = lead.div_ceil(u128::from((ahead.work - behind.work).0));
+    Time(u64::try_from(crossing).unwrap_or(u64::MAX)).max(now + Duration(1))
 }
 
-/// Since its arrival, less what it ran.
+/// Returns the microseconds since the task's arrival, minus the work that it has done.
 fn waited(now: Time, item: &Item) -> u64 {
     now.since(item.arrival).saturating_sub(item.done).0
 }
 
-/// The higher ratio is less. Exact: w/s is compared with w'/s' as w·s' with w'·s. Of no length there is nothing to
-/// wait for: such a task goes first.
+/// Orders tasks by decreasing response ratio. The comparison is exact, because it cross-multiplies waits and lengths. A task of zero length goes first.
 fn compare(now: Time, a: &Item, b: &Item) -> Ordering {
     let cross = |item: &Item, other: &Item| u128::from(waited(now, item)) * u128::from(other.work.0);
     let empty = |item: &Item| item.work.is_zero();
@@ -74,7 +72,7 @@ fn compare(now: Time, a: &Item, b: &Item) -> Ordering {
 }
 
 impl QueueDiscipline for Hrrn {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         self.waiting.push(item);
     }
 
@@ -94,11 +92,11 @@ impl QueueDiscipline for Hrrn {
         self.waiting.items().len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.items().iter().any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.items().iter().any(predicate)
     }
 
-    /// The ratio in thousandths, its sign turned so that the highest is the smallest.
+    /// Returns the negated ratio in thousandths, so that the highest ratio has the smallest key.
     fn key(&self, now: Time, item: &Item) -> i64 {
         let waited = u128::from(waited(now, item));
         let work = u128::from(item.work.0.max(1));
@@ -138,11 +136,11 @@ mod tests {
     }
 
     #[test]
-    fn the_first_is_the_one_that_a_search_finds() {
-        let plain = |now: Time, items: &[Item]| items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task);
+    fn head_matches_a_linear_search() {
+        let linear_search = |now: Time, items: &[Item]| items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task);
         for seed in 0..20 {
             let mut queue = Hrrn { waiting: KineticTournament::new(Ratio) };
-            agrees_with_a_search(seed, &mut queue, any_item, plain, |item| Some(item.task));
+            agrees_with_a_search(seed, &mut queue, any_item, linear_search, |item| Some(item.task));
         }
     }
 }

@@ -6,19 +6,19 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Param, ParamKind};
 
-/// The parameter of SJF and SRTF that chooses [`ByKey::by_next_burst`].
+/// The parameter of SJF and SRTF that selects [`KeyedQueue::by_next_burst`].
 pub(super) const NEXT_BURST: Param = Param {
     key: "next_burst",
     help: "Whether a task's length is that of its next CPU burst, up to its next I/O, instead of its whole work.",
     kind: ParamKind::Flag { default: false },
 };
 
-/// The smallest key runs first; ties go to the earlier arrival, then to the lower id.
+/// A queue in which the smallest key runs first. Ties go to the earlier arrival, then to the lower ID.
 #[derive(Clone)]
 pub(super) struct KeyedQueue {
     key: fn(&Item) -> i64,
     preemptive: bool,
-    /// Whether a task's mark holds the work that it will have done at the end of its CPU burst; 0 in its last.
+    /// Whether `Item::mark` holds the work that a task will have done at the end of its CPU burst, or 0 in its last burst.
     marks_bursts: bool,
     waiting: TaskHeap,
 }
@@ -28,7 +28,7 @@ impl KeyedQueue {
         Box::new(Self { key, preemptive, marks_bursts: false, waiting: TaskHeap::default() })
     }
 
-    /// The key is what remains of a task's present CPU burst. Tasks that wait when it is put in force count as one burst.
+    /// Creates a queue keyed by the remainder of each task's current CPU burst. Tasks that are already waiting when it is activated count as a single burst.
     pub(super) fn by_next_burst(preemptive: bool) -> Box<dyn QueueDiscipline> {
         let key =
             |item: &Item| if item.mark > 0 { (item.mark - item.done.0 as i64).max(0) } else { item.remaining.0 as i64 };
@@ -37,7 +37,7 @@ impl KeyedQueue {
 }
 
 impl QueueDiscipline for KeyedQueue {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         self.waiting.push_by_arrival((self.key)(&item), item);
     }
 
@@ -57,8 +57,8 @@ impl QueueDiscipline for KeyedQueue {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(|waiting| is(&waiting.item))
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(|waiting| predicate(&waiting.item))
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
@@ -82,7 +82,7 @@ impl QueueDiscipline for KeyedQueue {
     }
 }
 
-/// A moment as a key: [`Time::NEVER`] comes last.
+/// Converts a time to a sort key. [`Time::NEVER`] sorts last.
 pub(super) fn time_key(time: Time) -> i64 {
     i64::try_from(time.0).unwrap_or(i64::MAX)
 }

@@ -1,16 +1,14 @@
 //! Waiting tasks whose order changes as time passes: a kinetic tournament.
 //!
-//! Basch, Guibas and Hershberger, *Data Structures for Mobile Data* (1997). Tasks meet two by two, then the winners do, up
-//! to the final, and every match knows until when its result holds. A look at the winner plays only those matches again
-//! whose time is over; a task that comes or goes, those on its way to the final. Both take logarithmic time on average.
+//! Basch, Guibas and Hershberger, *Data Structures for Mobile Data* (1997). Tasks are compared in pairs, then the winners, up to the final, and every match stores when its result expires. Querying the winner replays only the expired matches. Adding or removing a task replays those on its path to the final. Both take logarithmic time on average.
 
 use super::Item;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 
-/// What decides a match.
+/// A time-dependent order that decides the matches.
 pub(super) trait KineticOrder: Clone + Send {
-    /// Whether `a` goes before `b` at `now`, and a later moment until which that surely stays so.
+    /// Returns whether `a` precedes `b` at `now`, and a later time until which that result is sure to hold.
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time);
 }
 
@@ -18,16 +16,15 @@ pub(super) trait KineticOrder: Clone + Send {
 pub(super) struct KineticTournament<O> {
     pub order: O,
     waiting: Vec<Item>,
-    /// The final is the first; the match at place p is between the winners of 2p + 1 and 2p + 2. Matches of the first
-    /// round are between tasks that wait side by side. Invariant: no result holds longer than those that it rests on.
+    /// The tournament tree. The final is at index 0, and match p is between the winners of 2p + 1 and 2p + 2. First-round matches are between neighbours in `waiting`. Invariant: no result expires later than those that it depends on.
     matches: Vec<Match>,
 }
 
 #[derive(Clone, Copy)]
 struct Match {
-    /// Its place in `waiting`.
+    /// The winner's index in `waiting`.
     winner: u32,
-    /// [`Time::ZERO`] when it has to be played anew.
+    /// Expiry time of the result; [`Time::ZERO`] if the match must be replayed.
     until: Time,
 }
 
@@ -48,35 +45,35 @@ impl<O: KineticOrder> KineticTournament<O> {
     }
 
     pub fn first(&mut self, now: Time) -> Option<&Item> {
-        self.winner(now).map(|place| &self.waiting[place])
+        self.winner(now).map(|index| &self.waiting[index])
     }
 
     pub fn pop(&mut self, now: Time) -> Option<Item> {
-        self.winner(now).map(|place| self.take(place))
+        self.winner(now).map(|index| self.take(index))
     }
 
-    /// Takes out one particular task, in linear time: only failures ask for it.
+    /// Removes `task`. This takes linear time, but is only needed after failures.
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.waiting.iter().position(|item| item.task == task)?;
-        Some(self.take(place))
+        let index = self.waiting.iter().position(|item| item.task == task)?;
+        Some(self.take(index))
     }
 
     pub fn items(&self) -> &[Item] {
         &self.waiting
     }
 
-    fn take(&mut self, place: usize) -> Item {
-        self.replay(place);
+    fn take(&mut self, index: usize) -> Item {
+        self.replay(index);
         self.replay(self.waiting.len() - 1);
-        self.waiting.swap_remove(place)
+        self.waiting.swap_remove(index)
     }
 
-    /// The matches on the way of the task at `place` have to be played anew.
-    fn replay(&mut self, place: usize) {
-        let mut at = place + self.matches.len();
-        while at > 0 {
-            at = (at - 1) / 2;
-            self.matches[at].until = Time::ZERO;
+    /// Marks the matches on the path from the task at `index` to the final for replay.
+    /*>>invalidate_path*/ fn replay(&mut self, index: usize) {
+        let mut node = index + self.matches.len();
+        while node > 0 {
+            node = (node - 1) / 2;
+            self.matches[node].until = Time::ZERO;
         }
     }
 
@@ -84,28 +81,28 @@ impl<O: KineticOrder> KineticTournament<O> {
         self.play(now, 0, 0, self.matches.len() + 1).map(|(winner, _)| winner)
     }
 
-    /// Who wins the match at this place, which is about so many tasks from `first` on, and until when.
-    fn play(&mut self, now: Time, at: usize, first: usize, count: usize) -> Option<(usize, Time)> {
+    /// Returns the winner and expiry time of the match at `node`, which covers `count` tasks starting at index `first`.
+    fn play(&mut self, now: Time, node: usize, first: usize, count: usize) -> Option<(usize, Time)> {
         if first >= self.waiting.len() {
             return None;
         }
         if count == 1 {
             return Some((first, Time::NEVER));
         }
-        let Match { winner, until } = self.matches[at];
+        let Match { winner, until } = self.matches[node];
         if until > now {
             return Some((winner as usize, until));
         }
         let half = count / 2;
-        let (a, a_until) = self.play(now, 2 * at + 1, first, half)?;
-        let (winner, until) = match self.play(now, 2 * at + 2, first + half, half) {
+        let (a, a_until) = self.play(now, 2 * node + 1, first, half)?;
+        let (winner, until) = match self.play(now, 2 * node + 2, first + half, half) {
             None => (a, a_until),
             Some((b, b_until)) => {
-                let (first, until) = self.order.precedes(now, &self.waiting[a], &self.waiting[b]);
-                (if first { a } else { b }, until.min(a_until).min(b_until))
+                let (a_wins, until) = self.order.precedes(now, &self.waiting[a], &self.waiting[b]);
+                (if a_wins { a } else { b }, until.min(a_until).min(b_until))
             }
         };
-        self.matches[at] = Match { winner: winner as u32, until };
+        self.matches[node] = Match { winner: winner as u32, until };
         Some((winner, until))
     }
 }
@@ -117,14 +114,13 @@ pub(super) mod tests {
     use switchyard_base::clock::Duration;
     use switchyard_base::rng::Rng;
 
-    /// A discipline shows the task that is first when all that wait are compared with each other, at every moment of a
-    /// random run: `key` is its order in full.
-    pub fn agrees_with_a_search<K: Ord>(
+    /// Asserts throughout a random run that `queue` offers the task found by a linear search. `expected_head` does the search, and `identify` maps the offered task to a comparable value.
+    /*>>assert_matches_linear_search*/ pub fn agrees_with_a_search<K: Ord>(
         seed: u64,
         queue: &mut dyn QueueDiscipline,
-        make: impl Fn(&mut Rng, Time, u32) -> Item,
-        first: impl Fn(Time, &[Item]) -> K,
-        shown: impl Fn(&Item) -> K,
+        make_item: impl Fn(&mut Rng, Time, u32) -> Item,
+        expected_head: impl Fn(Time, &[Item]) -> K,
+        identify: impl Fn(&Item) -> K,
     ) {
         let mut rng = Rng::stream(seed, "kinetic");
         let mut now = Time(0);
@@ -132,7 +128,7 @@ pub(super) mod tests {
             now.0 += if rng.below(3) == 0 { rng.below(400) } else { 0 };
             match rng.below(if id < 2_000 { 5 } else { 12 }) {
                 0..=2 => {
-                    let item = make(&mut rng, now, id);
+                    let item = make_item(&mut rng, now, id);
                     let reason = if rng.below(4) == 0 { EnqueueReason::Expired } else { EnqueueReason::Arrived };
                     queue.enqueue(now, item, reason);
                 }
@@ -145,21 +141,21 @@ pub(super) mod tests {
                 _ => {
                     let mut items = Vec::new();
                     queue.for_each(&mut |item| items.push(*item));
-                    let Some(seen) = queue.peek(now).copied() else {
+                    let Some(head) = queue.peek(now).copied() else {
                         assert!(items.is_empty());
                         continue;
                     };
-                    assert!(shown(&seen) == first(now, &items), "at {now:?} of {} tasks", items.len());
+                    assert!(identify(&head) == expected_head(now, &items), "at {now:?} of {} tasks", items.len());
                     if rng.below(3) > 0 {
-                        assert_eq!(queue.dequeue(now).map(|item| item.task), Some(seen.task));
+                        assert_eq!(queue.dequeue(now).map(|item| item.task), Some(head.task));
                     }
                 }
             }
         }
     }
 
-    /// A task with some history.
-    pub fn any_item(rng: &mut Rng, now: Time, id: u32) -> Item {
+    /// Returns a random task, which may already have waited and run.
+    /*>>random_item*/ pub fn any_item(rng: &mut Rng, now: Time, id: u32) -> Item {
         let work = Duration(rng.below(300) * rng.below(4));
         let done = Duration(rng.below(40) * rng.below(2));
         Item {

@@ -9,7 +9,7 @@
 //! - `hysteresis`: a waiting task takes over only when its laxity is smaller by more than this.
 //!
 //! Ties leave the running task where it is, then go to the earlier arrival, then to the lower id. Tasks without a deadline
-//! come last. On one worker it meets all deadlines that can be met, as far as ticks are short; the laxity is that on a worker
+//! come last. On one worker it meets all deadlines that can be met, provided that ticks are short; the laxity is that on a worker
 //! of speed 1.
 
 use super::keyed_queue::time_key;
@@ -47,25 +47,25 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone)]
 struct LeastLaxity {
-    /// A task's mark is 0 when it waits, [`RUNS`] when it runs, and [`ran_until_mark`] a moment when a tick ended then.
+    /// The waiting tasks. `Item::mark` is 0 for a waiting task, [`RUNNING`] for a running one, and [`ran_until_mark`] for one that was requeued at the end of a tick.
     waiting: KineticTournament<Laxity>,
     tick: Duration,
 }
 
-const RUNS: i64 = 1;
+/*>>RUNNING*/ const RUNS: i64 = 1;
 
 fn ran_until_mark(now: Time) -> i64 {
     -1 - time_key(now)
 }
 
-/// All that wait lose laxity alike: their order only changes after a moment at which a tick ended.
+/// The order by laxity. All waiting tasks lose laxity at the same rate, so their order only changes just after a tick has ended.
 #[derive(Clone)]
 struct Laxity {
     hysteresis: Duration,
 }
 
 impl Laxity {
-    /// The laxity, less the hysteresis for a task that runs, or ran until this moment.
+    /// Returns the laxity, minus the hysteresis if the task is running or ran until `now`.
     fn key(&self, now: Time, item: &Item) -> i64 {
         if item.deadline == Time::NEVER {
             return i64::MAX;
@@ -85,8 +85,8 @@ impl Laxity {
 
 impl KineticOrder for Laxity {
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
-        let fresh = [a, b].iter().any(|item| item.mark == ran_until_mark(now));
-        let until = if fresh { now + Duration(1) } else { Time::NEVER };
+        let just_ran = [a, b].iter().any(|item| item.mark == ran_until_mark(now));
+        let until = if just_ran { now + Duration(1) } else { Time::NEVER };
         (self.sort_key(now, a) < self.sort_key(now, b), until)
     }
 }
@@ -113,8 +113,8 @@ impl QueueDiscipline for LeastLaxity {
         self.waiting.items().len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.items().iter().any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.items().iter().any(predicate)
     }
 
     fn key(&self, now: Time, item: &Item) -> i64 {
@@ -161,20 +161,20 @@ mod tests {
     }
 
     #[test]
-    fn an_arrival_with_less_to_spare_takes_over_and_who_has_no_deadline_is_last() {
+    fn arrival_with_less_laxity_preempts_and_tasks_without_deadline_run_last() {
         let policy = r#"{"least_laxity": {"tick": "10us"}}"#;
         assert_eq!(gantt(policy, "0,2 0,4,d20 1,2,d4"), "P2 0-1 P3 1-3 P2 3-6 P1 6-8");
     }
 
     #[test]
-    fn the_first_is_the_one_that_a_search_finds() {
+    fn head_matches_a_linear_search() {
         for seed in 0..20 {
             let order = Laxity { hysteresis: Duration(seed * 10) };
-            let plain = |now: Time, items: &[Item]| {
+            let linear_search = |now: Time, items: &[Item]| {
                 items.iter().min_by_key(|item| order.sort_key(now, item)).map(|item| item.task)
             };
             let mut queue = LeastLaxity { waiting: KineticTournament::new(order.clone()), tick: Duration(1) };
-            agrees_with_a_search(seed, &mut queue, any_item, plain, |item| Some(item.task));
+            agrees_with_a_search(seed, &mut queue, any_item, linear_search, |item| Some(item.task));
         }
     }
 }

@@ -1,34 +1,34 @@
-//! Waiting tasks on levels, the highest first, each a queue of turns.
+//! The levels of a multilevel queue, highest first. Each level is ordered by a sequence number called the turn.
 //!
-//! A task's place (its level, how many slices it has spent there, its turn) travels in its mark, so that a task that
-//! was preempted comes back to the very place that it had, also when others were put before it meanwhile.
+//! A task's position (its level, the slices that it has used there, and its turn) is packed into `Item::mark`. A preempted task therefore returns to exactly its old position, even if others were inserted before it meanwhile.
 
 use super::Item;
 use std::collections::VecDeque;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::TaskId;
 
-/// The most levels, and the most slices on one level, that a mark has room for.
+/// Maximum number of levels that a mark can encode.
 pub(super) const LEVELS_MAX: i64 = 64;
+/// Maximum number of used slices on one level that a mark can encode.
 pub(super) const SPENT_MAX: i64 = 65_535;
 pub(super) const TURN_MAX: i64 = (1 << (TURN_BITS - 1)) - 1;
 
 const TURN_BITS: u32 = 40;
 const SPENT_BITS: u32 = 16;
 
-/// Where a task stands.
+/// A task's position in the multilevel queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct LevelPosition {
-    /// 0 is the highest.
+    /// The task's level, where 0 is the highest.
     pub level: usize,
-    /// How many slices it has used up on this level.
+    /// Number of slices that the task has used up on this level.
     pub slices_spent: i64,
-    /// Its place among those of its level.
+    /// Sequence number that orders the tasks within a level.
     pub turn: i64,
 }
 
 impl LevelPosition {
-    pub fn of(item: &Item) -> Self {
+    /*>>from_item*/ pub fn of(item: &Item) -> Self {
         let fields = item.mark >> TURN_BITS;
         Self {
             level: (fields >> SPENT_BITS) as usize,
@@ -41,13 +41,13 @@ impl LevelPosition {
         ((self.level as i64) << SPENT_BITS | self.slices_spent) << TURN_BITS | (self.turn & ((1 << TURN_BITS) - 1))
     }
 
-    /// The level first, then the turn.
+    /// Returns a sort key that orders by level, then by turn.
     pub fn key(self) -> i64 {
         ((self.level as i64) << TURN_BITS) + self.turn + (1 << (TURN_BITS - 1))
     }
 }
 
-/// The level in a key whose measure is [`switchyard_base::policy::Measure::Level`].
+/// Returns the level encoded in a key whose measure is [`switchyard_base::policy::Measure::Level`].
 pub fn level_of(key: i64) -> i64 {
     key >> TURN_BITS
 }
@@ -59,9 +59,9 @@ pub(super) struct Levels {
 
 #[derive(Clone, Default)]
 struct Level {
-    /// Invariant: ascending turns, each of them the one in the task's mark.
+    /// Invariant: sorted by the turn in each task's mark.
     waiting: VecDeque<Item>,
-    /// Invariant: every turn ever given out lies in head + 1 ..= tail.
+    /// Invariant: every turn ever assigned lies in `head + 1..=tail`.
     head: i64,
     tail: i64,
 }
@@ -71,7 +71,7 @@ impl Levels {
         Self { levels: vec![Level::default(); count] }
     }
 
-    /// The lowest level.
+    /// Returns the index of the lowest level.
     pub fn lowest(&self) -> usize {
         self.levels.len() - 1
     }
@@ -88,14 +88,14 @@ impl Levels {
         *head -= 1;
     }
 
-    /// Puts a task back where its mark says.
+    /// Reinserts a task at the position stored in its mark.
     pub fn put_back(&mut self, item: Item) {
         let LevelPosition { level, turn, .. } = LevelPosition::of(&item);
         let Level { waiting, head, tail } = &mut self.levels[level];
         *head = (*head).min(turn - 1);
         *tail = (*tail).max(turn);
-        let place = waiting.iter().position(|other| LevelPosition::of(other).turn > turn).unwrap_or(waiting.len());
-        waiting.insert(place, item);
+        let index = waiting.iter().position(|other| LevelPosition::of(other).turn > turn).unwrap_or(waiting.len());
+        waiting.insert(index, item);
     }
 
     pub fn first(&self) -> Option<&Item> {
@@ -108,8 +108,8 @@ impl Levels {
 
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.levels.iter_mut().find_map(|level| {
-            let place = level.waiting.iter().position(|item| item.task == task)?;
-            level.waiting.remove(place)
+            let index = level.waiting.iter().position(|item| item.task == task)?;
+            level.waiting.remove(index)
         })
     }
 
@@ -117,7 +117,7 @@ impl Levels {
         self.levels.iter().map(|level| level.waiting.len()).sum()
     }
 
-    /// In the order in which they would run.
+    /// Returns the tasks in the order in which they would run.
     pub fn iter(&self) -> impl Iterator<Item = &Item> {
         self.levels.iter().flat_map(|level| &level.waiting)
     }
@@ -141,7 +141,7 @@ impl Levels {
     }
 }
 
-/// The task at the highest level, with a fresh slice.
+/// Returns `item` moved to the highest level, with a fresh slice and its turn moved by `shift`.
 pub(super) fn raised(item: &Item, shift: i64) -> Item {
     let turn = LevelPosition::of(item).turn + shift;
     Item { mark: LevelPosition { level: 0, slices_spent: 0, turn }.to_mark(), unspent: Duration::ZERO, ..*item }
@@ -153,16 +153,16 @@ mod tests {
     use crate::queue::one_worker::item;
 
     #[test]
-    fn a_mark_holds_a_place() {
-        for place in [
+    fn position_round_trips_through_a_mark() {
+        for position in [
             LevelPosition { level: 0, slices_spent: 0, turn: 0 },
             LevelPosition { level: 63, slices_spent: SPENT_MAX, turn: -(1 << 39) },
             LevelPosition { level: 1, slices_spent: 7, turn: (1 << 39) - 1 },
             LevelPosition { level: 0, slices_spent: 0, turn: -1 },
         ] {
-            let marked = Item { mark: place.to_mark(), ..item(0, 0, 1, 0) };
-            assert_eq!(LevelPosition::of(&marked), place);
-            assert_eq!(level_of(place.key()), place.level as i64);
+            let marked = Item { mark: position.to_mark(), ..item(0, 0, 1, 0) };
+            assert_eq!(LevelPosition::of(&marked), position);
+            assert_eq!(level_of(position.key()), position.level as i64);
         }
         assert_eq!(LevelPosition::of(&item(0, 0, 1, 0)), LevelPosition { level: 0, slices_spent: 0, turn: 0 });
     }

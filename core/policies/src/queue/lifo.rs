@@ -1,7 +1,7 @@
-//! Last in, first out: the task that came last runs first, to its end.
+//! Last in, first out: the newest task runs first, to completion.
 //!
 //! Maurer, *Fail at Scale* (2015). Under overload the oldest tasks are those whose clients have left, and the newest can still be
-//! answered in time. With `above`, the queue is first come, first served while no more than so many tasks wait: adaptive LIFO.
+//! answered in time. With `above`, the queue is first come, first served while no more than that many tasks wait: adaptive LIFO.
 
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
@@ -32,7 +32,7 @@ impl Lifo {
 }
 
 impl QueueDiscipline for Lifo {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         self.waiting.push_back(item);
     }
 
@@ -52,8 +52,8 @@ impl QueueDiscipline for Lifo {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        if self.is_reversed() { self.waiting.iter().rev().any(is) } else { self.waiting.iter().any(is) }
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        if self.is_reversed() { self.waiting.iter().rev().any(predicate) } else { self.waiting.iter().any(predicate) }
     }
 
     fn key(&self, now: Time, item: &Item) -> i64 {

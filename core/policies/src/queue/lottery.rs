@@ -1,9 +1,9 @@
 //! Lottery: for every quantum a ticket is drawn among all waiting tasks, and its holder runs.
 //!
 //! Waldspurger and Weihl, *Lottery Scheduling: Flexible Proportional-Share Resource Management* (1994). A task holds
-//! as many tickets as its weight says. Tickets are laid out by task id; the draw, modulo their number, names one; the
+//! as many tickets as its weight. Tickets are laid out by task id; the draw, modulo their number, selects one; the
 //! winner is the first task whose tickets, added to those before it, exceed it. On average a task runs for its share
-//! of the tickets, and no task with a ticket starves. A task that ends within its quantum makes room at once.
+//! of the tickets, and no task with a ticket starves. A task that ends within its quantum frees the processor at once.
 //! Draws may be recorded (`draws`); after them, and without any, they come from the run's random stream. Ticket transfers,
 //! currencies and compensation tickets are left out.
 
@@ -51,11 +51,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[derive(Clone)]
 struct Lottery {
     waiting: BTreeMap<TaskId, Item>,
-    /// Theirs: as many each as its weight says.
+    /// The tickets of the waiting tasks. Each task has as many as its weight.
     tickets: Tickets,
     quantum: Duration,
     recorded: Arc<[i64]>,
-    /// How many of the recorded draws are used.
+    /// Number of recorded draws that have been consumed.
     used: usize,
     rng: Rng,
     /// The draw for the next quantum, once it has been made.
@@ -63,7 +63,7 @@ struct Lottery {
 }
 
 impl Lottery {
-    /// The holder of the ticket that is drawn next. Looking again, and tasks that come or go, do not draw again.
+    /// Returns the holder of the next winning ticket. The draw is kept across repeated calls, even if tasks are added or removed.
     fn winner(&mut self) -> Option<TaskId> {
         if self.waiting.is_empty() {
             return None;
@@ -88,8 +88,8 @@ fn tickets(item: &Item) -> u64 {
 }
 
 impl QueueDiscipline for Lottery {
-    /// Of two attempts at one task, which a worker may be given under failures, only the later counts.
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+    /// Adds a task. After failures a worker may receive two attempts at one task; only the later is kept.
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         let other = self.remove(item.task).filter(|other| other.attempt > item.attempt);
         let item = other.unwrap_or(item);
         self.tickets.insert(item.task, tickets(&item));
@@ -116,24 +116,24 @@ impl QueueDiscipline for Lottery {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.values().any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.values().any(predicate)
     }
 
-    /// The tickets, their sign turned so that the most are the smallest.
+    /// Returns the negated ticket count, so that the task with the most tickets has the smallest key.
     fn key(&self, _now: Time, item: &Item) -> i64 {
         -(tickets(item) as i64)
     }
 
-    fn set_chance(&mut self, chance: Rng) {
-        self.rng = chance;
+    fn set_chance(&mut self, rng: Rng) {
+        self.rng = rng;
     }
 
     fn slice(&self, _item: &Item) -> Option<Duration> {
         Some(self.quantum)
     }
 
-    /// Every quantum has its draw.
+    /// Returns `true`, so that every quantum consumes a draw.
     fn requeues_alone(&self) -> bool {
         true
     }
@@ -153,7 +153,7 @@ mod tests {
         jobs.map(|(&(work, weight), id)| Item { weight, ..item(id, 0, work, 0) }).collect()
     }
 
-    /// A run of OSTEP's lottery.py.
+    /// The draws and the schedule come from a run of OSTEP's `lottery.py`.
     #[test]
     fn recorded_draws_name_the_winners() {
         let policy = r#"{"lottery": {"quantum": "1us", "draws": [651593, 788724, 93859, 28347, 835765, 432767, 762280,
@@ -163,15 +163,15 @@ mod tests {
     }
 
     #[test]
-    fn looking_twice_draws_once() {
+    fn peeking_twice_draws_once() {
         let policy = parse_policy(r#"{"lottery": {"draws": [0, 1]}}"#);
         let mut queue = policy.build();
         for item in weighted(&[(9, 1), (9, 1)]) {
             queue.enqueue(item.queued, item, crate::queue::EnqueueReason::Arrived);
         }
         let now = switchyard_base::clock::Time(0);
-        let seen = [queue.peek(now).copied(), queue.peek(now).copied(), queue.dequeue(now)];
-        assert_eq!(seen.map(|item| item.unwrap().task.0), [0, 0, 0]);
+        let heads = [queue.peek(now).copied(), queue.peek(now).copied(), queue.dequeue(now)];
+        assert_eq!(heads.map(|item| item.unwrap().task.0), [0, 0, 0]);
         assert_eq!(queue.dequeue(now).unwrap().task.0, 1);
         assert_eq!(queue.dequeue(now), None);
     }

@@ -1,7 +1,7 @@
-//! Longest processing time first: whenever a worker is free, the waiting task with the most work runs, to its end.
+//! Longest processing time first: whenever a worker is free, the waiting task with the most work runs to completion.
 //!
 //! Graham, *Bounds on Multiprocessing Timing Anomalies* (1969): with all tasks at hand in one central queue for m equal
-//! workers, all is done within 4/3 − 1/(3m) of the shortest possible time. Ties go to the earlier arrival, then to the
+//! workers, the makespan is within a factor of 4/3 − 1/(3m) of the shortest possible time. Ties go to the earlier arrival, then to the
 //! lower id. With one worker it is the worst order for the mean wait.
 
 use super::QueueDiscipline;

@@ -1,11 +1,6 @@
 //! Weighted max-min fair share: the tenant that holds the fewest processors for its weight goes first.
 //!
-//! Bertsekas and Gallager, *Data Networks*, section 6.5; Hadoop's fair scheduler for tenants of a cluster. Filling up the
-//! smallest first leads to the allocation in which no tenant can gain except at the cost of one that has no more:
-//! tenants that want little get what they want, and the others share the rest by their weights. Processors alone count,
-//! as time on whole machines does elsewhere; see dominant resource fairness for several resources. A tenant's weight is that
-//! of the task that waits first in its queue. With `reclaim` the share that its weight gives a tenant is
-//! guaranteed; other minima, and hierarchies of tenants, are left out.
+//! Bertsekas and Gallager, *Data Networks*, section 6.5; Hadoop's fair scheduler applies it to the tenants of a cluster. Serving the smallest share first leads to the allocation in which no tenant can gain except at the cost of one that has no more. Tenants with small demands get what they want, and the others share the rest by weight. Only processors count, like time on whole machines in other systems; see dominant resource fairness for several resources. A tenant's weight is that of the first task in its queue. With `reclaim`, each tenant's weighted share is guaranteed. Other minimum shares and hierarchies of tenants are not modelled.
 
 use super::QueueDiscipline;
 use super::tenants::{RECLAIM, Share, TenantQueues};
@@ -25,14 +20,14 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         RECLAIM,
     ],
-    build: |values| TenantQueues::boxed(|held, _total| Share { numerator: held[0], denominator: 1_000 }, values.by_key(ENTRY.params)),
+    build: |values| TenantQueues::boxed(|&[cpu, ..], _total| Share { numerator: cpu, denominator: 1_000 }, values.by_key(ENTRY.params)),
 };
 
 #[cfg(test)]
 mod tests {
     use crate::queue::one_machine::gantt;
 
-    /// Who holds how many of 12 processors after the first instant.
+    /// Returns how many of 12 processors each tenant holds at time 0. A tenant is given as (tasks, weight).
     fn shares(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {
         let demand =
             |(tenant, (tasks, weight)): (usize, &(usize, u32))| vec![format!("0,9,c1,u{tenant},w{weight}"); *tasks];
@@ -40,9 +35,9 @@ mod tests {
         let chart = gantt(policy, 12, &jobs.join(" "));
         let mut first = 1;
         let counts = tenants.iter().map(|(tasks, _)| {
-            let mine = first..first + tasks;
+            let job_numbers = first..first + tasks;
             first += tasks;
-            mine.filter(|job| chart.contains(&format!("J{job} 0-9"))).count()
+            job_numbers.filter(|job| chart.contains(&format!("J{job} 0-9"))).count()
         });
         counts.collect()
     }
@@ -59,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn within_a_tenant_the_first_come_first() {
+    fn tasks_of_one_tenant_run_in_arrival_order() {
         assert_eq!(gantt("max_min", 1, "0,2,u0 0,2,u0 1,1,u1 1,1,u0"), "J1 0-2 J2 2-4 J4 4-5 J3 5-6");
     }
 }

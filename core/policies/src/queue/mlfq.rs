@@ -1,26 +1,24 @@
-//! Multilevel feedback queue: tasks that use up their slices sink, so that short and interactive ones stay on top.
+//! Multilevel feedback queue: tasks that use up their slices are demoted, so that short and interactive ones stay on top.
 //!
 //! Corbató, Merwin-Daggett and Daley (1962); the rules are those of Arpaci-Dusseau and Arpaci-Dusseau, *Operating
-//! Systems: Three Easy Pieces*, chapter 8, as its program has them:
+//! Systems: Three Easy Pieces*, chapter 8, as implemented in the book's simulator:
 //!
 //! - A task enters at the end of the highest level. The head of the highest level that is not empty runs, at every
-//!   moment: an arrival above takes the worker at once, and who was running stays at the head of its level with what
+//!   moment: an arrival on a higher level preempts at once, and the preempted task stays at the head of its level with what
 //!   is left of its slice.
 //! - Only running uses a slice up. Then the task goes to the end; after `allotment` slices on a level it goes one level
 //!   down, never below the lowest, to slices of that level's `quantum`.
 //! - After an I/O a task returns to the end of its level, or to its head with `iobump`. What it has used of slice and
-//!   allotment is kept, unless it may `stay`, which starts both anew. An I/O at the very end of a slice counts as a
+//!   allotment is kept, unless `stay` is set, which resets both. An I/O at the very end of a slice counts as a
 //!   slice used up.
 //! - At every multiple of `boost`, before the arrivals of that moment, every task goes to the end of the highest level,
 //!   the lowest level first, with a fresh slice and allotment; running tasks and those in I/O get both too.
 //!
 //! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted task goes to the end of its
 //! level and later gets a fresh slice. A level in `fcfs_levels` or `sjf_levels` has no quantum: a task leaves it only when it is
-//! done, and is interrupted only from above. The second kind takes the least remaining work first.
+//! done, and is interrupted only by higher levels. An SJF level runs the least remaining work first.
 //!
-//! A list of quanta or allotments that is shorter than the levels says its last entry for the rest; an empty one says
-//! the default, and entries beyond the levels say nothing. With late binding
-//! a task that runs feels a boost when it comes back.
+//! If a list of quanta or allotments is shorter than the number of levels, its last entry applies to the rest. An empty list means the default, and extra entries are ignored. Under late binding, a boost affects a running task when it returns to the queue.
 
 use super::levels::{LEVELS_MAX, LevelPosition, Levels, SPENT_MAX, TURN_MAX, raised};
 use super::task_heap::TaskHeap;
@@ -102,8 +100,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     },
 };
 
-fn per_level<T: Copy>(levels: usize, list: &[T], none: T) -> Vec<T> {
-    let last = list.last().copied().unwrap_or(none);
+fn per_level<T: Copy>(levels: usize, list: &[T], default: T) -> Vec<T> {
+    let last = list.last().copied().unwrap_or(default);
     list.iter().copied().chain(std::iter::repeat(last)).take(levels).collect()
 }
 
@@ -119,8 +117,8 @@ pub enum LevelDiscipline {
 }
 
 impl LevelDiscipline {
-    /// That of `level`, 0 being the highest, under the values of `mlfq`'s parameters. A level in both lists is SJF.
-    pub fn of<'a>(level: usize, values: impl IntoIterator<Item = &'a Value>) -> Self {
+    /// Returns the discipline of `level` (0 is the highest), given the values of `mlfq`'s parameters. A level in both `fcfs_levels` and `sjf_levels` is SJF.
+    /*>>for_level*/ pub fn of<'a>(level: usize, values: impl IntoIterator<Item = &'a Value>) -> Self {
         let is_listed =
             |value: &Value| matches!(value, Value::Integers(levels) if levels.contains(&(level as i64 + 1)));
         ENTRY.params.iter().zip(values).fold(Self::RoundRobin, |order, (param, value)| match param.key {
@@ -131,30 +129,30 @@ impl LevelDiscipline {
     }
 }
 
-/// On a level of shortest first, where no slices are spent, this count marks a task that runs.
+/// The `slices_spent` value that marks a running task on an SJF level, where slices are not counted.
 const RUNNING: i64 = SPENT_MAX;
 
 #[derive(Clone)]
 struct Mlfq {
     waiting: Levels,
-    /// The levels of shortest first, the highest first, with their tasks. In `waiting` they are empty.
-    by_length: Vec<(usize, TaskHeap<i64>)>,
-    /// By level.
+    /// The SJF levels, highest first, each with its tasks. These levels are empty in `waiting`.
+    /*>>sjf_levels*/ by_length: Vec<(usize, TaskHeap<i64>)>,
+    /// The discipline of each level.
     order: Vec<LevelDiscipline>,
     quantum: Vec<Duration>,
     allotment: Vec<i64>,
-    /// From boost to boost; zero for none.
-    period: Duration,
-    stay: bool,
-    bump: bool,
+    /// Interval between priority boosts; zero disables them.
+    /*>>boost_period*/ period: Duration,
+    /*>>io_resets_allotment*/ stay: bool,
+    /*>>io_returns_to_front*/ bump: bool,
     preempted_to_back: bool,
-    /// By how much the last boost moved the turns of each level.
+    /// The offset that the last boost added to the turns (sequence numbers) of each level.
     shifts: Vec<i64>,
 }
 
 impl Mlfq {
-    /// Level and slices spent of a task that has used up one more slice.
-    fn charged(&self, LevelPosition { level, slices_spent, .. }: LevelPosition) -> (usize, i64) {
+    /// Returns a task's level and number of spent slices after it uses up one more slice.
+    /*>>after_slice*/ fn charged(&self, LevelPosition { level, slices_spent, .. }: LevelPosition) -> (usize, i64) {
         if slices_spent + 1 >= self.allotment[level] {
             ((level + 1).min(self.waiting.lowest()), 0)
         } else {
@@ -162,43 +160,43 @@ impl Mlfq {
         }
     }
 
-    /// Puts a task on a level of shortest first, or gives it back when `level` is of another kind.
-    fn push_by_length(&mut self, level: usize, item: Item) -> Option<Item> {
-        let Some((_, tasks)) = self.by_length.iter_mut().find(|(own, _)| *own == level) else { return Some(item) };
+    /// Adds `item` to `level` if that is an SJF level, and otherwise returns it.
+    /*>>push_if_sjf*/ fn push_by_length(&mut self, level: usize, item: Item) -> Option<Item> {
+        let Some((_, tasks)) = self.by_length.iter_mut().find(|(sjf_level, _)| *sjf_level == level) else { return Some(item) };
         let mark = LevelPosition { level, slices_spent: 0, turn: 0 }.to_mark();
         tasks.push_by_arrival(item.remaining.0 as i64, Item { mark, unspent: Duration::ZERO, ..item });
         None
     }
 
-    /// The index in `by_length` of the level whose task runs next, if it is one of those.
-    fn next_by_length(&self) -> Option<usize> {
+    /// Returns the index in `sjf_levels` of the level that runs next, if it is an SJF level.
+    /*>>next_sjf_level*/ fn next_by_length(&self) -> Option<usize> {
         let index = self.by_length.iter().position(|(_, tasks)| tasks.len() > 0)?;
         let is_higher = |other: &Item| self.by_length[index].0 < self.position_of(other).level;
         self.waiting.first().is_none_or(is_higher).then_some(index)
     }
 
-    /// A level that there is: a mark may be of another leader's making.
+    /// Returns the task's position, clamped to an existing level because another leader may have written the mark.
     fn position_of(&self, item: &Item) -> LevelPosition {
-        let place = LevelPosition::of(item);
-        LevelPosition { level: place.level.min(self.waiting.lowest()), ..place }
+        let position = LevelPosition::of(item);
+        LevelPosition { level: position.level.min(self.waiting.lowest()), ..position }
     }
 }
 
 impl QueueDiscipline for Mlfq {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
-        let mut place = self.position_of(&item);
-        if self.order[place.level] != LevelDiscipline::RoundRobin {
-            place.slices_spent = 0;
+        let mut position = self.position_of(&item);
+        if self.order[position.level] != LevelDiscipline::RoundRobin {
+            position.slices_spent = 0;
         }
         let (level, spent) = match reason {
             EnqueueReason::Arrived => (0, 0),
-            EnqueueReason::Expired => self.charged(place),
-            _ => (place.level, place.slices_spent),
+            EnqueueReason::Expired => self.charged(position),
+            _ => (position.level, position.slices_spent),
         };
         let Some(item) = self.push_by_length(level, item) else { return };
         match reason {
             EnqueueReason::Preempted if !self.preempted_to_back => {
-                self.waiting.put_back(Item { mark: place.to_mark(), ..item });
+                self.waiting.put_back(Item { mark: position.to_mark(), ..item });
             }
             EnqueueReason::Unblocked if self.bump => self.waiting.push_front(level, spent, item),
             EnqueueReason::Unblocked => self.waiting.push_back(level, spent, item),
@@ -224,18 +222,18 @@ impl QueueDiscipline for Mlfq {
         self.waiting.len() + self.by_length.iter().map(|(_, tasks)| tasks.len()).sum::<usize>()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        let by_length = self.by_length.iter().flat_map(|(_, tasks)| tasks.iter().map(|waiting| &waiting.item));
-        self.waiting.iter().chain(by_length).any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        let sjf_items = self.by_length.iter().flat_map(|(_, tasks)| tasks.iter().map(|waiting| &waiting.item));
+        self.waiting.iter().chain(sjf_items).any(predicate)
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
-        let place = self.position_of(item);
-        match self.order[place.level] {
-            // No task of its own level has a smaller key than one that runs.
-            LevelDiscipline::Sjf if place.slices_spent == RUNNING => LevelPosition { turn: 0, ..place }.key(),
-            LevelDiscipline::Sjf => LevelPosition { turn: (item.remaining.0 as i64).min(TURN_MAX), ..place }.key(),
-            _ => place.key(),
+        let position = self.position_of(item);
+        match self.order[position.level] {
+            // A running task gets the smallest key of its level, so that no task of that level preempts it.
+            LevelDiscipline::Sjf if position.slices_spent == RUNNING => LevelPosition { turn: 0, ..position }.key(),
+            LevelDiscipline::Sjf => LevelPosition { turn: (item.remaining.0 as i64).min(TURN_MAX), ..position }.key(),
+            _ => position.key(),
         }
     }
 
@@ -258,16 +256,16 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn block(&self, item: &mut Item) {
-        let mut place = self.position_of(item);
-        let over = item.unspent.is_zero() && self.order[place.level] == LevelDiscipline::RoundRobin;
+        let mut position = self.position_of(item);
+        let is_slice_used_up = item.unspent.is_zero() && self.order[position.level] == LevelDiscipline::RoundRobin;
         if self.stay {
-            place.slices_spent = 0;
+            position.slices_spent = 0;
             item.unspent = Duration::ZERO;
         }
-        if over {
-            (place.level, place.slices_spent) = self.charged(place);
+        if is_slice_used_up {
+            (position.level, position.slices_spent) = self.charged(position);
         }
-        item.mark = place.to_mark();
+        item.mark = position.to_mark();
     }
 
     fn next_boost(&self, now: Time) -> Option<Time> {
@@ -346,23 +344,23 @@ mod tests {
 
     #[test]
     fn a_boost_raises_the_lowest_level_first() {
-        // At 5 the first is alone on the lowest level, the second runs on the middle one.
+        // At time 5, P1 is alone on the lowest level and P2 runs on the middle one.
         let policy = r#"{"mlfq": {"quantum": ["1us", "2us", "9us"], "boost": "5us"}}"#;
         assert_eq!(gantt(policy, "0,7 3,4"), "P1 0-3 P2 3-5 P1 5-6 P2 6-7 P1 7-9 P2 9-10 P1 10-11");
     }
 
     #[test]
-    fn a_task_that_does_input_and_output_in_time_stays_if_it_may() {
+    fn stay_prevents_demotion_of_a_task_with_frequent_io() {
         let jobs = "0,9,i1:2 0,12";
-        let keeps = r#"{"mlfq": {"num_queues": 2, "quantum": "2us"}}"#;
-        let stays = r#"{"mlfq": {"num_queues": 2, "quantum": "2us", "stay": true}}"#;
-        // Its second turn uses up the slice: it sinks to the level of the other, and waits for slices to end.
+        let without_stay = r#"{"mlfq": {"num_queues": 2, "quantum": "2us"}}"#;
+        let with_stay = r#"{"mlfq": {"num_queues": 2, "quantum": "2us", "stay": true}}"#;
+        // P1's second burst uses up its slice, so it is demoted to P2's level and has to wait for P2's slices to end.
         assert_eq!(
-            gantt(keeps, jobs),
+            gantt(without_stay, jobs),
             "P1 0-1 P2 1-3 P1 3-4 P2 4-8 P1 8-9 P2 9-13 P1 13-14 P2 14-16 P1 16-17 P1 19-20 P1 22-23 P1 25-26 P1 28-29"
         );
         assert_eq!(
-            gantt(stays, jobs),
+            gantt(with_stay, jobs),
             "P1 0-1 P2 1-3 P1 3-4 P2 4-6 P1 6-7 P2 7-9 P1 9-10 P2 10-12 P1 12-13 P2 13-15 P1 15-16 P2 16-18 P1 18-19 P1 21-22 P1 24-25"
         );
     }

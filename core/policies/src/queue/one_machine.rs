@@ -1,48 +1,45 @@
-//! One machine of several processors under a discipline that watches it, for the tests of the leaves: jobs in, Gantt
-//! chart out, both as text. No task is preempted.
+//! A test harness that runs a cluster-aware discipline on one machine with several processors. It takes jobs and returns a Gantt chart, both as text. No task is preempted.
 //!
-//! A job is `arrival,work` in microseconds, and what else it has behind that: `c3` processors, `m4` memory, `u1` its
-//! tenant, `w2` its weight, `e9` what its work is predicted to be. Jobs are called J1, J2, ... in their order, and shown in
-//! the order of their starts.
+//! A job is `arrival,work` in microseconds, followed by optional attributes: `c3` processors, `m4` memory, `u1` tenant, `w2` weight, `e9` predicted work. Jobs are called J1, J2, ... in input order, and charted in the order of their starts.
 
 use super::one_worker::{item, parse_policy};
 use super::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TenantId};
 
-/// The chart of `jobs` on so many processors.
+/// Returns the Gantt chart of `jobs` on `processors` processors.
 pub(crate) fn gantt(policy: &str, processors: u32, jobs: &str) -> String {
     gantt_with_memory(policy, processors, 0, jobs)
 }
 
-/// The chart of `jobs` on so many processors and so much memory.
+/// Returns the Gantt chart of `jobs` on a machine with the given `processors` and `memory`.
 pub(crate) fn gantt_with_memory(policy: &str, processors: u32, memory: u32, jobs: &str) -> String {
-    let mut bench = Harness::new(policy, processors, memory, jobs);
-    while bench.turn() {}
-    let shown = bench.done.iter().map(|(job, start, end)| format!("J{} {start}-{end}", job + 1));
-    shown.collect::<Vec<_>>().join(" ")
+    let mut harness = Harness::new(policy, processors, memory, jobs);
+    while harness.turn() {}
+    let bars = harness.done.iter().map(|(job, start, end)| format!("J{} {start}-{end}", job + 1));
+    bars.collect::<Vec<_>>().join(" ")
 }
 
-/// The starts that those who wait are promised when the last job has arrived, in the order of the queue.
+/// Returns the reserved start of each waiting job after the last arrival, in queue order.
 pub(crate) fn promised_starts(policy: &str, processors: u32, jobs: &str) -> Vec<Option<u64>> {
-    let mut bench = Harness::new(policy, processors, 0, jobs);
-    while !bench.arrivals.is_empty() {
-        bench.turn();
+    let mut harness = Harness::new(policy, processors, 0, jobs);
+    while !harness.arrivals.is_empty() {
+        harness.turn();
     }
     let mut starts = Vec::new();
-    bench.queue.for_each(&mut |item| starts.push(u64::try_from(bench.queue.key(Time(bench.now), item))));
+    harness.queue.for_each(&mut |item| starts.push(u64::try_from(harness.queue.key(Time(harness.now), item))));
     starts.into_iter().map(|start| start.ok().filter(|start| *start < i64::MAX as u64)).collect()
 }
 
 struct Harness {
     queue: Box<dyn QueueDiscipline>,
     machine: Machine,
-    /// Latest first.
+    /// The jobs that have not arrived yet, latest first.
     arrivals: Vec<Item>,
-    /// With the moment of its true end.
+    /// The running jobs, each with its true end time.
     running: Vec<(Held, u64)>,
     now: u64,
-    done: Vec<(u32, u64, u64)>,
+    /*>>bars*/ done: Vec<(u32, u64, u64)>,
 }
 
 impl Harness {
@@ -54,8 +51,8 @@ impl Harness {
         Self { queue: parse_policy(policy).build(), machine, arrivals, running: Vec::new(), now: 0, done: Vec::new() }
     }
 
-    /// Goes to the next moment at which something happens; false when nothing does.
-    fn turn(&mut self) -> bool {
+    /// Advances to the next arrival or completion. Returns `false` if there is none.
+    /*>>step*/ fn turn(&mut self) -> bool {
         let ends = self.running.iter().map(|(_, end)| *end);
         let arrivals = self.arrivals.last().map(|item| item.arrival.0);
         let Some(now) = ends.chain(arrivals).min() else { return false };
@@ -91,13 +88,13 @@ impl Harness {
 }
 
 fn read_job(id: u32, job: &str) -> Item {
-    let mut words = job.split(',');
-    let mut number = || words.next().expect("a job has two numbers").parse().expect("a number");
+    let mut fields = job.split(',');
+    let mut number = || fields.next().expect("a job has two numbers").parse().expect("a number");
     let mut item = item(id, number(), number(), 0);
     item.demand.cpu = 1;
-    for word in words {
-        let number: u32 = word[1..].parse().expect("a number");
-        match &word[..1] {
+    for field in fields {
+        let number: u32 = field[1..].parse().expect("a number");
+        match &field[..1] {
             "c" => item.demand.cpu = number,
             "m" => item.demand.memory = number,
             "u" => item.tenant = TenantId(number as u16),

@@ -1,32 +1,29 @@
-//! One worker under a discipline, for the tests of the leaves: jobs in, Gantt chart out, both as text.
+//! A test harness that runs a discipline on one worker. It takes jobs and returns a Gantt chart, both as text.
 //!
-//! A job is `arrival,work` in microseconds, and what else it has behind that: a bare number is its priority, `d9` its
-//! deadline, `t9` its period, `w9` its weight, `i2:5` an I/O of 5 after every 2 of work. Jobs are called P1, P2, ... in
-//! their order.
-//! It is a model of its own, apart from the world, so that leaf and world check each other.
+//! A job is `arrival,work` in microseconds, followed by optional attributes: a bare number is its priority, `d9` its deadline, `t9` its period, `w9` its weight, and `i2:5` an I/O of 5 after every 2 of work. Jobs are called P1, P2, ... in input order. The harness is independent of the simulator, so that the two check each other.
 
 use super::{EnqueueReason, Item, QueueDiscipline, QueuePolicy, RemainingWork};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{Resources, TaskId, TenantId};
 
-/// The chart of `jobs` under `policy`, written as in a scenario: the bars of one task that follow each other are one.
+/// Returns the Gantt chart of `jobs` under `policy`, given in scenario syntax. Consecutive bars of one task are merged.
 pub(crate) fn gantt(policy: &str, jobs: &str) -> String {
     let mut items = Vec::new();
     let mut ios = Vec::new();
     for (id, job) in jobs.split(' ').enumerate() {
-        let mut words = job.split(',');
-        let mut number = || words.next().unwrap().parse().unwrap();
+        let mut fields = job.split(',');
+        let mut number = || fields.next().unwrap().parse().unwrap();
         let mut item = item(id as u32, number(), number(), 0);
         let mut io = (0, 0);
-        for word in words {
-            let number = || word[1..].parse().unwrap();
-            match &word[..1] {
+        for field in fields {
+            let number = || field[1..].parse().unwrap();
+            match &field[..1] {
                 "d" => item.deadline = Time(number()),
                 "t" => item.period = Duration(number()),
                 "w" => item.weight = number() as u32,
-                "i" => io = word[1..].split_once(':').map(|(a, b)| (a.parse().unwrap(), b.parse().unwrap())).unwrap(),
-                _ => item.priority = word.parse().unwrap(),
+                "i" => io = field[1..].split_once(':').map(|(a, b)| (a.parse().unwrap(), b.parse().unwrap())).unwrap(),
+                _ => item.priority = field.parse().unwrap(),
             }
         }
         items.push(item);
@@ -36,11 +33,11 @@ pub(crate) fn gantt(policy: &str, jobs: &str) -> String {
 }
 
 pub(crate) fn format_bars(bars: &[Bar]) -> String {
-    let shown = bars.iter().map(|(task, start, end)| format!("P{} {start}-{end}", task.0 + 1));
-    shown.collect::<Vec<_>>().join(" ")
+    let formatted = bars.iter().map(|(task, start, end)| format!("P{} {start}-{end}", task.0 + 1));
+    formatted.collect::<Vec<_>>().join(" ")
 }
 
-/// A task, and when it ran: from, until.
+/// A bar of a Gantt chart: the task, its start and its end.
 pub(crate) type Bar = (TaskId, u64, u64);
 
 pub(crate) fn parse_policy(policy: &str) -> QueuePolicy {
@@ -68,12 +65,12 @@ pub(crate) fn item(id: u32, arrival: u64, work: u64, priority: i32) -> Item {
     }
 }
 
-/// Runs the items to the end.
+/// Runs `items` to completion.
 pub(crate) fn run(queue: &mut dyn QueueDiscipline, items: &[Item]) -> Vec<Bar> {
     run_with_io(queue, items, &vec![(0, 0); items.len()])
 }
 
-/// Runs the items to the end. By task, `ios` says after how much work each does an I/O, 0 for never, and how long it is.
+/// Runs `items` to completion. `ios` gives each task's work between I/Os (0 for no I/O) and the length of each I/O.
 pub(crate) fn run_with_io(queue: &mut dyn QueueDiscipline, items: &[Item], ios: &[(u64, u64)]) -> Vec<Bar> {
     let mut arrivals = items.to_vec();
     arrivals.sort_by_key(|item| (item.arrival, item.task));
@@ -101,17 +98,17 @@ struct Worker<'a> {
     ios: &'a [(u64, u64)],
     arrivals: std::iter::Peekable<std::vec::IntoIter<Item>>,
     running: Option<Running>,
-    /// With the end of the I/O; in the order in which they left.
+    /// The tasks doing I/O, each with its end time, in the order in which they blocked.
     blocked: VecDeque<(u64, Item)>,
     boost: Option<Time>,
     last: Option<TaskId>,
     bars: Vec<Bar>,
 }
 
-/// `item.queued` is when it began to run; it may lie ahead, after a context switch.
+/// The running task. `item.queued` is its start time, which may be in the future during a context switch.
 struct Running {
     item: Item,
-    /// What is left of it when it stops for an I/O; 0 when it goes on to its end.
+    /// The remaining work at which the task blocks for I/O; 0 if it runs to completion.
     io_at: u64,
     slice_end: u64,
 }
@@ -135,12 +132,12 @@ impl Worker<'_> {
     fn next_event(&mut self, now: u64) -> Option<u64> {
         let arrival = self.arrivals.peek().map(|item| item.arrival.0);
         let run = self.running.as_ref().map(|run| run.stops_at().min(run.slice_end));
-        let back = self.blocked.iter().map(|(end, _)| *end).min();
-        let next = arrival.into_iter().chain(run).chain(back).min()?;
+        let io_end = self.blocked.iter().map(|(end, _)| *end).min();
+        let next = arrival.into_iter().chain(run).chain(io_end).min()?;
         Some(next.min(self.boost.map_or(u64::MAX, |at| at.0)).max(now))
     }
 
-    fn turn(&mut self, now: u64) {
+    /*>>step*/ fn turn(&mut self, now: u64) {
         if self.running.as_ref().is_some_and(|run| run.item.queued.0 <= now && run.stops_at() <= now) {
             self.finish_or_block(now);
         }
@@ -165,8 +162,8 @@ impl Worker<'_> {
         while let Some(item) = self.arrivals.next_if(|item| item.arrival.0 <= now) {
             self.queue.enqueue(Time(now), item, EnqueueReason::Arrived);
         }
-        while let Some(place) = self.blocked.iter().position(|(end, _)| *end <= now) {
-            let (_, item) = self.blocked.remove(place).expect("it has this place");
+        while let Some(index) = self.blocked.iter().position(|(end, _)| *end <= now) {
+            let (_, item) = self.blocked.remove(index).expect("it has this place");
             self.queue.enqueue(Time(now), Item { queued: Time(now), ..item }, EnqueueReason::Unblocked);
         }
     }
@@ -217,12 +214,12 @@ impl Worker<'_> {
 
     fn start(&mut self, now: u64) -> bool {
         let Some(item) = self.queue.dequeue(Time(now)) else { return false };
-        let turned = self.last.is_some_and(|last| last != item.task);
-        let start = if turned { now + self.queue.context_switch().0 } else { now };
+        let is_switch = self.last.is_some_and(|last| last != item.task);
+        let start = if is_switch { now + self.queue.context_switch().0 } else { now };
         let slice_end = self.queue.slice(&item).map_or(u64::MAX, |slice| start + slice.0);
-        let every = self.ios[item.task.index()].0;
+        let io_interval = self.ios[item.task.index()].0;
         let done = item.work.0 - item.remaining.0;
-        let io_at = done.checked_div(every).map_or(0, |times| item.work.0.saturating_sub((times + 1) * every));
+        let io_at = done.checked_div(io_interval).map_or(0, |times| item.work.0.saturating_sub((times + 1) * io_interval));
         self.last = Some(item.task);
         self.running = Some(Running { item: Item { queued: Time(start), ..item }, io_at, slice_end });
         true
@@ -233,7 +230,7 @@ impl Worker<'_> {
         let run = self.running.take().expect("a task runs");
         let start = run.item.queued.0;
         match self.bars.last_mut() {
-            Some(bar) if bar.0 == run.item.task && bar.2 == start => bar.2 = now,
+            Some((task, _, end)) if *task == run.item.task && *end == start => *end = now,
             _ => self.bars.push((run.item.task, start.min(now), now)),
         }
         let unspent = if run.slice_end == u64::MAX { 0 } else { run.slice_end - now.max(start) };

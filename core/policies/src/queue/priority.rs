@@ -1,12 +1,12 @@
-//! Priority: the waiting task with the smallest number runs first.
+//! Priority scheduling: the waiting task with the smallest priority number runs first.
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5, where the smaller number is the higher
-//! priority. Its parameters make the family of it:
+//! priority. The parameters select its variants:
 //!
-//! - `preemptive`: a strictly smaller number takes the worker from a running task at once.
+//! - `preemptive`: a strictly smaller number preempts a running task at once.
 //! - `aging_interval` and `aging_step`: a waiting task's number falls by the step for each whole interval that it
-//!   has waited in this queue. It keeps the number it was put to run with while it runs, else a waiting task would
-//!   take the worker back at once, and begins anew from its own number when it comes back.
+//!   has waited in this queue. It keeps the number that it started with while it runs, or else a waiting task would
+//!   preempt it at once, and restarts from its base priority when it is requeued.
 //! - `quantum`: tasks of equal number take turns of that length (the tenth edition's priority with round robin).
 //! - `larger_first`: the larger number is the higher priority. The key is then the number's negative.
 //! - `preempted_to_back`: a preempted task goes to the end of its number's queue, as any other that joins it.
@@ -89,11 +89,10 @@ struct Priority {
     waiting: Waiting,
     preemptive: bool,
     quantum: Duration,
-    /// What makes a key of a priority number.
+    /// Factor that turns a priority number into a sort key: −1 with `larger_first`, otherwise 1.
     sign: i64,
     preempted_to_back: bool,
-    /// With a quantum: the turns that the next task to enter at the head and at the end of its queue get.
-    /// Invariant: head <= 0 <= tail, and every waiting task's turn lies in head + 1 ..= tail - 1 or is 0.
+    /// Counter for the sequence numbers (turns) of tasks that enter at the head of their priority's queue; `tail` is the one for the end. Invariant: `head <= 0 <= tail`, and every turn taken from them lies in `head..=tail`.
     head: i64,
     tail: i64,
 }
@@ -105,8 +104,8 @@ enum Waiting {
 }
 
 impl Priority {
-    /// What the order compares before the ids.
-    fn turn(&mut self, item: &Item, reason: EnqueueReason) -> i64 {
+    /// Returns the tie-breaker among tasks of equal priority, which is compared before their IDs.
+    /*>>tie_breaker*/ fn turn(&mut self, item: &Item, reason: EnqueueReason) -> i64 {
         if self.quantum.is_zero() && !self.preempted_to_back {
             return item.arrival.0 as i64;
         }
@@ -125,11 +124,12 @@ impl Priority {
 
 impl QueueDiscipline for Priority {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
-        let turn = self.turn(&item, reason);
-        let (item, number) = (Item { mark: 0, ..item }, self.sign * i64::from(item.priority));
+        let tie = self.turn(&item, reason);
+        let item = Item { mark: 0, ..item };
+let number = self.sign * i64::from(item.priority);
         match &mut self.waiting {
-            Waiting::Fixed(waiting) => waiting.push(number, turn, item),
-            Waiting::Aging(waiting) => waiting.push(number, turn, item),
+            Waiting::Fixed(waiting) => waiting.push(number, tie, item),
+            Waiting::Aging(waiting) => waiting.push(number, tie, item),
         }
     }
 
@@ -164,22 +164,21 @@ impl QueueDiscipline for Priority {
         }
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
         match &self.waiting {
-            Waiting::Fixed(waiting) => waiting.iter().any(|waiting| is(&waiting.item)),
-            Waiting::Aging(waiting) => waiting.iter().any(|waiting| is(&waiting.item)),
+            Waiting::Fixed(waiting) => waiting.iter().any(|waiting| predicate(&waiting.item)),
+            Waiting::Aging(waiting) => waiting.iter().any(|waiting| predicate(&waiting.item)),
         }
     }
 
-    /// The number less what it has fallen by: so far for a waiting task, whose mark is 0, and when it was put to run
-    /// for a running one, whose mark is one more than that.
+    /// Returns the priority number minus the aging credit. A waiting task has a `mark` of 0 and its current credit. A running task keeps the credit that it started with, stored in `mark` plus 1.
     fn key(&self, now: Time, item: &Item) -> i64 {
-        let fallen = match (&self.waiting, item.mark) {
+        let credit = match (&self.waiting, item.mark) {
             (Waiting::Fixed(_), 0) => 0,
             (Waiting::Aging(waiting), 0) => waiting.aging_credit(now, item),
             (_, mark) => mark - 1,
         };
-        (self.sign * i64::from(item.priority)).saturating_sub(fallen)
+        (self.sign * i64::from(item.priority)).saturating_sub(credit)
     }
 
     fn preemptive(&self) -> bool {
@@ -239,8 +238,8 @@ mod tests {
         let policy: QueuePolicy = serde_json::from_str(r#"{"priority": {"aging_interval": "5us"}}"#).unwrap();
         let mut queue = policy.build();
         queue.enqueue(Time(0), item(0, 0, 1, 10), EnqueueReason::Arrived);
-        let seen = [0, 4, 5, 23].map(|now| queue.key(Time(now), &item(0, 0, 1, 10)));
-        assert_eq!(seen, [10, 10, 9, 6]);
+        let keys = [0, 4, 5, 23].map(|now| queue.key(Time(now), &item(0, 0, 1, 10)));
+        assert_eq!(keys, [10, 10, 9, 6]);
         let running = queue.dequeue(Time(23)).unwrap();
         assert_eq!(queue.key(Time(99), &running), 6);
         queue.enqueue(Time(99), crate::queue::Item { queued: Time(99), ..running }, EnqueueReason::Preempted);
@@ -248,8 +247,8 @@ mod tests {
     }
 
     #[test]
-    fn with_aging_nobody_starves() {
-        // At 27 the second has fallen from 3 to -3, as far as the fifth from 0; it came first.
+    fn aging_prevents_starvation() {
+        // At time 27, P2 has aged from 3 to -3 and P5 from 0 to -3. P2 wins because it arrived first.
         let jobs = "0,9,0 0,4,3 5,9,0 10,9,0 15,9,0";
         assert_eq!(gantt("priority", jobs), "P1 0-9 P3 9-18 P4 18-27 P5 27-36 P2 36-40");
         let policy = r#"{"priority": {"aging_interval": "4us", "preemptive": true}}"#;

@@ -1,12 +1,11 @@
-//! Processor sharing: all tasks run at once, each at the same part of the processors' speed.
+//! Processor sharing: all tasks run at once, each with an equal share of the processors' speed.
 //!
-//! Kleinrock, *Time-shared Systems: A Theoretical Treatment* (1967): round robin as its quantum goes to nothing. On c
+//! Kleinrock, *Time-shared Systems: A Theoretical Treatment* (1967): round robin as its quantum approaches zero. On c
 //! processors each of n tasks runs at min(1, c/n) of full speed; a task that needs more than one processor counts as
-//! that many. How fast, the worker reckons: the discipline only says so. No task waits for a processor, but a task does
+//! that many. The worker computes the speeds; this discipline only enables sharing. No task waits for a processor, but a task does
 //! wait, first come, first served, when there is too little memory or disk for it.
 //!
-//! A worker shares what it has among its own tasks. With late binding each task is therefore given out as soon as it
-//! comes, to the node that the balancer picks, and shares that node's processors: no task moves to a node with fewer.
+//! A worker shares its processors among its own tasks. Under late binding each task is therefore dispatched on arrival to the node that the balancer picks, and never migrates to a less loaded node.
 
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
@@ -26,12 +25,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone, Default)]
 struct ProcessorSharing {
-    /// For memory or disk.
+    /// The tasks that are waiting for memory or disk.
     waiting: VecDeque<Item>,
 }
 
 impl QueueDiscipline for ProcessorSharing {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         self.waiting.push_back(item);
     }
 
@@ -44,16 +43,16 @@ impl QueueDiscipline for ProcessorSharing {
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.waiting.iter().position(|item| item.task == task)?;
-        self.waiting.remove(place)
+        let index = self.waiting.iter().position(|item| item.task == task)?;
+        self.waiting.remove(index)
     }
 
     fn len(&self) -> usize {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(predicate)
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
@@ -75,7 +74,7 @@ mod tests {
     use crate::queue::one_worker::item;
 
     #[test]
-    fn those_that_wait_for_memory_wait_in_the_order_of_arrival() {
+    fn tasks_waiting_for_memory_keep_arrival_order() {
         let mut queue = ProcessorSharing::default();
         for id in 0..3 {
             queue.enqueue(Time(0), item(id, 0, 1, 0), EnqueueReason::Arrived);

@@ -5,8 +5,8 @@
 //! utilisation of n tasks is at most n (2^(1/n) − 1), which falls to ln 2. `by: deadline` is deadline monotonic (Leung and
 //! Whitehead 1982), the best fixed priorities when deadlines are shorter than the periods.
 //!
-//! A task's period is what the scenario says, or the gap of a source whose tasks arrive in equal gaps; tasks without one
-//! come last. An arrival takes the worker only when its period is strictly shorter; ties go to the earlier arrival, then
+//! A task's period is set in the scenario, or is the interarrival time of a deterministic source; tasks without one
+//! come last. An arrival preempts only when its period is strictly shorter; ties go to the earlier arrival, then
 //! to the lower id. A task that is past its deadline runs on. Locks, and so priority inheritance, are left out.
 
 use super::keyed_queue::{KeyedQueue, time_key};
@@ -51,7 +51,7 @@ mod tests {
     }
 
     #[test]
-    fn ties_go_to_the_earlier_arrival_and_who_has_no_period_is_last() {
+    fn ties_go_to_the_earlier_arrival_and_aperiodic_tasks_run_last() {
         assert_eq!(gantt("rate_monotonic", "0,3 0,2,t9 1,2,t9 2,1,t8"), "P2 0-2 P4 2-3 P3 3-5 P1 5-8");
     }
 

@@ -1,7 +1,7 @@
 //! Round robin: every task runs for one quantum and then goes to the end of the queue, until it is done.
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. A task that ends before its quantum does
-//! makes room at once; a task with none waiting behind it goes on. Books disagree on a task that arrives at the very
+//! frees the processor at once; a task with none waiting behind it goes on. Books disagree on a task that arrives at the very
 //! moment a quantum ends: Stallings and most others queue the arrival before the task whose quantum ended
 //! (`arrival_first`), the programs of *Operating Systems: Three Easy Pieces* after it. Quanta of different lengths for
 //! different tasks are left out.
@@ -55,7 +55,7 @@ struct RoundRobin {
 }
 
 impl QueueDiscipline for RoundRobin {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         self.waiting.push_back(item);
     }
 
@@ -68,16 +68,16 @@ impl QueueDiscipline for RoundRobin {
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.waiting.iter().position(|item| item.task == task)?;
-        self.waiting.remove(place)
+        let index = self.waiting.iter().position(|item| item.task == task)?;
+        self.waiting.remove(index)
     }
 
     fn len(&self) -> usize {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(predicate)
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn turning_to_another_task_takes_its_time() {
+    fn context_switch_delays_the_next_task() {
         let policy = r#"{"round_robin": {"quantum": "2us", "context_switch": "1us"}}"#;
         assert_eq!(gantt(policy, "0,3 0,2 9,5"), "P1 0-2 P2 3-5 P1 6-7 P3 10-15");
     }

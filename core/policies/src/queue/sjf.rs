@@ -1,4 +1,4 @@
-//! Shortest job first: whenever a worker is free, the waiting task with the least work runs, to its end.
+//! Shortest job first: whenever a worker is free, the waiting task with the least work runs to completion.
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5; Stallings calls it shortest process next.
 //! Ties go to the earlier arrival, then to the lower id. The work is taken as known: guessing it from past tasks is

@@ -1,8 +1,8 @@
 //! Shortest remaining time first: the task with the least work left runs, at every moment.
 //!
 //! Schrage, *A Proof of the Optimality of the Shortest Remaining Processing Time Discipline* (1968): no discipline has
-//! a smaller mean turnaround on one worker. An arrival takes the worker only when its work is strictly less than what
-//! is left of the running task; a preempted task waits in the place that its remaining work gives it. Ties go to the
+//! a smaller mean turnaround on one worker. An arrival preempts only when its work is strictly less than what
+//! is left of the running task; a preempted task is requeued by its remaining work. Ties go to the
 //! earlier arrival, then to the lower id. The work is taken as known.
 
 use super::QueueDiscipline;

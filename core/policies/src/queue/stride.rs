@@ -1,11 +1,6 @@
 //! Stride scheduling: a deterministic lottery. The task with the lowest pass runs next.
 //!
-//! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided by its weight, the
-//! tickets. The lowest pass runs for one quantum and its pass grows by its stride, so that over any stretch of time a
-//! task is never more than one quantum away from its share of what it and any one other have had. Ties go to the lower id, as in *Operating Systems: Three
-//! Easy Pieces*, chapter 9. A task that stops within its quantum pays for the part that it ran. An arrival, or a task
-//! that comes back from an I/O, joins at the pass of the last that was put to run and cannot save up for later.
-//! Ticket transfers and changes are left out.
+//! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided by its weight (its tickets). The task with the lowest pass runs for one quantum, and its pass grows by its stride. So for any two tasks over any interval, each is within one quantum of its proportional share. Ties go to the lower ID, as in *Operating Systems: Three Easy Pieces*, chapter 9. A task that stops within its quantum pays for the part that it ran. A new task, or one returning from I/O, joins at the pass of the most recently started task, so it cannot save up credit. Ticket transfers and changes are not modelled.
 
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -42,7 +37,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     },
 };
 
-/// No pass goes beyond this.
+/// Upper limit on pass values.
 const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 
 #[derive(Clone)]
@@ -50,20 +45,19 @@ struct Stride {
     waiting: TaskHeap,
     quantum: Duration,
     stride_numerator: i64,
-    /// The highest pass at which a task was put to run.
+    /// The highest pass at which a task started running.
     pass: i64,
 }
 
 impl Stride {
-    /// How far its own work has moved a task's pass.
+    /// Returns the pass that a task has accumulated through its own work.
     fn pass_advance(&self, item: &Item) -> i64 {
         let stride = (self.stride_numerator / i64::from(item.weight.max(1))).max(1);
-        let moved = i128::from(item.done.0) * i128::from(stride) / i128::from(self.quantum.0);
-        moved.min(VIRTUAL_TIME_MAX.into()) as i64
+        let advance = i128::from(item.done.0) * i128::from(stride) / i128::from(self.quantum.0);
+        advance.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
-    /// The mark of a task whose pass is this now: where the pass would be without its own work, which stays the same as
-    /// long as the task only runs. Twice that and one more, since 0 means no task.
+    /// Encodes `pass` for `Item::mark`. The mark holds the pass minus the task's own advance, which stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
     fn mark(&self, pass: i64, item: &Item) -> i64 {
         2 * (pass.min(VIRTUAL_TIME_MAX) - self.pass_advance(item)) + 1
     }
@@ -71,12 +65,12 @@ impl Stride {
 
 impl QueueDiscipline for Stride {
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
-        let own = self.key(now, &item);
+        let current = self.key(now, &item);
         let pass = match reason {
             _ if item.mark == 0 => self.pass,
             EnqueueReason::Arrived => self.pass,
-            EnqueueReason::Unblocked => own.max(self.pass),
-            EnqueueReason::Preempted | EnqueueReason::Expired => own,
+            EnqueueReason::Unblocked => current.max(self.pass),
+            EnqueueReason::Preempted | EnqueueReason::Expired => current,
         };
         let mark = self.mark(pass, &item);
         self.waiting.push(pass, 0, Item { mark, ..item });
@@ -100,11 +94,11 @@ impl QueueDiscipline for Stride {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(|waiting| is(&waiting.item))
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(|waiting| predicate(&waiting.item))
     }
 
-    /// The pass.
+    /// Returns the task's pass.
     fn key(&self, _now: Time, item: &Item) -> i64 {
         (item.mark >> 1) + self.pass_advance(item)
     }
@@ -137,7 +131,7 @@ mod tests {
 
     /// Operating Systems: Three Easy Pieces, the table of chapter 9: A B C C C A C C.
     #[test]
-    fn who_has_come_least_far_runs_next() {
+    fn lowest_pass_runs_next() {
         let bars = run(&mut *parse_policy(POLICY).build(), &weighted(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]));
         assert_eq!(format_bars(&bars), "P1 0-1 P2 1-2 P3 2-5 P1 5-6 P3 6-8");
     }

@@ -1,8 +1,6 @@
 //! Waiting tasks in the order of a key that does not change while they wait.
 //!
-//! The smallest key is first; ties go to the smaller second number, which is the arrival for most disciplines, then
-//! to the lower id. A binary heap: entering and leaving by the front take logarithmic time, taking out one particular
-//! task linear time, which only failures ask for. Nothing is allocated but the heap's growth.
+//! The smallest key is first. Ties go to the smaller `tie` value, which is the arrival time for most disciplines, then to the lower ID. Push and pop on the binary heap take logarithmic time. Removing a particular task takes linear time, but is only needed after failures. Only the heap's growth allocates.
 
 use super::Item;
 use std::cmp::Ordering;
@@ -14,7 +12,7 @@ pub(crate) struct TaskHeap<K = i64> {
     heap: BinaryHeap<HeapEntry<K>>,
 }
 
-/// A waiting task and its place in the order.
+/// A waiting task with its sort key and tie-breaker.
 #[derive(Clone)]
 pub(crate) struct HeapEntry<K = i64> {
     pub(crate) key: K,
@@ -33,7 +31,7 @@ impl<K: Ord + Copy> TaskHeap<K> {
         self.heap.push(HeapEntry { key, tie, item });
     }
 
-    /// Enters at its key; ties go to the earlier arrival.
+    /// Adds `item` under `key`, breaking ties by arrival time.
     pub(crate) fn push_by_arrival(&mut self, key: K, item: Item) {
         self.push(key, item.arrival.0 as i64, item);
     }
@@ -47,10 +45,10 @@ impl<K: Ord + Copy> TaskHeap<K> {
     }
 
     pub(crate) fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.heap.iter().position(|waiting| waiting.item.task == task)?;
-        let mut all = std::mem::take(&mut self.heap).into_vec();
-        let removed = all.swap_remove(place);
-        self.heap = all.into();
+        let index = self.heap.iter().position(|waiting| waiting.item.task == task)?;
+        let mut entries = std::mem::take(&mut self.heap).into_vec();
+        let removed = entries.swap_remove(index);
+        self.heap = entries.into();
         Some(removed.item)
     }
 
@@ -58,14 +56,14 @@ impl<K: Ord + Copy> TaskHeap<K> {
         self.heap.len()
     }
 
-    /// In any order.
+    /// Returns the entries in arbitrary order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &HeapEntry<K>> {
         self.heap.iter()
     }
 }
 
 impl<K: Ord + Copy> Ord for HeapEntry<K> {
-    /// The greatest is the first, as `BinaryHeap` has it.
+    /// Compares in reverse, because `BinaryHeap` is a max-heap.
     fn cmp(&self, other: &Self) -> Ordering {
         (other.key, other.tie, other.item.task).cmp(&(self.key, self.tie, self.item.task))
     }

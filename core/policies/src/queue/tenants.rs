@@ -1,9 +1,6 @@
-//! Queues of tenants that share the machines: one queue each, first come, first served, and who holds what.
+//! Fair sharing among tenants: one first-come, first-served queue per tenant, and the resources that each tenant holds.
 //!
-//! The tenant with the smallest share goes first, ties to the lower index. A tenant whose first task fits on no machine now
-//! is passed over, and the others go on. So a tenant of large tasks may wait while small ones come and go, and one that comes
-//! late waits for tasks to end. With [`RECLAIM`] running tasks make way for it instead, as [`reclaim`] chooses them. What counts
-//! as a share is the leaf's to say.
+//! The tenant with the smallest share goes first, and ties go to the lower index. A tenant whose first task fits on no machine is skipped. So a tenant with large tasks may wait while small ones come and go, and a late tenant waits for tasks to end. With [`RECLAIM`], running tasks chosen by [`reclaim`] are preempted for it instead. Each policy defines how a share is computed.
 
 mod reclaim;
 
@@ -40,7 +37,7 @@ impl Share {
     }
 }
 
-/// The share of a tenant that holds `held` of machines that have `total` together, before its weight counts.
+/// A function that returns the unweighted share of a tenant that holds `held` out of the cluster's `total`.
 pub(super) type ShareOf = fn(held: &Amounts, total: &Amounts) -> Share;
 
 #[derive(Clone)]
@@ -48,14 +45,14 @@ pub(super) struct TenantQueues {
     share_of: ShareOf,
     weighted: bool,
     reclaims: bool,
-    /// By tenant.
+    /// The state of each tenant, by tenant index.
     tenants: Vec<Tenant>,
     waiting: usize,
     machines: Vec<Machine>,
     total: Amounts,
-    /// Whose first task runs next.
+    /// Index of the tenant whose first task runs next.
     next: Option<usize>,
-    /// The tasks that have to make way first. Until they have, nothing is given out: it would take the room that they leave.
+    /// The tasks that must be preempted first. Nothing is dispatched until then, since it could take the capacity that they free.
     victims: Vec<Held>,
 }
 
@@ -63,12 +60,12 @@ pub(super) struct TenantQueues {
 struct Tenant {
     queue: VecDeque<Item>,
     held: Amounts,
-    /// That of the task that arrived last; 0 until one is known.
+    /// Weight of the tenant's most recently arrived task; 0 until one is known.
     weight: u32,
 }
 
 impl TenantQueues {
-    /// `values` are those of a leaf's parameters: `weighted` and [`RECLAIM`].
+    /// Creates the discipline. `values` must include the parameters `weighted` and [`RECLAIM`].
     pub(super) fn boxed(share_of: ShareOf, values: KeyedValues<'_>) -> Box<dyn QueueDiscipline> {
         Box::new(Self {
             share_of,
@@ -84,22 +81,21 @@ impl TenantQueues {
     }
 
     fn tenant(&mut self, item: &Item) -> &mut Tenant {
-        let place = item.tenant.index();
-        if self.tenants.len() <= place {
-            self.tenants.resize(place + 1, Tenant::default());
+        let index = item.tenant.index();
+        if self.tenants.len() <= index {
+            self.tenants.resize(index + 1, Tenant::default());
         }
-        &mut self.tenants[place]
+        &mut self.tenants[index]
     }
 
-    /// The share of the tenant of a task, over the task's weight. Where shares are taken back a tenant has one weight: with
-    /// several, two tenants could take the same room from each other for ever.
+    /// Returns the share of the task's tenant, divided by the task's weight. With reclaiming, the tenant's single weight is used instead; otherwise two tenants could preempt each other for ever.
     fn share(&self, item: &Item) -> Share {
         let tenant = self.tenants.get(item.tenant.index());
         let weight = tenant.filter(|_| self.reclaims).map_or(item.weight, |tenant| tenant.weight);
         self.weigh(tenant.map_or(&[0; 3], |tenant| &tenant.held), weight)
     }
 
-    /// The share that a tenant would have with so much.
+    /// Returns the weighted share that `tenant` would have if it held `held`.
     fn share_with(&self, tenant: usize, held: &Amounts) -> Share {
         self.weigh(held, self.tenants[tenant].weight)
     }
@@ -109,39 +105,39 @@ impl TenantQueues {
         Share { numerator, denominator: denominator * u128::from(if self.weighted { weight.max(1) } else { 1 }) }
     }
 
-    /// The tasks that make way for the tenant with the smallest share that has a claim, if it goes before the chosen one.
+    /// Returns the tasks to preempt for the tenant with the smallest share that can reclaim, if that tenant ranks before `self.next`.
     fn reclaim_victims(&self, cluster: &Cluster) -> Vec<Held> {
         let heads = self.tenants.iter().filter_map(|tenant| tenant.queue.front());
         let mut heads: Vec<_> = heads.map(|head| (self.share(head), head)).collect();
         heads.order_by(|(a, _), (b, _)| b.is_less_than(a).cmp(&a.is_less_than(b)));
-        let mut before = heads.iter().take_while(|(_, head)| Some(head.tenant.index()) != self.next);
-        let places = before.find_map(|(_, head)| self.victims(head, cluster)).unwrap_or_default();
-        places.into_iter().map(|place| cluster.held[place]).collect()
+        let mut ahead = heads.iter().take_while(|(_, head)| Some(head.tenant.index()) != self.next);
+        let indices = ahead.find_map(|(_, head)| self.victims(head, cluster)).unwrap_or_default();
+        indices.into_iter().map(|index| cluster.held[index]).collect()
     }
 
     fn choose(&self) -> Option<usize> {
         let fits = |item: &Item| self.machines.iter().any(|machine| machine.up && machine.free.fits(&item.demand));
         let mut best: Option<(usize, Share)> = None;
-        for (place, tenant) in self.tenants.iter().enumerate() {
+        for (index, tenant) in self.tenants.iter().enumerate() {
             let Some(first) = tenant.queue.front().filter(|first| fits(first)) else { continue };
             let share = self.share(first);
-            if best.is_none_or(|(_, least)| share.is_less_than(&least)) {
-                best = Some((place, share));
+            if best.is_none_or(|(_, min_share)| share.is_less_than(&min_share)) {
+                best = Some((index, share));
             }
         }
-        best.map(|(place, _)| place)
+        best.map(|(index, _)| index)
     }
 }
 
 impl QueueDiscipline for TenantQueues {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         self.waiting += 1;
-        let made_way = self.reclaims && reason == EnqueueReason::Preempted;
+        let was_reclaimed = self.reclaims && reason == EnqueueReason::Preempted;
         let tenant = self.tenant(&item);
         if reason == EnqueueReason::Arrived || tenant.weight == 0 {
             tenant.weight = item.weight;
         }
-        if made_way { tenant.queue.push_front(item) } else { tenant.queue.push_back(item) }
+        if was_reclaimed { tenant.queue.push_front(item) } else { tenant.queue.push_back(item) }
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
@@ -157,9 +153,9 @@ impl QueueDiscipline for TenantQueues {
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         self.next = None;
         for tenant in &mut self.tenants {
-            if let Some(place) = tenant.queue.iter().position(|item| item.task == task) {
+            if let Some(index) = tenant.queue.iter().position(|item| item.task == task) {
                 self.waiting -= 1;
-                return tenant.queue.remove(place);
+                return tenant.queue.remove(index);
             }
         }
         None
@@ -169,11 +165,11 @@ impl QueueDiscipline for TenantQueues {
         self.waiting
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.tenants.iter().flat_map(|tenant| &tenant.queue).any(is)
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.tenants.iter().flat_map(|tenant| &tenant.queue).any(predicate)
     }
 
-    /// The share of the task's tenant, in thousandths, as of the last look.
+    /// Returns the share of the task's tenant in thousandths, as of the last `watch`.
     fn key(&self, _now: Time, item: &Item) -> i64 {
         self.share(item).thousandths()
     }

@@ -1,8 +1,6 @@
-//! Lottery tickets in the order of their holders' ids, with a lookup of the holder of the n-th.
+//! Lottery tickets ordered by their holders' IDs, with a lookup of the holder of the n-th ticket.
 //!
-//! A Fenwick tree answers that for places that stay. Here holders come and go, and their numbers lie far apart, so the sums
-//! are kept in a tree with a branch for each hexadecimal digit: as many steps as a number has digits, and room for those
-//! that hold tickets alone.
+//! A Fenwick tree would do this for fixed indices, but here holders come and go and their IDs are sparse. The sums are therefore kept in a trie with one level per hexadecimal digit. An operation takes one step per digit, and only current holders use memory.
 
 use switchyard_base::ids::TaskId;
 
@@ -10,7 +8,7 @@ const DIGITS: u32 = 8;
 
 #[derive(Clone)]
 pub(super) struct Tickets {
-    /// The first is the root, by the highest digit.
+    /// The nodes of the trie. The first is the root, which branches on the highest digit.
     branches: Vec<Branch>,
     /// The unused entries of `branches`.
     free: Vec<u32>,
@@ -18,9 +16,9 @@ pub(super) struct Tickets {
 
 #[derive(Clone, Copy, Default)]
 struct Branch {
-    /// By digit, how many tickets lie there.
+    /// Number of tickets under each digit.
     sums: [u64; 16],
-    /// Where the next digit is; nothing on the last.
+    /// Index of the child branch for each digit; unused on the last level.
     next: [u32; 16],
 }
 
@@ -30,8 +28,8 @@ impl Default for Tickets {
     }
 }
 
-fn digit(holder: TaskId, place: u32) -> usize {
-    (holder.0 >> (4 * (DIGITS - 1 - place))) as usize & 15
+fn digit(holder: TaskId, depth: u32) -> usize {
+    (holder.0 >> (4 * (DIGITS - 1 - depth))) as usize & 15
 }
 
 impl Tickets {
@@ -41,48 +39,48 @@ impl Tickets {
 
     /// Gives tickets to a task that has none.
     pub fn insert(&mut self, holder: TaskId, count: u64) {
-        let mut at = 0;
-        for place in 0..DIGITS {
-            let digit = digit(holder, place);
-            if self.branches[at].sums[digit] == 0 && place + 1 < DIGITS {
+        let mut branch = 0;
+        for depth in 0..DIGITS {
+            let digit = digit(holder, depth);
+            if self.branches[branch].sums[digit] == 0 && depth + 1 < DIGITS {
                 let next = self.free.pop().unwrap_or_else(|| {
                     self.branches.push(Branch::default());
                     self.branches.len() as u32 - 1
                 });
-                self.branches[at].next[digit] = next;
+                self.branches[branch].next[digit] = next;
             }
-            self.branches[at].sums[digit] += count;
-            at = self.branches[at].next[digit] as usize;
+            self.branches[branch].sums[digit] += count;
+            branch = self.branches[branch].next[digit] as usize;
         }
     }
 
-    /// Takes all the tickets of a task.
+    /// Removes the tickets of `holder`. `count` must be all of them.
     pub fn remove(&mut self, holder: TaskId, count: u64) {
-        let mut at = 0;
-        for place in 0..DIGITS {
-            let digit = digit(holder, place);
-            let Branch { sums, next } = &mut self.branches[at];
+        let mut branch = 0;
+        for depth in 0..DIGITS {
+            let digit = digit(holder, depth);
+            let Branch { sums, next } = &mut self.branches[branch];
             sums[digit] -= count;
-            at = next[digit] as usize;
-            if sums[digit] == 0 && place + 1 < DIGITS {
+            branch = next[digit] as usize;
+            if sums[digit] == 0 && depth + 1 < DIGITS {
                 self.free.push(next[digit]);
             }
         }
     }
 
-    /// Whose a ticket is, counted from 0. It is below the total.
+    /// Returns the holder of `ticket`, which counts from 0 and must be below the total.
     pub fn holder(&self, mut ticket: u64) -> TaskId {
-        let mut at = 0;
+        let mut branch = 0;
         let mut holder = 0;
         for _ in 0..DIGITS {
-            let Branch { sums, next } = &self.branches[at];
+            let Branch { sums, next } = &self.branches[branch];
             let mut digit = 0;
             while ticket >= sums[digit] {
                 ticket -= sums[digit];
                 digit += 1;
             }
             holder = holder << 4 | digit as u32;
-            at = next[digit] as usize;
+            branch = next[digit] as usize;
         }
         TaskId(holder)
     }
@@ -95,26 +93,26 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     #[test]
-    fn the_holder_is_the_one_that_counting_finds() {
+    fn holder_matches_a_linear_count() {
         let mut rng = Rng::stream(1, "tickets");
         let mut tickets = Tickets::default();
-        let mut plain = BTreeMap::new();
+        let mut reference = BTreeMap::new();
         for _ in 0..20_000 {
             let holder = TaskId(rng.below(300) as u32 * rng.below(3) as u32 * 4_000_000);
-            match plain.remove(&holder) {
+            match reference.remove(&holder) {
                 Some(count) => tickets.remove(holder, count),
                 None => {
                     let count = 1 + rng.below(1_000_000);
                     tickets.insert(holder, count);
-                    plain.insert(holder, count);
+                    reference.insert(holder, count);
                 }
             }
-            let total: u64 = plain.values().sum();
+            let total: u64 = reference.values().sum();
             assert_eq!(tickets.total(), total);
             if total > 0 {
                 let ticket = rng.below(total);
                 let mut counted = 0;
-                let found = plain.iter().find(|(_, count)| {
+                let found = reference.iter().find(|(_, count)| {
                     counted += **count;
                     counted > ticket
                 });

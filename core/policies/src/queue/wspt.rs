@@ -1,9 +1,6 @@
-//! Weighted shortest processing time: the task with the least work for its weight runs, to its end.
+//! Weighted shortest processing time: the task with the least work per unit of weight runs to completion.
 //!
-//! Smith, *Various Optimizers for Single-Stage Production* (1956): on one worker and with all tasks at hand, no order has a
-//! smaller sum of weight times completion. Compared is work over weight; ties go to the earlier arrival, then to the
-//! lower id. With `preemptive` it is the work that remains, and an arrival with strictly less for its weight takes over:
-//! with equal weights that is shortest remaining time first.
+//! Smith, *Various Optimizers for Single-Stage Production* (1956): on one worker with all tasks available, no order has a smaller weighted sum of completion times. The key is work divided by weight; ties go to the earlier arrival, then to the lower ID. With `preemptive` the remaining work is used, and an arrival with a strictly smaller ratio preempts. With equal weights that is shortest remaining time first.
 
 use super::keyed_queue::KeyedQueue;
 use super::{Item, QueueDiscipline};
@@ -30,7 +27,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     },
 };
 
-/// In thousandths of a microsecond, so that only ratios closer than that are taken for equal.
+/// Returns `work` per unit of weight in thousandths of a microsecond, so that only ratios closer than that tie.
 fn per_weight(work: Duration, item: &Item) -> i64 {
     i64::try_from(u128::from(work.0) * 1_000 / u128::from(item.weight.max(1))).unwrap_or(i64::MAX)
 }
@@ -51,7 +48,7 @@ mod tests {
     }
 
     #[test]
-    fn less_for_its_weight_takes_over_when_preemptive() {
+    fn smaller_ratio_preempts_when_preemptive() {
         let policy = r#"{"wspt": {"preemptive": true}}"#;
         assert_eq!(gantt(policy, "0,9,w1 2,6,w2 3,1,w1"), "P1 0-2 P2 2-3 P3 3-4 P2 4-9 P1 9-16");
         assert_eq!(gantt("wspt", "0,9,w1 2,6,w2 3,1,w1"), "P1 0-9 P3 9-10 P2 10-16");

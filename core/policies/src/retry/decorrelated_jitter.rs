@@ -1,7 +1,7 @@
-//! Decorrelated jitter: a retry waits between `base` and three times the delay before it, `cap` at most.
+//! Decorrelated jitter: a retry waits between `base` and three times the previous delay, and at most `cap`.
 //!
 //! Brooker (2015). The delay grows from the last one, not from the number of the attempt.
-//! A low draw sets it back.
+//! A low random draw makes it short again.
 
 use super::{ATTEMPTS, BASE, BROOKER, CAP, Schedule};
 use switchyard_base::policy::{Entry, Measure};
@@ -25,7 +25,7 @@ mod tests {
     use crate::retry::delays;
 
     #[test]
-    fn it_grows_from_the_last_delay() {
+    fn delay_grows_from_the_previous_delay() {
         assert_eq!(delays("decorrelated_jitter: {attempts: 4, cap: 500ms}"), [200.0, 350.0, 500.0]);
     }
 }

@@ -1,6 +1,6 @@
 //! Exponential backoff: retry i waits min(`cap`, `base` × `factor`^(i − 1)).
 //!
-//! Brooker (2015) starts from this. Few attempts span a long outage.
+//! Brooker (2015) uses this as the baseline. A few attempts can span a long outage.
 //! Clients that failed together retry together.
 
 use super::{BACKOFF, BROOKER, Schedule};

@@ -1,7 +1,6 @@
 //! Full jitter: a retry waits a random share of the exponential delay.
 //!
-//! Brooker (2015). It spreads a stampede over time.
-//! It lowers no load, so it does not end a metastable failure.
+//! Brooker (2015). Jitter spreads a thundering herd over time. It does not reduce the load, so it does not end a metastable failure.
 
 use super::{BACKOFF, BROOKER, Schedule};
 use switchyard_base::policy::{Entry, Measure};
@@ -21,7 +20,7 @@ mod tests {
     use crate::retry::delays;
 
     #[test]
-    fn the_cap_is_inside_the_draw() {
+    fn cap_applies_before_the_jitter() {
         assert_eq!(delays("full_jitter: {attempts: 4, cap: 300ms}"), [50.0, 100.0, 150.0]);
     }
 }

@@ -1,7 +1,7 @@
 //! No retry: a request is one attempt.
 //!
 //! Birrell and Nelson (1984) give such a call at-most-once semantics. Every failure reaches the caller.
-//! The load on the server is never more than what was asked.
+//! The load on the server is never more than the offered load.
 
 use super::Schedule;
 use switchyard_base::policy::{Entry, Measure};
@@ -21,7 +21,7 @@ mod tests {
     use crate::retry::delays;
 
     #[test]
-    fn there_is_no_second_attempt() {
+    fn request_has_no_second_attempt() {
         assert_eq!(delays("none"), [0.0; 0]);
     }
 }

@@ -1,4 +1,4 @@
-//! Scale-up of nodes: what each pool would add for the pods that fit nowhere, and which pool is taken.
+//! Node scale-up: estimates the nodes that each pool would add for the unschedulable pods, and chooses a pool.
 //!
 //! As in Kubernetes' cluster autoscaler, pending pods are packed first fit into empty nodes of each pool, and an expander
 //! chooses among the pools that help at all. Of equally good pools the first is taken. Left out: chains of expanders,
@@ -30,75 +30,77 @@ pub enum Expander {
     Random,
 }
 
-/// Nodes of one size as they fill up.
+/// A first-fit packing of pods into new nodes of one size.
 #[derive(Clone, Debug)]
 pub struct Packing {
     size: Size,
     nodes_max: usize,
-    /// By node.
+    /// The free resources of each node in use.
     free: Vec<Size>,
     pods: u64,
 }
 
 impl Packing {
-    /// At most `room` nodes of this size.
+    /// Creates an empty packing with at most `nodes_max` nodes of this `size`.
     pub fn new(size: Size, nodes_max: usize) -> Self {
         Self { size, nodes_max, free: Vec::new(), pods: 0 }
     }
 
-    /// Packs so many equal pods, and returns how many of them are left.
+    /// Packs `count` identical pods, and returns how many did not fit.
     pub fn add(&mut self, pod: Size, mut count: u64) -> u64 {
         let fitting =
-            |free: &Size| (0..3).filter_map(|kind| free[kind].checked_div(pod[kind])).min().unwrap_or(u64::MAX);
+            |free: &Size| (0..3).filter_map(|resource| free[resource].checked_div(pod[resource])).min().unwrap_or(u64::MAX);
         let mut node = 0;
         while count > 0 && node < self.nodes_max && fitting(&self.size) > 0 {
             if node == self.free.len() {
                 self.free.push(self.size);
             }
-            let taken = fitting(&self.free[node]).min(count);
-            (0..3).for_each(|kind| self.free[node][kind] -= taken * pod[kind]);
-            count -= taken;
-            self.pods += taken;
+            let packed = fitting(&self.free[node]).min(count);
+            (0..3).for_each(|resource| self.free[node][resource] -= packed * pod[resource]);
+            count -= packed;
+            self.pods += packed;
             node += 1;
         }
         count
     }
 
-    /// How many nodes are in use.
+    /// Returns the number of nodes in use.
     pub fn nodes(&self) -> usize {
         self.free.len()
     }
 
-    /// How many pods are packed.
+    /// Returns the number of packed pods.
     pub fn pods(&self) -> u64 {
         self.pods
     }
 
     fn waste(&self) -> f64 {
-        let unused = |kind: usize| {
-            let free: f64 = self.free.iter().map(|free| free[kind] as f64).sum();
-            free / (self.size[kind].max(1) as f64 * self.nodes() as f64)
+        let unused = |resource: usize| {
+            let free: f64 = self.free.iter().map(|free| free[resource] as f64).sum();
+            free / (self.size[resource].max(1) as f64 * self.nodes() as f64)
         };
-        unused(0) + unused(1)
+        const CPU: usize = 0;
+const MEMORY: usize = 1;
+unused(CPU) + unused(MEMORY)
     }
 }
 
-/// What one pool would add.
+/// The scale-up that one node pool could provide.
 #[derive(Clone, Debug)]
 pub struct Offer {
-    /// Its new nodes with the pods in them.
+    /// The pool's new nodes, with the pods packed into them.
     pub packing: Packing,
     /// The pool's priority.
     pub priority: i32,
-    /// What an hour of one node costs.
+    /// The price of one node per hour.
     pub price: f64,
 }
 
 impl Expander {
-    /// The place of the offer that is taken; `None` when none helps a pod.
+    /// Returns the index of the chosen offer, or `None` if no offer schedules any pod.
     pub fn pick(self, offers: &[Offer], rng: &mut Rng) -> Option<usize> {
         let mut best = None;
-        for (place, Offer { packing, priority, price }) in offers.iter().enumerate().filter(|it| it.1.packing.pods > 0)
+        for (index, Offer { packing, priority, price }) in offers.iter().enumerate().filter(|(_, offer)| offer.packing.pods > 0)
         {
             let cost = match self {
                 Self::LeastWaste => packing.waste(),
@@ -108,10 +110,10 @@ impl Expander {
                 Self::Price => price * packing.nodes() as f64 / packing.pods as f64,
                 Self::Random => rng.unit(),
             };
-            if best.is_none_or(|(_, least)| cost < least) {
-                best = Some((place, cost));
+            if best.is_none_or(|(_, min_cost)| cost < min_cost) {
+                best = Some((index, cost));
             }
         }
-        best.map(|(place, _)| place)
+        best.map(|(index, _)| index)
     }
 }

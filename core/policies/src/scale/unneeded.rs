@@ -1,19 +1,17 @@
-//! Scale-down of nodes: when one has been unneeded for long enough.
+//! Node scale-down: decides when a node has been unneeded for long enough to be removed.
 //!
-//! The rule of Kubernetes' cluster autoscaler: a node is unneeded while the larger of its requested shares of processors and
-//! memory is below a threshold and its pods fit elsewhere. It goes once that has held at every look for some time, and no node
-//! was added lately. Left out: separate times for nodes that are not ready, and for accelerators.
+//! In Kubernetes' cluster autoscaler, a node is unneeded while the larger of its requested shares of CPU and memory is below a threshold and its pods fit elsewhere. It is removed once that has held at every check for some time, and no node was added recently. Separate times for unready nodes and for accelerators are not modelled.
 
 use switchyard_base::clock::{Duration, Time};
 
-/// The settings of the rule.
+/// The settings of the scale-down rule.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rule {
-    /// A node at exactly this share is needed.
+    /// Utilisation below which a node may be unneeded. A node at exactly this share is needed.
     pub threshold: f64,
-    /// How long a node has to be unneeded.
+    /// Time for which a node must be unneeded before it is removed.
     pub unneeded: Duration,
-    /// How long after an addition no node goes.
+    /// Time after a scale-up during which no node is removed.
     pub delay_after_add: Duration,
 }
 
@@ -23,17 +21,17 @@ impl Default for Rule {
     }
 }
 
-/// The larger share of some resources, each as what is requested and what there is.
+/// Returns the higher utilisation of two resources, each given as `[requested, capacity]`.
 pub fn utilisation(resources: [[f64; 2]; 2]) -> f64 {
-    resources.iter().filter(|[_, all]| *all > 0.0).map(|[requested, all]| requested / all).fold(0.0, f64::max)
+    resources.iter().filter(|[_, capacity]| *capacity > 0.0).map(|[requested, capacity]| requested / capacity).fold(0.0, f64::max)
 }
 
-/// Since when a node has been unneeded at every look.
+/// The time since which a node has been unneeded at every check, if it is unneeded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unneeded(Option<Time>);
 
 impl Rule {
-    /// Looks at a node; true when it may go. `is_movable` is asked only of a node below the threshold.
+    /// Checks a node, updates `since`, and returns whether the node may be removed. `is_movable` is called only if the node is below the threshold.
     pub fn observe(
         &self,
         since: &mut Unneeded,
@@ -45,8 +43,8 @@ impl Rule {
         since.0.is_some_and(|since| now.since(since) >= self.unneeded) && self.is_calm(now, last_add)
     }
 
-    /// True when the last addition is long enough ago.
-    pub fn is_calm(&self, now: Time, last_add: Option<Time>) -> bool {
+    /// Returns whether no node was added within the last `delay_after_add`.
+    /*>>is_cooldown_over*/ pub fn is_calm(&self, now: Time, last_add: Option<Time>) -> bool {
         last_add.is_none_or(|added| now >= added + self.delay_after_add)
     }
 }

@@ -9,13 +9,15 @@ use switchyard_base::clock::Time;
 
 /// The share that is added to each percentile by default.
 pub const MARGIN: f64 = 0.15;
-/// The least that a pod is recommended by default, in thousandths of a processor.
+/// The default minimum recommendation for a pod, in thousandths of a processor.
 pub const MINIMUM: f64 = 25.0;
-/// Each bucket ends so many times as high as the one before; the first ends at 1.
+/// Ratio between the upper bounds of consecutive histogram buckets. The first bucket ends at 1.
 const GROWTH: f64 = 1.05;
 const DAY: f64 = 86_400.0;
+/// Sampling rate of a full history: one sample per minute.
+const SAMPLES_PER_DAY: f64 = 1_440.0;
 
-/// A request, and the range within which a present one may stay.
+/// A recommended resource request, and the range within which the current request may stay.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[allow(missing_docs)]
 pub struct Recommendation {
@@ -24,18 +26,18 @@ pub struct Recommendation {
     pub upper: f64,
 }
 
-/// The days of history that so many samples over so many days are worth.
+/// Returns the effective days of history for `samples` samples taken over `days` days.
 pub fn confidence(days: f64, samples: f64) -> f64 {
-    days.min(samples / 1_440.0)
+    days.min(samples / SAMPLES_PER_DAY)
 }
 
-/// From the 50th, 90th and 95th percentile of usage. `confidence` is above 0.
+/// Computes a recommendation from the 50th, 90th and 95th percentile of usage. `confidence` must be above 0.
 pub fn recommend(percentiles: [f64; 3], confidence: f64, margin: f64, minimum: f64) -> Recommendation {
     let [p50, p90, p95] = percentiles.map(|usage| usage * (1.0 + margin));
-    let doubt = 1.0 + 0.001 / confidence;
+    let uncertainty = 1.0 + 0.001 / confidence;
     Recommendation {
         target: p90.max(minimum),
-        lower: (p50 / (doubt * doubt)).max(minimum),
+        lower: (p50 / (uncertainty * uncertainty)).max(minimum),
         upper: (p95 * (1.0 + 1.0 / confidence)).max(minimum),
     }
 }
@@ -43,7 +45,7 @@ pub fn recommend(percentiles: [f64; 3], confidence: f64, margin: f64, minimum: f
 /// The decaying histogram of a service's usage, in thousandths of a processor.
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    /// By bucket, as of the last sample.
+    /// The weight of each bucket, as of the last sample.
     weights: Vec<f64>,
     /// The times of the first and the last sample.
     span: Option<[Time; 2]>,
@@ -51,12 +53,12 @@ pub struct History {
 }
 
 impl History {
-    /// Takes the usage of one container.
+    /// Records a usage sample of one container.
     pub fn add(&mut self, now: Time, usage: u32) {
         let [first, last] = self.span.unwrap_or([now; 2]);
         if now > last {
-            let kept = libm::exp(-std::f64::consts::LN_2 * now.since(last).as_secs_f64() / DAY);
-            self.weights.iter_mut().for_each(|weight| *weight *= kept);
+            let decay = libm::exp(-std::f64::consts::LN_2 * now.since(last).as_secs_f64() / DAY);
+            self.weights.iter_mut().for_each(|weight| *weight *= decay);
         }
         let bucket = (libm::log(f64::from(usage.max(1))) / libm::log(GROWTH)).ceil() as usize;
         self.weights.resize(self.weights.len().max(bucket + 1), 0.0);
@@ -65,20 +67,20 @@ impl History {
         self.samples += 1;
     }
 
-    /// With the default margin and minimum; `None` until samples of two moments are in.
+    /// Returns the recommendation with the default margin and minimum, or `None` until there are samples from two different times.
     pub fn recommendation(&self) -> Option<Recommendation> {
         let [first, last] = self.span.filter(|[first, last]| first < last)?;
         let confidence = confidence(last.since(first).as_secs_f64() / DAY, self.samples as f64);
         Some(recommend([0.5, 0.9, 0.95].map(|share| self.percentile(share)), confidence, MARGIN, MINIMUM))
     }
 
-    /// The end of the bucket in which this share of the weight is reached.
+    /// Returns the upper bound of the bucket in which the cumulative weight reaches `share`.
     fn percentile(&self, share: f64) -> f64 {
-        let mut left = share * self.weights.iter().sum::<f64>();
+        let mut remaining = share * self.weights.iter().sum::<f64>();
         let mut end = 1.0;
         for weight in &self.weights {
-            left -= weight;
-            if left <= 0.0 {
+            remaining -= weight;
+            if remaining <= 0.0 {
                 break;
             }
             end *= GROWTH;

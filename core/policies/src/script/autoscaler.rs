@@ -1,4 +1,4 @@
-//! A scripted horizontal autoscaler: `replicas(metrics)` takes the place of the metric's rule. Its recommendation is rounded up,
+//! A scripted horizontal autoscaler: `replicas(metrics)` replaces the built-in rule for the metric. Its recommendation is rounded up,
 //! and then passes the autoscaler's windows, policies and bounds like any other.
 
 use super::runner::Runner;
@@ -9,7 +9,7 @@ use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family};
 use switchyard_base::rng::Rng;
 
-/// The family of autoscalers' rules, which has scripts alone.
+/// The family of autoscaler rules, which has no built-in policies, only scripts.
 pub struct AutoscalerFamily;
 
 impl Family for AutoscalerFamily {
@@ -23,7 +23,7 @@ impl Family for AutoscalerFamily {
     });
 }
 
-/// What an autoscaler has measured. The names of a script tell what each is.
+/// The measurements of an autoscaler. [`Role::names`] describes each field.
 #[derive(Clone, Debug, Default)]
 #[allow(missing_docs)]
 pub struct AutoscalerMetrics {
@@ -39,7 +39,7 @@ pub struct AutoscalerMetrics {
 }
 
 impl AutoscalerMetrics {
-    /// As a script sees it.
+    /// Converts the metrics to the record that a script receives.
     pub fn to_record(&self) -> Datum {
         let Self { replicas, ready, value, target, busy, slots, backlog, .. } = *self;
         let numbers = [replicas.into(), ready.into(), value, target, busy, slots.into(), backlog].map(Datum::Real);
@@ -48,22 +48,22 @@ impl AutoscalerMetrics {
     }
 }
 
-/// The script of one service.
+/// The scripted autoscaler of one service.
 #[derive(Clone)]
 pub struct ScriptedAutoscaler {
     runner: Runner,
     rng: Rng,
-    /// What it was shown last.
+    /// The metrics that were last passed to the script.
     pub last_metrics: Option<AutoscalerMetrics>,
 }
 
 impl ScriptedAutoscaler {
-    /// With the script's first state.
+    /// Creates an autoscaler with the script's initial state.
     pub fn new(script: &Script, rng: Rng) -> Self {
         Self { runner: Runner::new(Role::Autoscaler, script), rng, last_metrics: None }
     }
 
-    /// The replicas that it asks for; `None` after an error.
+    /// Returns the number of replicas that the script recommends, or `None` after an error.
     pub fn recommend(&mut self, metrics: AutoscalerMetrics) -> Option<u32> {
         let record = self.last_metrics.insert(metrics).to_record();
         let value = self.runner.call("replicas", vec![record], self.rng.bits())?.value;

@@ -17,7 +17,7 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
 #[derive(Clone)]
 struct ScriptedBalancer {
     runner: Runner,
-    shown: Option<Item>,
+    /*>>next_item*/ shown: Option<Item>,
 }
 
 impl Balancer for ScriptedBalancer {
@@ -25,7 +25,7 @@ impl Balancer for ScriptedBalancer {
         self.shown = Some(*item);
     }
 
-    /// A script compares no number that could be noted, so each node is noted with its unfinished tasks.
+    /// Calls the script's `pick`. A script reports no scores, so each candidate is scored by its number of unfinished tasks.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let offered = || nodes.iter().filter(|node| node.eligible);
         offered().next()?;

@@ -1,16 +1,16 @@
-//! Scripts to start from. One that has the key of a built-in policy decides as that does, unless it draws random numbers.
+//! Example scripts. An example with the key of a built-in policy makes the same decisions as that policy, unless it draws random numbers.
 
 use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 
-/// A script to start from.
+/// An example script that users can start from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Example {
-    /// Its name among those of its role.
+    /// The example's key, which is unique within its role.
     pub key: &'static str,
     /// The name of the policy.
     pub title: &'static str,
-    /// Its text.
+    /// The script's source text.
     pub source: &'static str,
 }
 
@@ -42,7 +42,7 @@ const EXAMPLES: &[(Role, Example)] = &[
 ];
 
 impl Role {
-    /// Its examples, the plainest first.
+    /// Returns the examples for this role, simplest first.
     pub fn examples(self) -> impl Iterator<Item = Example> {
         EXAMPLES.iter().filter(move |(role, _)| *role == self).map(|(_, example)| *example)
     }

@@ -1,10 +1,11 @@
-//! What the keys of waiting tasks have read of a script's state, which tells whether an edit outdates any of them.
+//! Tracking of the script state that the sort keys of waiting tasks have read, to detect edits that make a key stale.
 
 use std::collections::BTreeMap;
 use switchyard_base::interpreter::{CellHash, Edit};
 
 #[derive(Clone, Default)]
 pub(super) struct KeyReads {
+    /// The state cells that each task's key read, by the task's sequence number in the queue (`task.turn`).
     by_turn: BTreeMap<i64, Vec<CellHash>>,
     /// Invariant: how often each cell occurs in `by_turn`, and never 0.
     counts: BTreeMap<CellHash, u32>,
@@ -28,7 +29,7 @@ impl KeyReads {
         *self = Self::default();
     }
 
-    /// True when the edit changes what one of them has read.
+    /// Returns whether `edit` changes anything that a waiting task's key has read.
     pub fn is_affected_by(&self, edit: &Edit) -> bool {
         edit.cells().any(|cell| self.counts.contains_key(&cell))
     }

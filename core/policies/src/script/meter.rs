@@ -1,7 +1,6 @@
 //! The meter of one step of the simulation: how many operations its scripts took, what they printed, and their first error.
 //!
-//! The traits of policies are released, and return none of these. So the meter is ambient: it belongs to the thread, and holds
-//! nothing between steps. A view of the world is metered as a step is, and its error and lines are dropped.
+//! The policy traits are released and cannot return this information. The meter is therefore thread-local, and is empty between steps. Building a read-only view of the simulation is metered like a step, but its error and printed lines are dropped.
 
 use super::{Fault, Halt, PrintedLine, Role};
 use std::cell::RefCell;
@@ -12,18 +11,18 @@ struct Meter {
     operations_allowed: u64,
     operations_spent: u64,
     failed: Option<(Role, Fault)>,
-    /// `None` in a view. At most 1 more than a run keeps, which tells it that some are left out.
+    /// The printed lines, or `None` while building a view. It holds at most `PRINTED_MAX + 1`, so that the run can detect truncation.
     printed: Option<Vec<(Role, String)>>,
 }
 
-/// What the scripts of a step did.
+/// The measurements of the scripts in one step.
 #[derive(Default)]
 pub struct MeterReading {
-    /// Their operations.
+    /// Number of operations executed.
     pub operations_spent: u64,
     /// The error that stops the run.
     pub halt: Option<Halt>,
-    /// Their lines, in order.
+    /// The printed lines, in order.
     pub printed: Vec<PrintedLine>,
 }
 
@@ -31,27 +30,27 @@ thread_local! {
     static METER: RefCell<Option<Meter>> = const { RefCell::new(None) };
 }
 
-/// Starts a step whose scripts may take so many operations.
+/// Starts a step whose scripts may execute `operations_allowed` operations.
 pub fn start(operations_allowed: u64) {
     METER.set(Some(Meter { operations_allowed, operations_spent: 0, failed: None, printed: Some(Vec::new()) }));
 }
 
-/// Ends the step.
+/// Ends the step and returns its measurements.
 pub fn stop(at: Time) -> MeterReading {
     let Some(Meter { operations_spent, failed, printed, .. }) = METER.take() else { return MeterReading::default() };
     let printed = printed.into_iter().flatten().map(|(role, text)| PrintedLine { role, text, at }).collect();
     MeterReading { operations_spent, halt: failed.map(|(role, fault)| Halt { role, fault, at }), printed }
 }
 
-/// Meters what only looks at a run, apart from any step that is under way.
-pub fn meter_separately<T>(operations_allowed: u64, look: impl FnOnce() -> T) -> T {
+/// Runs the read-only function `inspect` under its own meter, independently of any step in progress.
+pub fn meter_separately<T>(operations_allowed: u64, inspect: impl FnOnce() -> T) -> T {
     let outer = METER.replace(Some(Meter { operations_allowed, operations_spent: 0, failed: None, printed: None }));
-    let seen = look();
+    let result = inspect();
     METER.set(outer);
-    seen
+    result
 }
 
-/// Counts operations; false when they are more than the step may take.
+/// Counts `operations`, and returns whether the step is still within its budget.
 pub(super) fn spend(operations: u64) -> bool {
     METER.with_borrow_mut(|meter| {
         meter.as_mut().is_none_or(|meter| {
@@ -61,7 +60,7 @@ pub(super) fn spend(operations: u64) -> bool {
     })
 }
 
-/// Keeps the lines of a script; false outside a step, where nobody sees them.
+/// Records a script's printed lines. Returns `false` outside a step, where they are discarded.
 pub(super) fn print(role: Role, lines: &[String]) -> bool {
     METER.with_borrow_mut(|meter| {
         let Some(Meter { printed: Some(printed), .. }) = meter else { return false };
@@ -78,7 +77,7 @@ pub(super) fn fail(role: Role, fault: Fault) {
     });
 }
 
-/// True after an error in this step: no script decides anything more.
+/// Returns whether a script has failed in this step, after which no script makes any decision.
 pub(super) fn has_failed() -> bool {
     METER.with_borrow(|meter| meter.as_ref().is_some_and(|meter| meter.failed.is_some()))
 }

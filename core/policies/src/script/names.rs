@@ -6,9 +6,9 @@ use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Name {
-    /// As a script writes it: `task.work`.
+    /// The name as written in a script, such as `task.work`.
     pub name: &'static str,
-    /// What it is.
+    /// A short description.
     pub help: &'static str,
 }
 
@@ -55,7 +55,7 @@ const NAMES: &[(&[Role], &str, &str)] = &[
 ];
 
 impl Role {
-    /// The names that are of use to it.
+    /// Returns the names that are useful to scripts in this role.
     pub fn names(self) -> impl Iterator<Item = Name> {
         NAMES.iter().filter(move |(roles, ..)| roles.contains(&self)).map(|&(_, name, help)| Name { name, help })
     }

@@ -1,5 +1,4 @@
-//! A scripted placement rule: the head of the queue goes to the node with the highest `score(task, node)`, among those with
-//! room; of equal ones to the first. `()` rules a node out, and a task for which all are ruled out waits.
+//! A scripted placement rule: the head of the queue goes to the node with the highest `score(task, node)` among those that fit it, and ties go to the first. Returning `()` rules a node out, and a task waits if all are ruled out.
 
 use super::runner::Runner;
 use super::{Role, entry, records, score};
@@ -17,7 +16,7 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
 #[derive(Clone)]
 struct ScriptedPlacer {
     runner: Runner,
-    shown: Option<Item>,
+    /*>>next_item*/ shown: Option<Item>,
 }
 
 impl Placer for ScriptedPlacer {

@@ -2,7 +2,7 @@
 //!
 //! A key is computed when its task enters, and kept in a heap. All keys are computed again before a decision only if time has
 //! passed and `key` has ever read `now`, or if another function has edited a part of the state that a waiting key has read.
-//! Nothing is decided between events: a waiting task whose key falls below that of a running one takes its place at the next
+//! Nothing is decided between events: a waiting task whose key falls below that of a running one preempts it at the next
 //! arrival or completion.
 
 use super::key_reads::KeyReads;
@@ -23,26 +23,26 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn QueueDiscipline> = ScriptSupport {
     build: |script| Box::new(ScriptedQueue::new(script)),
 };
 
-/// The numbers of a key, each [`total_order_bits`]. Those that a shorter list lacks are the smallest.
+/// A sort key of up to four numbers, each encoded by [`total_order_bits`]. Missing numbers are `i64::MIN`.
 type Key = [i64; 4];
 
 #[derive(Clone)]
 struct ScriptedQueue {
     runner: Runner,
     rng: Rng,
-    /// The mark of a task is its turn, here and while it runs.
+    /// The waiting tasks. `Item::mark` holds a task's sequence number (`task.turn`), here and while it runs.
     waiting: TaskHeap<Key>,
-    /// `None` when the script has no function that could change the state.
-    readers: Option<KeyReads>,
-    turns: i64,
-    /// The last moment that it was told, for `remove`, which is told none.
+    /// The state that the waiting tasks' keys have read; `None` if no function of the script can change the state.
+    /*>>key_reads*/ readers: Option<KeyReads>,
+    /*>>enqueue_count*/ turns: i64,
+    /// The last time passed to the queue. `remove` uses it because it has no `now` argument.
     latest: Time,
     reads_now: bool,
-    /// When the oldest key in `waiting` was computed; `None` when what one has read was edited since.
+    /// Time at which the oldest key in `waiting` was computed; `None` if state that a key read has been edited since.
     keyed_at: Option<Time>,
 }
 
-/// Maps the bits of a real number to a whole number of the same order, as `f64::total_cmp` does, and back.
+/// Maps the bits of an `f64` to an integer with the order of `f64::total_cmp`. The mapping is its own inverse.
 fn total_order_bits(bits: i64) -> i64 {
     if bits < 0 { bits ^ i64::MAX } else { bits }
 }
@@ -67,10 +67,10 @@ impl ScriptedQueue {
         vec![records::task(&self.runner.script, item, item.mark), records::seconds(now.0)]
     }
 
-    /// The key of a task, and the call that tells what it depends on.
+    /// Computes a task's key. Also returns the call's result, which lists what the key depends on.
     fn compute(&self, now: Time, item: &Item) -> Option<(Key, CallResult)> {
         let returned = self.runner.call_pure("key", self.arguments(now, item))?;
-        let ordered = |value: &Datum, expected: &str| {
+        let encode = |value: &Datum, expected: &str| {
             let number = self.runner.require_number("key", value, f64::NEG_INFINITY, expected)?;
             Some(total_order_bits(number.to_bits().cast_signed()))
         };
@@ -78,7 +78,7 @@ impl ScriptedQueue {
         match &returned.value {
             Datum::List(list) if (1..=key.len()).contains(&list.len()) => {
                 for (part, value) in key.iter_mut().zip(list) {
-                    *part = ordered(value, "a number")?;
+                    *part = encode(value, "a number")?;
                 }
             }
             value @ Datum::List(_) => return self.runner.reject_return_value("key", value, "a list of 1 to 4 numbers"),
@@ -88,7 +88,7 @@ impl ScriptedQueue {
                 let expected = "a number; attempts of one task share task.id, so keep state under task.turn";
                 return self.runner.reject_return_value("key", value, expected);
             }
-            value => key[0] = ordered(value, "a number")?,
+            value => key[0] = encode(value, "a number")?,
         }
         Some((key, returned))
     }
@@ -98,8 +98,8 @@ impl ScriptedQueue {
             return self.waiting.push_by_arrival(Key::default(), item);
         };
         self.reads_now |= returned.read_last;
-        if let Some(readers) = &mut self.readers {
-            readers.insert(item.mark, returned.reads);
+        if let Some(key_reads) = &mut self.readers {
+            key_reads.insert(item.mark, returned.reads);
         }
         self.waiting.push_by_arrival(key, item);
     }
@@ -109,8 +109,8 @@ impl ScriptedQueue {
     }
 
     fn on_leave(&mut self, item: &Item) {
-        if let Some(readers) = &mut self.readers {
-            readers.remove(item.mark);
+        if let Some(key_reads) = &mut self.readers {
+            key_reads.remove(item.mark);
         }
         self.notify("dequeued", item);
     }
@@ -122,7 +122,7 @@ impl ScriptedQueue {
             && self
                 .readers
                 .as_ref()
-                .is_some_and(|readers| returned.edits.iter().any(|edit| readers.is_affected_by(edit)))
+                .is_some_and(|key_reads| returned.edits.iter().any(|edit| key_reads.is_affected_by(edit)))
         {
             self.keyed_at = None;
         }
@@ -130,7 +130,7 @@ impl ScriptedQueue {
 }
 
 impl QueueDiscipline for ScriptedQueue {
-    fn enqueue(&mut self, now: Time, item: Item, _entrance: EnqueueReason) {
+    fn enqueue(&mut self, now: Time, item: Item, _reason: EnqueueReason) {
         self.turns += 1;
         self.latest = now;
         let item = Item { mark: self.turns, ..item };
@@ -161,33 +161,33 @@ impl QueueDiscipline for ScriptedQueue {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(|waiting| is(&waiting.item))
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(|waiting| predicate(&waiting.item))
     }
 
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
-        let mut all = TaskHeap::default();
+        let mut sorted = TaskHeap::default();
         for waiting in self.waiting.iter() {
             let fresh = if self.is_current(now) { None } else { self.compute(now, &waiting.item) };
-            all.push_by_arrival(fresh.map_or(waiting.key, |(key, _)| key), waiting.item);
+            sorted.push_by_arrival(fresh.map_or(waiting.key, |(key, _)| key), waiting.item);
         }
-        std::iter::from_fn(|| all.pop()).take(count).collect()
+        std::iter::from_fn(|| sorted.pop()).take(count).collect()
     }
 
-    /// A decision asks for the first few that wait, whose keys are known, and for running tasks. Only a view asks for others.
+    /// Returns the first number of a task's key as a score. Only the first few cached keys are searched, because a decision needs just those and the running tasks; only views ask for others.
     fn key(&self, now: Time, item: &Item) -> i64 {
         let waiting = self
             .waiting
             .iter()
             .take(CANDIDATES + 1)
             .find(|waiting| waiting.item.mark == item.mark && waiting.item.task == item.task);
-        let known = waiting.filter(|_| self.is_current(now)).map(|waiting| waiting.key);
-        let key = known.unwrap_or_else(|| self.compute(now, item).map(|(key, _)| key).unwrap_or_default());
+        let cached = waiting.filter(|_| self.is_current(now)).map(|waiting| waiting.key);
+        let key = cached.unwrap_or_else(|| self.compute(now, item).map(|(key, _)| key).unwrap_or_default());
         score(f64::from_bits(total_order_bits(key[0]).cast_unsigned()))
     }
 
-    fn set_chance(&mut self, chance: Rng) {
-        self.rng = chance;
+    fn set_chance(&mut self, rng: Rng) {
+        self.rng = rng;
     }
 
     fn preemptive(&self) -> bool {

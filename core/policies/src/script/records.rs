@@ -1,4 +1,4 @@
-//! Tasks and nodes as a script sees them, in the order of [`Record::fields`].
+//! Conversion of tasks and nodes to the records that a script sees, with fields in the order of [`RecordKind::fields`].
 //!
 //! Times are seconds. Every quantity is a real number, counts too: Rhai rounds the quotient of whole numbers down.
 
@@ -9,7 +9,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TenantId;
 use switchyard_base::interpreter::{Datum, NEVER, RecordKind};
 
-/// Microseconds as seconds.
+/// Converts microseconds to a script value in seconds, capped at [`NEVER`].
 pub fn seconds(micros: u64) -> Datum {
     Datum::Real((micros as f64 / 1e6).min(NEVER))
 }
@@ -18,7 +18,7 @@ fn units(thousandths: impl Into<u64>) -> Datum {
     Datum::Real(thousandths.into() as f64 / 1e3)
 }
 
-/// A task that entered its queue as number `turn`. A queue is not told its key.
+/// Returns the record of a queued task with the sequence number `turn`. Its routing key is `()`, because queues do not have it.
 pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
     keyed_task(script, item, turn, Datum::Unit)
 }
@@ -44,9 +44,9 @@ fn keyed_task(script: &Script, item: &Item, turn: i64, key: Datum) -> Datum {
     Datum::Record(RecordKind::Task, fields)
 }
 
-/// The task of a request: as it was `shown`, or else with what a request tells.
-pub(super) fn request_record(script: &Script, request: &Request, shown: Option<&Item>, now: Time) -> Datum {
-    let bare = Item {
+/// Returns the record of a request's task. It uses `queued_item` if that is the same task, and otherwise only the request's fields.
+pub(super) fn request_record(script: &Script, request: &Request, queued_item: Option<&Item>, now: Time) -> Datum {
+    let fallback = Item {
         task: request.task,
         arrival: now,
         queued: now,
@@ -64,11 +64,11 @@ pub(super) fn request_record(script: &Script, request: &Request, shown: Option<&
         mark: 0,
         unspent: Duration::ZERO,
     };
-    let item = shown.filter(|item| item.task == request.task).unwrap_or(&bare);
+    let item = queued_item.filter(|item| item.task == request.task).unwrap_or(&fallback);
     keyed_task(script, item, request.task.0.into(), Datum::Text(request.key.to_string()))
 }
 
-/// A node.
+/// Returns the record of a node.
 pub fn node(node: &NodeState) -> Datum {
     let fields = vec![
         Datum::Text(node.name.to_string()),
@@ -86,7 +86,7 @@ pub fn node(node: &NodeState) -> Datum {
     Datum::Record(RecordKind::Node, fields)
 }
 
-/// A field as a script would write it, to 3 decimals.
+/// Formats a field in script syntax, rounded to 3 decimals.
 pub fn format_field(field: &Datum) -> String {
     match field {
         Datum::Real(number) if *number >= NEVER => "NEVER".to_owned(),

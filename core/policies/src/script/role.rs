@@ -1,29 +1,29 @@
-//! The families that take scripts, and the functions that each calls.
+//! The policy families that support scripts, and the script functions that each calls.
 
 use serde::{Deserialize, Serialize};
 
-/// What a script decides.
+/// The kind of decision that a script makes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Role {
-    /// Which waiting task runs next.
+    /// A queue discipline, which chooses the next task to run.
     Queue,
-    /// Which node gets a task.
+    /// A load balancer, which chooses a task's node.
     Balance,
-    /// On which node with free capacity a task is placed.
+    /// A placement rule, which chooses among the nodes with free capacity.
     Place,
-    /// When a client tries again.
+    /// A retry policy, which decides when a client tries again.
     Retry,
-    /// How many replicas a service has.
+    /// An autoscaler, which sets a service's number of replicas.
     Autoscaler,
 }
 
 impl Role {
-    /// All of them.
+    /// All roles.
     pub const ALL: [Self; 5] = [Self::Queue, Self::Balance, Self::Place, Self::Retry, Self::Autoscaler];
 
-    /// Its field under `policies`.
+    /// Returns the role's field name under `policies` in a scenario.
     pub fn key(self) -> &'static str {
         match self {
             Self::Queue => "queue",
@@ -34,12 +34,12 @@ impl Role {
         }
     }
 
-    /// The role with this key.
-    pub fn of_key(key: &str) -> Option<Self> {
+    /// Returns the role with this key.
+    /*>>from_key*/ pub fn of_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|role| role.key() == key)
     }
 
-    /// The functions that are called, with their arguments. A script must define the first.
+    /// Returns the script functions that this role calls, with their argument names. A script must define the first.
     pub fn functions(self) -> &'static [(&'static str, &'static [&'static str])] {
         match self {
             Self::Queue => &[

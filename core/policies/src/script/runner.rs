@@ -1,4 +1,4 @@
-//! A runner: one script with its state. It calls the script's functions, and turns every error into the end of the run.
+//! A runner holds one script and its state. It calls the script's functions, and stops the run on any error.
 
 use super::{Fault, Role, Script, meter};
 use std::borrow::Cow;
@@ -7,8 +7,9 @@ use std::sync::Arc;
 use switchyard_base::hint::{nearest_word, short};
 use switchyard_base::interpreter::{self, Call, CallResult, Datum, Function, Reply, Request, ScriptOutline, State};
 
-/// The most operations of one call, and what each entry of a list among its arguments adds.
+/// Base limit on the operations of one call.
 const OPERATIONS_MAX: u64 = 100_000;
+/// Extra operations allowed for each entry of a list argument.
 const OPERATIONS_PER_ENTRY: u64 = 200;
 
 #[derive(Clone)]
@@ -16,11 +17,11 @@ pub(super) struct Runner {
     role: Role,
     pub script: Script,
     outline: Arc<Result<ScriptOutline, Fault>>,
-    /// `None` once a call that may change it has failed, which ends the run.
+    /// The script's state; `None` after a call that may change it has failed, which ends the run.
     state: Option<State>,
-    /// True until the lines that the top level prints were passed on.
-    is_new: Cell<bool>,
-    /// The line that gave the last value, for the error if that is refused.
+    /// Whether the lines printed by the top-level code have yet to be recorded.
+    /*>>has_pending_output*/ is_new: Cell<bool>,
+    /// The line that produced the last return value, for the error if that value is rejected.
     returned_at: Cell<u32>,
 }
 
@@ -31,17 +32,17 @@ pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Faul
         Reply::Failed(fault) => return Err(fault),
         Reply::Returned(_) | Reply::Aborted(..) => unreachable!("no function was called"),
     };
-    for (place, (name, arguments)) in role.functions().iter().enumerate() {
+    for (index, (name, arguments)) in role.functions().iter().enumerate() {
         let signature = signature(name, arguments);
-        let near = |function: &&Function| nearest_word(&function.name, &[name]).is_some();
+        let is_similar = |function: &&Function| nearest_word(&function.name, &[name]).is_some();
         let named = || outline.functions.iter().filter(|function| function.name == *name);
         match named().next() {
             _ if named().any(|function| function.arguments == arguments.len()) => {}
             Some(function) => return Err(Fault::new(function.line, format!("this function must begin {signature}"))),
-            None if place == 0 => {
+            None if index == 0 => {
                 let missing = |line| Fault::new(line, format!("the script must define {signature}"));
-                let slip = outline.functions.iter().find(near);
-                return Err(slip.map_or_else(|| missing(1), |it| missing(it.line).fixing(&it.name, Some(name))));
+                let misspelt = outline.functions.iter().find(is_similar);
+                return Err(misspelt.map_or_else(|| missing(1), |function| missing(function.line).fixing(&function.name, Some(name))));
             }
             None => {}
         }
@@ -60,8 +61,8 @@ fn request<'a>(script: &'a Script, call: Option<Call<'a>>) -> Request<'a> {
 impl Runner {
     pub fn new(role: Role, script: &Script) -> Self {
         let mut outline = compile(role, script);
-        let first = outline.as_mut().map(|outline| std::mem::take(&mut outline.state));
-        let state = Some(State::new(first.unwrap_or_default()));
+        let initial_state = outline.as_mut().map(|outline| std::mem::take(&mut outline.state));
+        let state = Some(State::new(initial_state.unwrap_or_default()));
         let is_new = Cell::new(true);
         let returned_at = Cell::new(0);
         Self { role, script: script.clone(), outline: Arc::new(outline), state, is_new, returned_at }
@@ -72,32 +73,32 @@ impl Runner {
     }
 
     fn line(&self, function: &str) -> Option<u32> {
-        Some(self.outline.as_ref().as_ref().ok()?.functions.iter().find(|it| it.name == function)?.line)
+        Some(self.outline.as_ref().as_ref().ok()?.functions.iter().find(|defined| defined.name == function)?.line)
     }
 
-    /// Calls a function that may change the state and draw random numbers; `None` after an error.
-    pub fn call(&mut self, function: &str, arguments: Vec<Datum>, chance: u64) -> Option<CallResult> {
-        // The interpreter edits the state in place only if it has the one reference.
+    /// Calls a function that may change the state and draw random numbers. Returns `None` after an error.
+    pub fn call(&mut self, function: &str, arguments: Vec<Datum>, random_seed: u64) -> Option<CallResult> {
+        // Take the state, because the interpreter edits it in place only if it holds the sole reference.
         let state = self.state.take_if(|_| !meter::has_failed())?;
-        let mut returned = self.run(function, arguments, state, Some(chance))?;
+        let mut returned = self.run(function, arguments, state, Some(random_seed))?;
         self.state = Some(std::mem::take(&mut returned.state));
         Some(returned)
     }
 
-    /// Calls a function that may do neither.
+    /// Calls a function that may neither change the state nor draw random numbers.
     pub fn call_pure(&self, function: &str, arguments: Vec<Datum>) -> Option<CallResult> {
         self.run(function, arguments, self.state.clone().filter(|_| !meter::has_failed())?, None)
     }
 
-    fn run(&self, function: &str, arguments: Vec<Datum>, state: State, chance: Option<u64>) -> Option<CallResult> {
+    fn run(&self, function: &str, arguments: Vec<Datum>, state: State, random_seed: Option<u64>) -> Option<CallResult> {
         match &*self.outline {
             Ok(outline) if self.is_new.get() => self.is_new.set(!meter::print(self.role, &outline.printed)),
             Ok(_) => {}
             Err(fault) => return self.fail(function, fault.clone()),
         }
-        let entries = arguments.iter().map(|it| if let Datum::List(list) = it { list.len() as u64 } else { 0 });
+        let entries = arguments.iter().map(|argument| if let Datum::List(list) = argument { list.len() as u64 } else { 0 });
         let operations = OPERATIONS_MAX + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
-        let call = Call { function, arguments, state, chance, operations };
+        let call = Call { function, arguments, state, chance: random_seed, operations };
         let reply = interpreter::ask(request(&self.script, Some(call)));
         if let Reply::Returned(CallResult { printed, .. }) | Reply::Aborted(_, printed) = &reply {
             meter::print(self.role, printed);
@@ -122,7 +123,7 @@ impl Runner {
         None
     }
 
-    /// Stops the run because of what a function returned.
+    /// Stops the run because `function` returned an invalid `value`.
     pub fn reject_return_value<T>(&self, function: &str, value: &Datum, expected: &str) -> Option<T> {
         let value = match value {
             Datum::Unit => "()".to_owned(),
@@ -140,11 +141,11 @@ impl Runner {
         )
     }
 
-    /// What a function returned, if it is a number of at least `min`.
+    /// Returns `value` as a number if it is one and is at least `min`. Otherwise stops the run.
     pub fn require_number(&self, function: &str, value: &Datum, min: f64, expected: &str) -> Option<f64> {
         match *value {
             Datum::Integer(number) if number as f64 >= min => Some(number as f64),
-            // Adding 0 makes −0 equal to 0 in every order.
+            // Adding 0 turns −0 into 0, so that the two are equal under every ordering.
             Datum::Real(number) if number >= min => Some(number + 0.0),
             _ => self.reject_return_value(function, value, expected),
         }

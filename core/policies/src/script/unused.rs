@@ -4,22 +4,22 @@ use super::{Role, Script, runner};
 use switchyard_base::hint::nearest_word;
 use switchyard_base::interpreter::UnusedName;
 
-/// So many letters of a function's name tell it from the others: `preem` is in `should_preempt`.
-const STEM: usize = 5;
+/// Length of the prefix that identifies a function's name, so that `preem` matches `should_preempt`.
+/*>>PREFIX_LEN*/ const STEM: usize = 5;
 
-/// What a script defines in vain in all of these roles, each with the signature that was probably meant.
+/// Returns the definitions of `script` that none of `roles` uses, each with the signature that was probably intended.
 pub fn unused(roles: &[Role], script: &Script) -> Vec<(UnusedName, Option<String>)> {
     let Some(outline) = roles.first().and_then(|role| runner::compile(*role, script).ok()) else { return Vec::new() };
     let called = || roles.iter().flat_map(|role| role.functions());
     let missing = || called().filter(|(name, _)| outline.functions.iter().all(|function| function.name != *name));
     let explain = |unused: &UnusedName| {
         let lower = unused.name.to_lowercase();
-        let is_near =
+        let is_similar =
             |name: &str| lower.contains(&name[..STEM.min(name.len())]) || nearest_word(&lower, &[name]).is_some();
-        let meant = missing().find(|(name, _)| is_near(name));
-        let meant = meant.map(|(name, arguments)| runner::signature(name, arguments));
-        let is_vain = if unused.is_function { called().all(|(name, _)| *name != unused.name) } else { meant.is_some() };
-        is_vain.then(|| (unused.clone(), meant))
+        let intended = missing().find(|(name, _)| is_similar(name));
+        let intended = intended.map(|(name, arguments)| runner::signature(name, arguments));
+        let should_report = if unused.is_function { called().all(|(name, _)| *name != unused.name) } else { intended.is_some() };
+        should_report.then(|| (unused.clone(), intended))
     };
     outline.unused.iter().filter_map(explain).collect()
 }

@@ -1,6 +1,6 @@
 //! Cold standby: the spare is switched off until it is needed.
 //!
-//! Trivedi, chapter 8. It does not fail while it waits.
+//! Trivedi, chapter 8. The spare does not fail while it waits.
 //! It has to start and restore the last backup, and the writes since then are lost.
 
 use super::{Spare, TRIVEDI, takeover};
@@ -35,7 +35,7 @@ mod tests {
     use switchyard_base::clock::Time;
 
     #[test]
-    fn it_lacks_the_writes_since_the_full_hour() {
+    fn failover_loses_the_writes_since_the_hourly_backup() {
         let spare = build_policy::<Standby>("cold");
         assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 400.0);
         assert_eq!(spare.wear, 0.0);

@@ -1,6 +1,6 @@
-//! Hot standby, or active failover: the spare takes every step with the primary and gets no tasks of its own.
+//! Hot standby, or active failover: the spare runs in lockstep with the primary and gets no tasks of its own.
 //!
-//! Trivedi, chapter 8. It fails as often and costs as much as a working unit.
+//! Trivedi, chapter 8. The spare fails as often and costs as much as a working unit.
 //! A failover takes the time to detect the failure and loses nothing.
 
 use super::{Spare, TRIVEDI, takeover};
@@ -22,7 +22,7 @@ mod tests {
     use switchyard_base::clock::Time;
 
     #[test]
-    fn it_lacks_nothing() {
+    fn failover_loses_no_writes() {
         let spare = build_policy::<Standby>("hot");
         assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 0.0);
         assert_eq!(spare.wear, 1.0);

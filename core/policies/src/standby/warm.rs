@@ -1,7 +1,7 @@
-//! Warm standby: the spare runs idle and follows the primary at a distance.
+//! Warm standby: the spare runs idle and replicates the primary with a lag.
 //!
-//! Trivedi, chapter 8. It fails less often than a working unit.
-//! A failover loses the writes that were on their way.
+//! Trivedi, chapter 8. The spare fails less often than a working unit.
+//! A failover loses the writes that were not yet replicated.
 
 use super::{Spare, TRIVEDI, takeover};
 use switchyard_base::policy::{Entry, Measure, Param};
@@ -36,7 +36,7 @@ mod tests {
     use switchyard_base::clock::Time;
 
     #[test]
-    fn it_lacks_its_lag() {
+    fn failover_loses_the_replication_lag() {
         let spare = build_policy::<Standby>("warm");
         assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 5.0);
         assert_eq!(spare.wear, 0.2);

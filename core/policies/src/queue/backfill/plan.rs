@@ -1,18 +1,15 @@
-//! The availability profiles of all machines, from the running tasks' predicted ends, with room set aside for
-//! tasks that wait.
+//! The availability profiles of all machines, built from the running tasks' predicted ends and the waiting tasks' reservations.
 //!
-//! A task that runs longer than it was predicted to is expected to end at any moment: it is planned to end one
-//! microsecond from now, at every look anew.
+//! A task that has run longer than predicted is expected to end imminently: every scheduling pass plans its end one microsecond from now.
 //!
-//! The plan is kept from one look to the next. A look compares what runs with what ran, and only changes what is not as it
-//! was planned: a task that ends as predicted changes nothing.
+//! The plan persists between passes. A pass compares the running tasks with those of the previous pass, and changes only what differs from the plan, so a task that ends as predicted changes nothing.
 
 use super::profile::{Amounts, AvailabilityProfile, FreeSpan};
 use crate::queue::{Cluster, Item};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 
-/// Room for a task that waits.
+/// The reservation of a waiting task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct ReservedSlot {
     pub start: Time,
@@ -21,22 +18,22 @@ pub(super) struct ReservedSlot {
 
 #[derive(Clone, Default)]
 pub(super) struct Plan {
-    /// Of the machines that are up, in the order of their ids.
+    /// The profiles of the machines that are up, in ID order.
     profiles: Vec<AvailabilityProfile>,
-    /// By course: what is free when nothing runs.
+    /// The resources that are free when no task runs, for each profile.
     capacities: Vec<Amounts>,
     held: Vec<Held>,
     now: Time,
-    /// The most that became free anywhere since this was last taken; `None` when nothing did.
+    /// The largest free amount of each resource in any interval released since this was last taken; `None` if nothing was released.
     pub max_freed: Option<Amounts>,
 }
 
-/// As much as any task can need.
+/// Amounts large enough for any task.
 const EVERYTHING: Amounts = [u32::MAX as i64 - 1; 3];
 
-/// A task that runs.
+/// A running task.
 #[derive(Clone, Copy, PartialEq)]
-struct Held {
+/*>>RunningTask*/ struct Held {
     task: TaskId,
     node: NodeId,
     end: Time,
@@ -44,46 +41,45 @@ struct Held {
 }
 
 impl Plan {
-    /// Looks at what runs. False when the machines are others than before: then the plan begins anew, with nothing set
-    /// aside.
+    /// Updates the plan from `cluster`. Returns `false` if the machines have changed, in which case the plan is rebuilt without reservations.
     pub fn observe(&mut self, now: Time, cluster: &Cluster) -> bool {
-        let mut whole = Vec::with_capacity(self.profiles.len());
-        let mut same = true;
+        let mut capacities = Vec::with_capacity(self.profiles.len());
+        let mut same_machines = true;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
-            let course = self.profiles.get(whole.len());
-            same &= course.is_some_and(|course| (course.node, course.speed) == (machine.node, machine.speed));
-            whole.push(machine.free.amounts());
+            let profile = self.profiles.get(capacities.len());
+            same_machines &= profile.is_some_and(|profile| (profile.node, profile.speed) == (machine.node, machine.speed));
+            capacities.push(machine.free.amounts());
         }
-        same &= whole.len() == self.profiles.len();
-        if !same {
+        same_machines &= capacities.len() == self.profiles.len();
+        if !same_machines {
             let up = cluster.machines.iter().filter(|machine| machine.up);
             self.profiles =
                 up.map(|machine| AvailabilityProfile::new(machine.node, machine.speed, now, [0; 3])).collect();
         }
         let mut held = Vec::with_capacity(cluster.held.len());
         for running in cluster.held {
-            let Some(place) = self.index_of(running.node) else { continue };
+            let Some(index) = self.index_of(running.node) else { continue };
             let need = running.item.demand.amounts();
-            (0..3).for_each(|resource| whole[place][resource] += need[resource]);
-            let end = running.since + self.profiles[place].time_for(running.item.remaining);
+            (0..3).for_each(|resource| capacities[index][resource] += need[resource]);
+            let end = running.since + self.profiles[index].time_for(running.item.remaining);
             held.push(Held { task: running.item.task, node: running.node, end: end.max(now + Duration(1)), need });
         }
         self.now = now;
-        if !same || whole != self.capacities {
-            self.capacities = whole;
+        if !same_machines || capacities != self.capacities {
+            self.capacities = capacities;
             self.held = held;
             self.reset();
             return false;
         }
-        self.profiles.iter_mut().for_each(|course| course.advance(now));
+        self.profiles.iter_mut().for_each(|profile| profile.advance(now));
         self.sync_running(held);
         true
     }
 
-    /// Begins anew, with nothing set aside.
+    /// Rebuilds the profiles from the running tasks, without reservations.
     pub fn reset(&mut self) {
-        for (course, whole) in self.profiles.iter_mut().zip(&self.capacities) {
-            *course = AvailabilityProfile::new(course.node, course.speed, self.now, *whole);
+        for (profile, capacity) in self.profiles.iter_mut().zip(&self.capacities) {
+            *profile = AvailabilityProfile::new(profile.node, profile.speed, self.now, *capacity);
         }
         for held in self.held.clone() {
             self.reserve(held.node, self.now, held.end, &held.need);
@@ -91,47 +87,47 @@ impl Plan {
         self.max_freed = Some(EVERYTHING);
     }
 
-    /// Brings the plan from what ran at the last look to what runs now. Tasks mostly keep their order.
+    /// Updates the plan from the previous pass's running tasks to `held`. The tasks are mostly in the same order.
     fn sync_running(&mut self, held: Vec<Held>) {
-        let before = std::mem::replace(&mut self.held, held);
-        let mut before = before.into_iter().peekable();
-        for place in 0..self.held.len() {
-            let running = self.held[place];
-            let same =
+        let previous = std::mem::replace(&mut self.held, held);
+        let mut previous = previous.into_iter().peekable();
+        for index in 0..self.held.len() {
+            let running = self.held[index];
+            let is_same_task =
                 |other: &Held| (other.task, other.node, other.need) == (running.task, running.node, running.need);
-            while let Some(ended) = before.next_if(|other| !same(other)) {
+            while let Some(ended) = previous.next_if(|other| !is_same_task(other)) {
                 self.release(ended.node, self.now, ended.end, &ended.need);
             }
-            let planned = before.next().map_or(self.now, |other| other.end.max(self.now));
+            let planned = previous.next().map_or(self.now, |other| other.end.max(self.now));
             self.reserve(running.node, planned, running.end, &running.need);
             self.release(running.node, running.end, planned, &running.need);
         }
-        for ended in before {
+        for ended in previous {
             self.release(ended.node, self.now, ended.end, &ended.need);
         }
     }
 
     fn index_of(&self, node: NodeId) -> Option<usize> {
-        self.profiles.binary_search_by_key(&node, |course| course.node).ok()
+        self.profiles.binary_search_by_key(&node, |profile| profile.node).ok()
     }
 
     fn reserve(&mut self, node: NodeId, from: Time, to: Time, need: &Amounts) {
-        if let Some(place) = self.index_of(node) {
-            self.profiles[place].add_free(from, to, &need.map(|need| -need));
+        if let Some(index) = self.index_of(node) {
+            self.profiles[index].add_free(from, to, &need.map(|need| -need));
         }
     }
 
     fn release(&mut self, node: NodeId, from: Time, to: Time, need: &Amounts) {
         if from < to
-            && let Some(place) = self.index_of(node)
+            && let Some(index) = self.index_of(node)
         {
-            let most = self.profiles[place].add_free(from, to, need);
-            let freed = self.max_freed.unwrap_or(most);
-            self.max_freed = Some([0, 1, 2].map(|resource| freed[resource].max(most[resource])));
+            let max_free = self.profiles[index].add_free(from, to, need);
+            let freed = self.max_freed.unwrap_or(max_free);
+            self.max_freed = Some([0, 1, 2].map(|resource| freed[resource].max(max_free[resource])));
         }
     }
 
-    /// True when more is promised somewhere than there will be.
+    /// Returns whether some machine has more reserved at some time than will be free.
     pub fn is_overdrawn(&self) -> bool {
         self.profiles.iter().any(AvailabilityProfile::is_overdrawn)
     }
@@ -140,23 +136,22 @@ impl Plan {
         Some(slot.start + self.profiles[self.index_of(slot.node)?].time_for(item.remaining))
     }
 
-    /// The earliest slot for a task; the lowest node on ties, `None` when no machine is large enough. With a slot that it
-    /// has, one that comes before that.
-    pub fn earliest_slot(&mut self, item: &Item, has: Option<ReservedSlot>) -> Option<ReservedSlot> {
+    /// Returns the earliest slot for a task, with ties going to the lowest node, or `None` if no machine is large enough. If the task has a `current` slot, only a slot before it is returned.
+    pub fn earliest_slot(&mut self, item: &Item, current: Option<ReservedSlot>) -> Option<ReservedSlot> {
         let need = item.demand.amounts();
-        let mut best = has;
-        for course in &mut self.profiles {
+        let mut best = current;
+        for profile in &mut self.profiles {
             let latest = best.map_or(Time::NEVER, |best| best.start);
-            let own = has.filter(|slot| slot.node == course.node).map_or(Time::NEVER, |slot| slot.start);
-            if let Some(start) = course.earliest_start(&need, course.time_for(item.remaining), latest, own) {
-                let slot = ReservedSlot { start, node: course.node };
+            let reserved_from = current.filter(|slot| slot.node == profile.node).map_or(Time::NEVER, |slot| slot.start);
+            if let Some(start) = profile.earliest_start(&need, profile.time_for(item.remaining), latest, reserved_from) {
+                let slot = ReservedSlot { start, node: profile.node };
                 best = Some(best.map_or(slot, |best| best.min(slot)));
             }
         }
-        best.filter(|best| Some(*best) != has)
+        best.filter(|best| Some(*best) != current)
     }
 
-    /// Sets room aside. False when the machine is gone.
+    /// Adds a reservation. Returns `false` if the machine is gone.
     pub fn insert(&mut self, slot: ReservedSlot, item: &Item) -> bool {
         let end = self.end(slot, item);
         end.is_some_and(|end| {
@@ -165,48 +160,48 @@ impl Plan {
         })
     }
 
-    /// Gives room back that was set aside.
+    /// Releases a reservation.
     pub fn remove(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
             self.release(slot.node, slot.start.max(self.now), end, &item.demand.amounts());
         }
     }
 
-    /// Moves a task's room forward. Where the two overlap, nothing changes.
+    /// Moves a reservation to an earlier slot. The overlap of the two slots is left unchanged.
     pub fn shift(&mut self, from: ReservedSlot, to: ReservedSlot, item: &Item) {
         let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else { return };
         let need = item.demand.amounts();
         let overlap = from.node == to.node && from.start < new_end;
-        let (taken_until, given_from) = if overlap { (from.start, new_end) } else { (new_end, from.start) };
-        self.reserve(to.node, to.start, taken_until, &need);
-        self.release(from.node, given_from, old_end, &need);
+        let (reserve_until, release_from) = if overlap { (from.start, new_end) } else { (new_end, from.start) };
+        self.reserve(to.node, to.start, reserve_until, &need);
+        self.release(from.node, release_from, old_end, &need);
     }
 
-    /// A task begins to run in the room that was set aside for it.
+    /// Records that a task starts running in its reserved slot.
     pub fn start(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
             self.held.push(Held { task: item.task, node: slot.node, end, need: item.demand.amounts() });
         }
     }
 
-    /// What can run from now on, on each machine: for tasks that need at least `least`.
-    pub fn gaps(&self, least: &Amounts) -> Gaps<'_> {
-        let gaps = self.profiles.iter().map(|course| (course, course.free_span(least)));
-        Gaps { now: self.now, gaps: gaps.filter(|(_, room)| room.fits(least, self.now + Duration(1))).collect() }
+    /// Returns the gaps that begin now on each machine, for tasks that need at least `min_need`.
+    pub fn gaps(&self, min_need: &Amounts) -> Gaps<'_> {
+        let gaps = self.profiles.iter().map(|profile| (profile, profile.free_span(min_need)));
+        Gaps { now: self.now, gaps: gaps.filter(|(_, span)| span.fits(min_need, self.now + Duration(1))).collect() }
     }
 }
 
-/// What is free from now on until something that was promised begins.
+/// The capacity of each machine that is free from now until reservations need it.
 pub(super) struct Gaps<'a> {
     now: Time,
     gaps: Vec<(&'a AvailabilityProfile, FreeSpan)>,
 }
 
 impl Gaps<'_> {
-    /// The first machine on which a task that needs so much for so long can run now.
+    /// Returns the first machine on which a task with this `need` and `work` can start now.
     pub fn first_fitting_node(&self, need: &Amounts, work: Duration) -> Option<NodeId> {
         let fits =
-            |(course, room): &&(&AvailabilityProfile, FreeSpan)| room.fits(need, self.now + course.time_for(work));
-        self.gaps.iter().find(fits).map(|(course, _)| course.node)
+            |(profile, span): &&(&AvailabilityProfile, FreeSpan)| span.fits(need, self.now + profile.time_for(work));
+        self.gaps.iter().find(fits).map(|(profile, _)| profile.node)
     }
 }

@@ -1,5 +1,4 @@
-//! The availability profile of one machine: an ordered list of steps, in blocks. A change touches the steps of its stretch
-//! alone; what a block knows of all its steps is worked out when it is asked for.
+//! The availability profile of one machine: its free resources as a step function of time, stored in blocks of steps. A change touches only the steps in its interval, and each block's minimum and maximum are computed lazily.
 
 mod windows;
 
@@ -8,10 +7,10 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use windows::WindowBounds;
 
-/// Amounts that may fall below zero, when more is promised than there will be.
+/// CPU, memory and disk. An amount is negative if more is reserved than will be free.
 pub(super) type Amounts = [i64; 3];
 
-/// A block is split beyond so many steps, and two neighbours with half as many are merged.
+/// Maximum number of steps before a block is split. Neighbours with at most half as many together are merged.
 const BLOCK_MAX: usize = 32;
 
 #[inline]
@@ -19,18 +18,18 @@ pub(super) fn fits(free: &Amounts, need: &Amounts) -> bool {
     free.iter().zip(need).all(|(free, need)| free >= need)
 }
 
-fn zip_with(a: &Amounts, b: &Amounts, of: impl Fn(i64, i64) -> i64) -> Amounts {
-    [0, 1, 2].map(|place| of(a[place], b[place]))
+fn zip_with(a: &Amounts, b: &Amounts, combine: impl Fn(i64, i64) -> i64) -> Amounts {
+    [0, 1, 2].map(|resource| combine(a[resource], b[resource]))
 }
 
 #[derive(Clone)]
 pub(super) struct AvailabilityProfile {
     pub node: NodeId,
-    /// In thousandths.
+    /// The machine's speed, in thousandths.
     pub speed: u32,
     /// Invariant: never empty, and no block is. Steps ascend; the first is now, the last goes on for ever.
     blocks: Vec<Block>,
-    /// When the first step of each block begins.
+    /// Start time of each block's first step.
     begins: Vec<Time>,
     bounds: WindowBounds,
 }
@@ -38,11 +37,11 @@ pub(super) struct AvailabilityProfile {
 #[derive(Clone)]
 struct Block {
     steps: Vec<Step>,
-    /// Empty after a change.
+    /// Cached range of the steps' free amounts, which is cleared by a change.
     range: OnceCell<FreeRange>,
 }
 
-/// Of each resource, the least and the most that is free in some steps.
+/// The minimum and maximum free amount of each resource over a set of steps.
 #[derive(Clone, Copy)]
 struct FreeRange {
     min: Amounts,
@@ -55,7 +54,7 @@ struct Step {
     free: Amounts,
 }
 
-/// Where a step stands.
+/// The position of a step in the profile.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct StepIndex {
     block: usize,
@@ -86,7 +85,7 @@ impl AvailabilityProfile {
         Self { node, speed, blocks, begins: vec![now], bounds: WindowBounds::default() }
     }
 
-    /// How long some work takes here, and at least a moment.
+    /// Returns the time that this machine needs for `work`, and at least one microsecond.
     #[inline]
     pub fn time_for(&self, work: Duration) -> Duration {
         if self.speed == 1_000 {
@@ -96,12 +95,12 @@ impl AvailabilityProfile {
         Duration(u64::try_from(time).unwrap_or(u64::MAX).max(1))
     }
 
-    /// True when more is promised somewhere than there will be.
+    /// Returns whether more is reserved at some time than will be free.
     pub fn is_overdrawn(&self) -> bool {
         self.blocks.iter().any(|block| !fits(&block.range().min, &[0; 3]))
     }
 
-    /// The step that covers `at`, which is not before now.
+    /// Returns the index of the step that covers `at`, which must not be in the past.
     #[inline]
     fn index_at(&self, at: Time) -> StepIndex {
         let block = self.begins.partition_point(|begin| *begin <= at) - 1;
@@ -109,20 +108,20 @@ impl AvailabilityProfile {
     }
 
     #[inline]
-    fn step(&self, place: StepIndex) -> &Step {
-        &self.blocks[place.block].steps[place.step]
+    fn step(&self, index: StepIndex) -> &Step {
+        &self.blocks[index.block].steps[index.step]
     }
 
-    /// What came before `now` is over.
+    /// Discards the part of the profile before `now`.
     pub fn advance(&mut self, now: Time) {
         if now <= self.begins[0] {
             return;
         }
-        let over = self.index_at(now);
-        self.remove_blocks(0..over.block);
+        let current = self.index_at(now);
+        self.remove_blocks(0..current.block);
         let block = &mut self.blocks[0];
-        if over.step > 0 {
-            block.steps.drain(..over.step);
+        if current.step > 0 {
+            block.steps.drain(..current.step);
             block.range.take();
         }
         block.steps[0].at = now;
@@ -137,14 +136,14 @@ impl AvailabilityProfile {
         }
     }
 
-    /// Adds `change` to what is free from `from` until `to`; returns the most that is free there then.
+    /// Adds `change` to the free resources in `from..to`, and returns the new maximum of each in that interval.
     pub fn add_free(&mut self, from: Time, to: Time, change: &Amounts) -> Amounts {
-        let mut most = FreeRange::EMPTY.max;
+        let mut max_free = FreeRange::EMPTY.max;
         if from >= to {
-            return most;
+            return max_free;
         }
         let first = self.cut(self.index_at(from), from);
-        let gives = change.iter().any(|change| *change > 0);
+        let is_release = change.iter().any(|change| *change > 0);
         let mut next = first;
         let last = loop {
             let block = &mut self.blocks[next.block];
@@ -155,10 +154,10 @@ impl AvailabilityProfile {
                 next.step += 1;
             }
             block.range.take();
-            let risen = FreeRange { max: zip_with(&before.max, change, |free, change| free + change), ..before };
-            most = zip_with(&most, &risen.max, i64::max);
-            if gives {
-                self.bounds.invalidate(next.block, &risen);
+            let raised_range = FreeRange { max: zip_with(&before.max, change, |free, change| free + change), ..before };
+            max_free = zip_with(&max_free, &raised_range.max, i64::max);
+            if is_release {
+                self.bounds.invalidate(next.block, &raised_range);
             }
             if self.begins.get(next.block + 1).is_none_or(|begin| *begin >= to) {
                 break StepIndex { step: next.step - 1, ..next };
@@ -171,20 +170,20 @@ impl AvailabilityProfile {
         if first.block < last.block {
             self.balance(first.block);
         }
-        most
+        max_free
     }
 
-    /// Lets a step begin at `at`, within the one at `place`.
-    fn cut(&mut self, place: StepIndex, at: Time) -> StepIndex {
-        let step = *self.step(place);
+    /// Splits the step at `index` so that a step begins at `at`, and returns that step's index.
+    fn cut(&mut self, index: StepIndex, at: Time) -> StepIndex {
+        let step = *self.step(index);
         if step.at == at {
-            return place;
+            return index;
         }
-        self.blocks[place.block].steps.insert(place.step + 1, Step { at, ..step });
-        StepIndex { step: place.step + 1, ..place }
+        self.blocks[index.block].steps.insert(index.step + 1, Step { at, ..step });
+        StepIndex { step: index.step + 1, ..index }
     }
 
-    /// Ends at `to` a change that was made to all of the step at `last`. Nothing begins at [`Time::NEVER`].
+    /// Makes a `change` that was applied to the whole step at `last` end at `to`. No step begins at [`Time::NEVER`].
     fn end_change(&mut self, last: StepIndex, to: Time, change: &Amounts) {
         let steps = &mut self.blocks[last.block].steps;
         let after = StepIndex { step: last.step + 1, ..last };
@@ -196,11 +195,11 @@ impl AvailabilityProfile {
         steps.insert(after.step, Step { at: to, free });
     }
 
-    /// Takes a step away when it is like the one before, in the same block.
-    fn join(&mut self, place: StepIndex) {
-        let steps = &mut self.blocks[place.block].steps;
-        if (1..steps.len()).contains(&place.step) && steps[place.step].free == steps[place.step - 1].free {
-            steps.remove(place.step);
+    /// Removes the step at `index` if it equals its predecessor in the same block.
+    fn join(&mut self, index: StepIndex) {
+        let steps = &mut self.blocks[index.block].steps;
+        if (1..steps.len()).contains(&index.step) && steps[index.step].free == steps[index.step - 1].free {
+            steps.remove(index.step);
         }
     }
 
@@ -221,33 +220,33 @@ impl AvailabilityProfile {
         }
     }
 
-    /// How much is free from now on without a break, as far as that is enough for something that needs `least`.
-    pub fn free_span(&self, least: &Amounts) -> FreeSpan {
+    /// Returns the resources that are continuously free from now, stopping once they fall below `min_need`.
+    pub fn free_span(&self, min_need: &Amounts) -> FreeSpan {
         let mut free = self.blocks[0].steps[0].free;
-        let mut room = vec![(self.blocks[0].steps[0].at, free)];
+        let mut minima = vec![(self.blocks[0].steps[0].at, free)];
         for block in &self.blocks {
             if fits(&block.range().min, &free) {
-                continue; // as much as before it
+                continue; // This block does not lower the running minimum.
             }
             for step in &block.steps {
                 if !fits(&step.free, &free) {
                     free = zip_with(&free, &step.free, i64::min);
-                    room.push((step.at, free));
+                    minima.push((step.at, free));
                 }
             }
-            if !fits(&free, least) {
+            if !fits(&free, min_need) {
                 break;
             }
         }
-        FreeSpan(room)
+        FreeSpan(minima)
     }
 }
 
-/// What is free from now on without a break.
+/// The running minimum of the free resources from now on, as (start time, amounts) steps.
 pub(super) struct FreeSpan(Vec<(Time, Amounts)>);
 
 impl FreeSpan {
-    /// Whether a task that needs so much can run from now until `end`.
+    /// Returns whether a task with this `need` can run from now until `end`.
     pub fn fits(&self, need: &Amounts, end: Time) -> bool {
         let until_end = self.0.partition_point(|(from, _)| *from < end);
         until_end > 0 && fits(&self.0[until_end - 1].1, need)

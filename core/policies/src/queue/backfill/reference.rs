@@ -1,5 +1,4 @@
-//! The plain form of backfilling: at every look the whole plan is made anew, and every task looks for room. What [`Backfill`]
-//! decides is the same, to the last tie.
+//! A simple reference implementation of backfilling, for tests. Every pass rebuilds the whole plan, and every task searches for a slot. [`Backfill`] must make the same decisions, including ties.
 
 use crate::queue::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
@@ -7,89 +6,88 @@ use switchyard_base::ids::{NodeId, Resources, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 
-/// Room for a task that waits.
+/// The reservation of a waiting task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct ReservedSlot {
     pub start: Time,
     pub node: NodeId,
 }
 
-/// The course of every machine that is up.
+/// The availability profile of every machine that is up.
 #[derive(Clone, Default)]
 struct Plan {
     profiles: Vec<AvailabilityProfile>,
 }
 
-/// What is free on a machine.
+/// The free resources of a machine over time.
 #[derive(Clone)]
 struct AvailabilityProfile {
     node: NodeId,
     speed: u32,
-    /// From when on how much is free: until the next step, after the last for ever.
-    /// Invariant: times ascend, the first is now.
+    /// Start times and free resources. Each step lasts until the next, and the last for ever. Invariant: times ascend, and the first is now.
     steps: Vec<(Time, Resources)>,
 }
 
 impl Plan {
     pub fn new(now: Time, cluster: &Cluster) -> Self {
         let up = cluster.machines.iter().filter(|machine| machine.up);
-        let course = |machine: &Machine| AvailabilityProfile {
+        let profile = |machine: &Machine| AvailabilityProfile {
             node: machine.node,
             speed: machine.speed,
             steps: vec![(now, machine.free)],
         };
-        let mut plan = Self { profiles: up.map(course).collect() };
+        let mut plan = Self { profiles: up.map(profile).collect() };
         for held in cluster.held {
-            if let Some(course) = plan.profile_mut(held.node) {
-                let end = held.since + course.time_for(held.item.remaining);
-                course.free_from(end.max(now + Duration(1)), &held.item.demand);
+            if let Some(profile) = plan.profile_mut(held.node) {
+                let end = held.since + profile.time_for(held.item.remaining);
+                profile.free_from(end.max(now + Duration(1)), &held.item.demand);
             }
         }
         plan
     }
 
     fn profile_mut(&mut self, node: NodeId) -> Option<&mut AvailabilityProfile> {
-        self.profiles.iter_mut().find(|course| course.node == node)
+        self.profiles.iter_mut().find(|profile| profile.node == node)
     }
 
-    /// The earliest slot for a task; the lowest node on ties, `None` when no machine is large enough.
+    /// Returns the earliest slot for a task, with ties going to the lowest node, or `None` if no machine is large enough.
     pub fn earliest(&self, item: &Item) -> Option<ReservedSlot> {
-        let slots = self.profiles.iter().filter_map(|course| {
-            let start = course.earliest(&item.demand, course.time_for(item.remaining))?;
-            Some(ReservedSlot { start, node: course.node })
+        let slots = self.profiles.iter().filter_map(|profile| {
+            let start = profile.earliest(&item.demand, profile.time_for(item.remaining))?;
+            Some(ReservedSlot { start, node: profile.node })
         });
         slots.min_by_key(|slot| (slot.start, slot.node))
     }
 
-    /// Whether there is room for a task at `slot`.
+    /// Returns whether a task fits at `slot`.
     pub fn fits(&self, slot: ReservedSlot, item: &Item) -> bool {
-        let course = self.profiles.iter().find(|course| course.node == slot.node);
-        course.is_some_and(|course| course.fits(slot.start, &item.demand, course.time_for(item.remaining)))
+        let profile = self.profiles.iter().find(|profile| profile.node == slot.node);
+        profile.is_some_and(|profile| profile.fits(slot.start, &item.demand, profile.time_for(item.remaining)))
     }
 
-    /// Sets room aside that there is.
+    /// Adds a reservation, which must fit.
     pub fn insert(&mut self, slot: ReservedSlot, item: &Item) {
-        if let Some(course) = self.profile_mut(slot.node) {
-            course.change(slot.start, course.time_for(item.remaining), |free| free.take(&item.demand));
+        if let Some(profile) = self.profile_mut(slot.node) {
+            profile.change(slot.start, profile.time_for(item.remaining), |free| free.take(&item.demand));
         }
     }
 
-    /// Gives room back that was set aside.
+    /// Releases a reservation.
     pub fn remove(&mut self, slot: ReservedSlot, item: &Item) {
-        if let Some(course) = self.profile_mut(slot.node) {
-            course.change(slot.start, course.time_for(item.remaining), |free| free.give(&item.demand));
+        if let Some(profile) = self.profile_mut(slot.node) {
+            profile.change(slot.start, profile.time_for(item.remaining), |free| free.give(&item.demand));
         }
     }
 }
 
 impl AvailabilityProfile {
-    /// How long some work takes here, and at least a moment.
+    /// Returns the time that this machine needs for `work`, and at least one microsecond.
     fn time_for(&self, work: Duration) -> Duration {
         let time = (u128::from(work.0) * 1_000).div_ceil(u128::from(self.speed.max(1)));
         Duration(u64::try_from(time).unwrap_or(u64::MAX).max(1))
     }
 
-    /// The step that covers `at`, made to begin there; `at` is not before now.
+    /// Returns the index of a step that begins at `at`, splitting one if necessary. `at` must not be in the past.
     fn step_at(&mut self, at: Time) -> usize {
         let after = self.steps.partition_point(|(start, _)| *start <= at);
         if self.steps[after - 1].0 == at {
@@ -112,8 +110,8 @@ impl AvailabilityProfile {
 
     fn fits(&self, start: Time, demand: &Resources, length: Duration) -> bool {
         let from = self.steps.partition_point(|(at, _)| *at <= start).saturating_sub(1);
-        let over = self.steps[from..].iter().take_while(|(at, _)| *at < start + length);
-        over.into_iter().all(|(_, free)| free.fits(demand))
+        let overlapping = self.steps[from..].iter().take_while(|(at, _)| *at < start + length);
+        overlapping.into_iter().all(|(_, free)| free.fits(demand))
     }
 
     fn earliest(&self, demand: &Resources, length: Duration) -> Option<Time> {
@@ -134,15 +132,15 @@ impl AvailabilityProfile {
 
 #[derive(Clone)]
 struct ReferenceBackfill {
-    /// In the order in which they came.
+    /// The waiting tasks in arrival order.
     waiting: Vec<Waiting>,
-    /// How many of the first have room set aside.
+    /// Number of tasks at the front of the queue that get a reservation.
     reservations: usize,
-    /// Who runs next, and where.
+    /// Index and node of the task that runs next.
     next: Option<(usize, NodeId)>,
 }
 
-/// The item's mark is the start of its room, counted from 1; 0 while it has none.
+/// A waiting task. The item's `mark` is its reserved start time plus 1, or 0 if it has no reservation.
 #[derive(Clone)]
 struct Waiting {
     item: Item,
@@ -154,11 +152,11 @@ impl ReferenceBackfill {
         Self { waiting: Vec::new(), reservations, next: None }
     }
 
-    /// The plan with all room that was set aside before; without any, when not all of it is there any more.
+    /// Builds the plan with all existing reservations, or cancels them all if one no longer fits.
     fn plan(&mut self, now: Time, cluster: &Cluster) -> Plan {
         let empty = Plan::new(now, cluster);
         let mut plan = empty.clone();
-        let mut slots: Vec<_> = self.waiting.iter_mut().filter_map(|w| Some((w.slot.as_mut()?, &w.item))).collect();
+        let mut slots: Vec<_> = self.waiting.iter_mut().filter_map(|waiting| Some((waiting.slot.as_mut()?, &waiting.item))).collect();
         sort_by_key(&mut slots, |(slot, item)| (slot.start.0, item.task.0));
         for (slot, item) in slots {
             slot.start = slot.start.max(now);
@@ -173,34 +171,34 @@ impl ReferenceBackfill {
 }
 
 impl QueueDiscipline for ReferenceBackfill {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         self.waiting.push(Waiting { item: Item { mark: 0, ..item }, slot: None });
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
-        self.next.map(|(place, _)| &self.waiting[place].item)
+        self.next.map(|(index, _)| &self.waiting[index].item)
     }
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
-        let (place, _) = self.next.take()?;
-        Some(Item { mark: 0, ..self.waiting.remove(place).item })
+        let (index, _) = self.next.take()?;
+        Some(Item { mark: 0, ..self.waiting.remove(index).item })
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.waiting.iter().position(|waiting| waiting.item.task == task)?;
+        let index = self.waiting.iter().position(|waiting| waiting.item.task == task)?;
         self.next = None;
-        Some(Item { mark: 0, ..self.waiting.remove(place).item })
+        Some(Item { mark: 0, ..self.waiting.remove(index).item })
     }
 
     fn len(&self) -> usize {
         self.waiting.len()
     }
 
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(|waiting| is(&waiting.item))
+    fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
+        self.waiting.iter().any(|waiting| predicate(&waiting.item))
     }
 
-    /// When the task is planned to start; last for those without room.
+    /// Returns the task's planned start time. Tasks without a reservation sort last.
     fn key(&self, _now: Time, item: &Item) -> i64 {
         if item.mark > 0 { item.mark - 1 } else { i64::MAX }
     }
@@ -212,9 +210,9 @@ impl QueueDiscipline for ReferenceBackfill {
     fn watch(&mut self, now: Time, cluster: &Cluster) {
         let mut plan = self.plan(now, cluster);
         self.next = None;
-        for (place, waiting) in self.waiting.iter_mut().enumerate() {
+        for (index, waiting) in self.waiting.iter_mut().enumerate() {
             let Waiting { item, slot } = waiting;
-            if place < self.reservations {
+            if index < self.reservations {
                 if let Some(slot) = slot.take() {
                     plan.remove(slot, item);
                 }
@@ -226,9 +224,9 @@ impl QueueDiscipline for ReferenceBackfill {
             }
             if self.next.is_none() {
                 let slot = slot.or_else(|| plan.earliest(item)).filter(|slot| slot.start <= now);
-                self.next = slot.map(|slot| (place, slot.node));
+                self.next = slot.map(|slot| (index, slot.node));
             }
-            if place >= self.reservations && self.next.is_some() {
+            if index >= self.reservations && self.next.is_some() {
                 break;
             }
         }
@@ -243,12 +241,12 @@ impl QueueDiscipline for ReferenceBackfill {
     }
 }
 
-/// A few machines with tasks of all kinds, under both forms at once.
+/// A small random cluster that runs the optimised and the reference implementation side by side.
 struct DifferentialHarness {
     rng: Rng,
     queues: [Box<dyn QueueDiscipline>; 2],
     machines: Vec<Machine>,
-    /// With the moment of the true end.
+    /// The running tasks, each with its true end time.
     running: Vec<(Held, u64)>,
     now: Time,
 }
@@ -282,26 +280,26 @@ impl DifferentialHarness {
         self.queues.iter_mut().for_each(|queue| queue.enqueue(self.now, item, EnqueueReason::Arrived));
     }
 
-    /// Lets some time pass, with what ends meanwhile.
-    fn pass(&mut self) {
+    /// Advances time, and finishes the tasks that end meanwhile.
+    /*>>advance_time*/ fn pass(&mut self) {
         let next = self.running.iter().map(|(_, end)| *end).min().unwrap_or(u64::MAX);
         let step = self.now.0 + self.rng.below(60);
         self.now = Time(if self.rng.below(3) == 0 { next.min(step + 500) } else { next.min(step) });
         let now = self.now.0;
         let machines = &mut self.machines;
-        while let Some(place) = self.running.iter().position(|(_, end)| *end <= now) {
-            // Workers and dispatchers keep them in other orders.
-            let ended = if now % 3 == 0 { self.running.swap_remove(place) } else { self.running.remove(place) }.0;
+        while let Some(index) = self.running.iter().position(|(_, end)| *end <= now) {
+            // Vary the order of the running tasks, as workers and dispatchers do.
+            let ended = if now % 3 == 0 { self.running.swap_remove(index) } else { self.running.remove(index) }.0;
             machines[ended.node.index()].free.give(&ended.item.demand);
         }
     }
 
-    /// Machines come and go, and a task may be taken out.
+    /// Occasionally toggles a machine, changes its speed, or removes a waiting task.
     fn disturb(&mut self) {
-        let place = self.rng.below(self.machines.len() as u64) as usize;
+        let index = self.rng.below(self.machines.len() as u64) as usize;
         match self.rng.below(30) {
-            0 => self.machines[place].up ^= true,
-            1 => self.machines[place].speed ^= 64,
+            0 => self.machines[index].up ^= true,
+            1 => self.machines[index].speed ^= 64,
             2 => {
                 let mut waiting = Vec::new();
                 self.queues[0].for_each(&mut |item| waiting.push(item.task));
@@ -319,14 +317,14 @@ impl DifferentialHarness {
     fn start_all(&mut self, seed: u64) {
         loop {
             let held: Vec<_> = self.running.iter().map(|(held, _)| *held).collect();
-            let seen = self.queues.each_mut().map(|queue| {
+            let [actual, expected] = self.queues.each_mut().map(|queue| {
                 queue.watch(self.now, &Cluster { machines: &self.machines, held: &held });
                 let mut waiting = Vec::new();
                 queue.for_each(&mut |item| waiting.push(*item));
                 (waiting, queue.peek(self.now).copied(), queue.place())
             });
-            assert!(seen[0] == seen[1], "seed {seed} at {:?}: {:#?}", self.now, seen.map(|seen| (seen.1, seen.2)));
-            let (Some(head), Some(node)) = (seen[0].1, seen[0].2) else { return };
+            assert!(actual == expected, "seed {seed} at {:?}: {:#?}", self.now, [actual, expected].map(|(_, head, node)| (head, node)));
+            let (_, Some(head), Some(node)) = actual else { return };
             // Now and then the choice is ignored.
             if !self.machines[node.index()].free.fits(&head.demand) || self.rng.below(20) == 0 {
                 return;
@@ -342,17 +340,17 @@ impl DifferentialHarness {
 }
 
 #[test]
-fn decisions_are_those_of_the_plain_form() {
+fn decisions_match_the_reference_implementation() {
     for seed in 0..300 {
-        let mut both = DifferentialHarness::new(seed);
+        let mut harness = DifferentialHarness::new(seed);
         for id in 0..150 {
-            for same_moment in 0..1 + both.rng.below(3) as u32 {
-                both.arrive(id * 3 + same_moment);
+            for offset in 0..1 + harness.rng.below(3) as u32 {
+                harness.arrive(id * 3 + offset);
             }
-            both.disturb();
-            both.start_all(seed);
-            both.pass();
-            both.start_all(seed);
+            harness.disturb();
+            harness.start_all(seed);
+            harness.pass();
+            harness.start_all(seed);
         }
     }
 }

@@ -1,7 +1,6 @@
-//! Waiting tasks in arrival order, under a segment tree of the minimum request in each range,
-//! so the first that fits a gap is found without a look at every one before it.
+//! Waiting tasks in arrival order, with a segment tree of the minimum request in each range. The tree finds the first task that fits a gap without scanning all earlier ones.
 //!
-//! A task that leaves leaves its place empty. When most places are, the others move together.
+//! Removing a task leaves an empty entry. Compaction later closes these holes.
 
 use super::plan::ReservedSlot;
 use super::profile::Amounts;
@@ -9,14 +8,14 @@ use crate::queue::Item;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{Resources, TaskId};
 
-/// A task that waits, with the room that is set aside for it.
+/// A waiting task with its reservation, if any.
 #[derive(Clone)]
 pub(super) struct Waiting {
     pub item: Item,
     pub slot: Option<ReservedSlot>,
 }
 
-/// The least of each resource, and of time, that any of some tasks asks for.
+/// The minimum demand for each resource, and the minimum work, over a set of tasks.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct MinRequest {
     need: Resources,
@@ -24,11 +23,11 @@ pub(super) struct MinRequest {
 }
 
 /// The minimum over no tasks.
-const NOTHING: MinRequest =
+/*>>EMPTY_MIN*/ const NOTHING: MinRequest =
     MinRequest { need: Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX }, work: Duration(u64::MAX) };
 
 impl MinRequest {
-    fn of(item: &Item) -> Self {
+    /*>>from_item*/ fn of(item: &Item) -> Self {
         Self { need: item.demand, work: item.remaining }
     }
 
@@ -36,7 +35,7 @@ impl MinRequest {
         self.need.amounts()
     }
 
-    fn with(&self, other: &Self) -> Self {
+    /*>>combine*/ fn with(&self, other: &Self) -> Self {
         let (a, b) = (&self.need, &other.need);
         let need = Resources { cpu: a.cpu.min(b.cpu), memory: a.memory.min(b.memory), disk: a.disk.min(b.disk) };
         Self { need, work: self.work.min(other.work) }
@@ -46,10 +45,10 @@ impl MinRequest {
 #[derive(Clone, Default)]
 pub(super) struct WaitList {
     entries: Vec<Option<Box<Waiting>>>,
-    /// Invariant: every place before this is empty.
+    /// Invariant: every entry before this index is empty.
     first: usize,
     count: usize,
-    /// The root is the first; below the one at p are 2p + 1 and 2p + 2, and below the last row the places.
+    /// The segment tree, with the root at 0 and the children of p at 2p + 1 and 2p + 2. Its leaves correspond to `entries`.
     tree: Vec<MinRequest>,
 }
 
@@ -62,45 +61,45 @@ impl WaitList {
         self.entries[self.first..].iter().flatten().map(|waiting| &**waiting)
     }
 
-    pub fn get(&self, place: usize) -> Option<&Waiting> {
-        self.entries.get(place)?.as_deref()
+    pub fn get(&self, index: usize) -> Option<&Waiting> {
+        self.entries.get(index)?.as_deref()
     }
 
-    pub fn get_mut(&mut self, place: usize) -> Option<&mut Waiting> {
-        self.entries.get_mut(place)?.as_deref_mut()
+    pub fn get_mut(&mut self, index: usize) -> Option<&mut Waiting> {
+        self.entries.get_mut(index)?.as_deref_mut()
     }
 
-    /// The position of a task.
+    /// Returns the index of `task`.
     pub fn index_of(&self, task: TaskId) -> Option<usize> {
-        let is = |place: &usize| self.get(*place).is_some_and(|waiting| waiting.item.task == task);
-        (self.first..self.entries.len()).find(is)
+        let is_match = |index: &usize| self.get(*index).is_some_and(|waiting| waiting.item.task == task);
+        (self.first..self.entries.len()).find(is_match)
     }
 
-    pub fn count_before(&self, place: usize) -> usize {
-        self.entries[..place].iter().flatten().count()
+    pub fn count_before(&self, index: usize) -> usize {
+        self.entries[..index].iter().flatten().count()
     }
 
-    /// The minimum request over all waiting tasks.
+    /// Returns the minimum request over all waiting tasks.
     pub fn min_request(&self) -> MinRequest {
         self.tree.first().copied().unwrap_or(NOTHING)
     }
 
-    /// True when there is a place left at the end: otherwise [`Line::compact`] comes first.
+    /// Returns whether another task can be pushed. If not, call [`WaitList::compact`] first.
     pub fn has_space(&self) -> bool {
         self.entries.len() < self.width()
     }
 
-    /// Moves all tasks to the front, and makes room for as many more.
+    /// Moves all tasks to the front, and resizes the tree to fit at least half as many again.
     pub fn compact(&mut self) {
         self.entries.retain(Option::is_some);
         self.first = 0;
         let width = (self.entries.len() * 3 / 2).next_power_of_two().max(16);
         self.tree = vec![NOTHING; 2 * width - 1];
-        for place in 0..self.entries.len() {
-            self.tree[width - 1 + place] = self.leaf(place);
+        for index in 0..self.entries.len() {
+            self.tree[width - 1 + index] = self.leaf(index);
         }
-        for at in (0..width - 1).rev() {
-            self.tree[at] = self.tree[2 * at + 1].with(&self.tree[2 * at + 2]);
+        for node in (0..width - 1).rev() {
+            self.tree[node] = self.tree[2 * node + 1].with(&self.tree[2 * node + 2]);
         }
     }
 
@@ -110,10 +109,10 @@ impl WaitList {
         self.update_tree(self.entries.len() - 1);
     }
 
-    pub fn take(&mut self, place: usize) -> Option<Waiting> {
-        let waiting = self.entries.get_mut(place)?.take()?;
+    pub fn take(&mut self, index: usize) -> Option<Waiting> {
+        let waiting = self.entries.get_mut(index)?.take()?;
         self.count -= 1;
-        self.update_tree(place);
+        self.update_tree(index);
         while self.entries.get(self.first).is_some_and(Option::is_none) {
             self.first += 1;
         }
@@ -124,47 +123,46 @@ impl WaitList {
         self.tree.len().div_ceil(2)
     }
 
-    fn leaf(&self, place: usize) -> MinRequest {
-        self.get(place).map_or(NOTHING, |waiting| MinRequest::of(&waiting.item))
+    fn leaf(&self, index: usize) -> MinRequest {
+        self.get(index).map_or(NOTHING, |waiting| MinRequest::of(&waiting.item))
     }
 
-    fn update_tree(&mut self, place: usize) {
-        let mut at = self.width() - 1 + place;
-        self.tree[at] = self.leaf(place);
-        while at > 0 {
-            at = (at - 1) / 2;
-            let least = self.tree[2 * at + 1].with(&self.tree[2 * at + 2]);
-            if self.tree[at] == least {
+    fn update_tree(&mut self, index: usize) {
+        let mut node = self.width() - 1 + index;
+        self.tree[node] = self.leaf(index);
+        while node > 0 {
+            node = (node - 1) / 2;
+            let min = self.tree[2 * node + 1].with(&self.tree[2 * node + 2]);
+            if self.tree[node] == min {
                 return;
             }
-            self.tree[at] = least;
+            self.tree[node] = min;
         }
     }
 
-    /// The first position from `from` on whose task passes the test. If a task passes, so must the minimum request of any
-    /// set that contains it.
-    pub fn find(&self, from: usize, is: impl Fn(&MinRequest) -> bool) -> Option<usize> {
-        let row = self.width().checked_sub(1)?;
-        let mut at = row + from;
+    /// Returns the first index at or after `from` whose task satisfies `predicate`. If a task satisfies it, so must the minimum request of any set that contains the task.
+    pub fn find(&self, from: usize, predicate: impl Fn(&MinRequest) -> bool) -> Option<usize> {
+        let first_leaf = self.width().checked_sub(1)?;
+        let mut node = first_leaf + from;
         if from >= self.entries.len() {
             return None;
         }
         loop {
-            if is(&self.tree[at]) {
-                if at >= row {
-                    return Some(at - row);
+            if predicate(&self.tree[node]) {
+                if node >= first_leaf {
+                    return Some(node - first_leaf);
                 }
-                at = 2 * at + 1;
+                node = 2 * node + 1;
                 continue;
             }
-            // On to the next stretch: up as long as this is a right one, then to its neighbour.
-            while at > 0 && at.is_multiple_of(2) {
-                at = (at - 1) / 2;
+            // Move to the next range: climb while this is a right child, then step to the right sibling.
+            while node > 0 && node.is_multiple_of(2) {
+                node = (node - 1) / 2;
             }
-            if at == 0 {
+            if node == 0 {
                 return None;
             }
-            at += 1;
+            node += 1;
         }
     }
 }

@@ -1,12 +1,8 @@
-//! The queue of `priority` while its tasks age.
+//! The queue of the `priority` discipline when aging is enabled.
 //!
-//! Every number falls once an interval, at its own phase: the moment at which the task was queued, modulo the interval. So
-//! the tasks whose phase has passed keep their order among themselves, and so do the others, one step behind. The first task
-//! is the first of all in that fixed order, or the first of those whose phase has passed.
+//! Each task's priority number falls once per interval, at its own phase: the time at which it was queued, modulo the interval. The tasks whose phase has passed in the current interval keep their relative order, and so do the others, one step behind. The next task is therefore either the first of all tasks in that fixed order, or the first of those whose phase has passed.
 //!
-//! A binary heap by the numbers before aging gives the order in which tasks are listed: the first of them stand in the trace
-//! as a decision's candidates, so the heap's layout is part of every fingerprint. It is that of
-//! [`TaskHeap`](crate::queue::ordered::Ordered), with an index that makes any removal cheap.
+//! A binary heap by the priorities before aging defines the order in which tasks are listed. The first few appear in the trace as a decision's candidates, so the heap's layout affects every trace fingerprint. The layout is that of [`TaskHeap`](crate::queue::task_heap::TaskHeap), with an index that makes any removal cheap.
 
 use super::search_tree::SearchTree;
 use crate::queue::Item;
@@ -20,16 +16,16 @@ pub(super) struct AgingQueue {
     /// Invariant: above 0.
     interval: Duration,
     step: i64,
-    /// Ranks are the number as of the run's first interval, the turn and the id.
+    /// The tasks by phase, ranked by their priority number as of the run's first interval, then tie-breaker, then ID.
     tree: SearchTree<(i128, i64, TaskId)>,
     /// Tasks with their keys in `tree`.
     heap: Vec<(HeapEntry, u128)>,
-    /// Invariant: the place of each key in `heap`.
+    /// Invariant: maps each key to its index in `heap`.
     positions: BTreeMap<u128, usize>,
     pushes: u64,
 }
 
-/// A phase, and a count that sets equal phases apart. Its lowest bits come first, which keeps the tree shallow.
+/// Builds a tree key from a `phase` and a `count` that distinguishes equal phases. The count's bits are reversed to keep the tree shallow.
 fn key(phase: u64, count: u64) -> u128 {
     u128::from(phase) << 64 | u128::from(count.reverse_bits())
 }
@@ -40,23 +36,23 @@ impl AgingQueue {
         Self { interval, step, tree, heap: Vec::new(), positions: BTreeMap::new(), pushes: 0 }
     }
 
-    /// By how much the number of a waiting task has fallen.
+    /// Returns how far aging has lowered a waiting task's priority number.
     pub fn aging_credit(&self, now: Time, item: &Item) -> i64 {
         ((now.since(item.queued).0 / self.interval.0) as i64).saturating_mul(self.step)
     }
 
-    /// `turn` decides between equal numbers.
-    pub fn push(&mut self, priority: i64, turn: i64, item: Item) {
+    /// Adds a task. `tie` breaks ties between equal priority numbers.
+    pub fn push(&mut self, priority: i64, tie: i64, item: Item) {
         self.pushes += 1;
         let key = key(item.queued.0 % self.interval.0, self.pushes);
         let number = i128::from(priority) + i128::from(item.queued.0 / self.interval.0) * i128::from(self.step);
-        self.tree.insert(((number, turn, item.task), key));
-        let mut place = self.heap.len();
-        self.positions.insert(key, place);
-        self.heap.push((HeapEntry { key: priority, tie: turn, item }, key));
-        while let Some(parent) = parent(place).filter(|parent| self.heap[place].0 > self.heap[*parent].0) {
-            self.swap(place, parent);
-            place = parent;
+        self.tree.insert(((number, tie, item.task), key));
+        let mut index = self.heap.len();
+        self.positions.insert(key, index);
+        self.heap.push((HeapEntry { key: priority, tie, item }, key));
+        while let Some(parent) = parent(index).filter(|parent| self.heap[index].0 > self.heap[*parent].0) {
+            self.swap(index, parent);
+            index = parent;
         }
     }
 
@@ -68,10 +64,10 @@ impl AgingQueue {
         self.take(self.index_of_first(now)?)
     }
 
-    /// Takes out one particular task, in linear time: only failures ask for it.
+    /// Removes `task`. This takes linear time, but is only needed after failures.
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.iter().position(|waiting| waiting.item.task == task)?;
-        self.take(place)
+        let index = self.iter().position(|waiting| waiting.item.task == task)?;
+        self.take(index)
     }
 
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &HeapEntry> {
@@ -80,40 +76,40 @@ impl AgingQueue {
 
     fn index_of_first(&self, now: Time) -> Option<usize> {
         let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
-        let ((number, turn, task), key) = self.tree.min_point()?;
-        let behind = ((number + i128::from(self.step), turn, task), key);
+        let ((number, tie, task), key) = self.tree.min_point()?;
+        let behind = ((number + i128::from(self.step), tie, task), key);
         let (_, first) = passed.map_or(behind, |passed| passed.min(behind));
         self.positions.get(&first).copied()
     }
 
-    /// Floyd's construction after a swap with the last: only the path from the gap to the root can be out of order.
-    fn take(&mut self, place: usize) -> Option<Item> {
-        self.swap(place, self.heap.len() - 1);
+    /// Removes the entry at `index`, with the result of swapping in the last entry and running Floyd's heap construction. Only the path from the gap to the root can be out of order.
+    fn take(&mut self, index: usize) -> Option<Item> {
+        self.swap(index, self.heap.len() - 1);
         let (taken, key) = self.heap.pop()?;
         self.positions.remove(&key);
         self.tree.remove(key);
-        std::iter::successors(Some(place), |place| parent(*place)).for_each(|place| self.sift_down(place));
+        std::iter::successors(Some(index), |index| parent(*index)).for_each(|index| self.sift_down(index));
         Some(taken.item)
     }
 
-    fn sift_down(&mut self, mut place: usize) {
+    fn sift_down(&mut self, mut index: usize) {
         loop {
-            let children = 2 * place + 1..self.heap.len().min(2 * place + 3);
+            let children = 2 * index + 1..self.heap.len().min(2 * index + 3);
             let first = children.max_by_key(|child| &self.heap[*child].0);
-            let Some(child) = first.filter(|child| self.heap[*child].0 > self.heap[place].0) else { return };
-            self.swap(place, child);
-            place = child;
+            let Some(child) = first.filter(|child| self.heap[*child].0 > self.heap[index].0) else { return };
+            self.swap(index, child);
+            index = child;
         }
     }
 
     fn swap(&mut self, a: usize, b: usize) {
         self.heap.swap(a, b);
-        self.positions.extend([a, b].map(|place| (self.heap[place].1, place)));
+        self.positions.extend([a, b].map(|index| (self.heap[index].1, index)));
     }
 }
 
-fn parent(place: usize) -> Option<usize> {
-    Some(place.checked_sub(1)? / 2)
+fn parent(index: usize) -> Option<usize> {
+    Some(index.checked_sub(1)? / 2)
 }
 
 #[cfg(test)]
@@ -124,33 +120,33 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     #[test]
-    fn it_chooses_and_lists_as_a_heap_that_is_searched() {
+    fn choices_and_listing_match_a_linear_search_of_a_heap() {
         for (interval, step) in [(1, 1), (7, 1), (90, 3), (2_000, 5)] {
             let mut queue = AgingQueue::new(Duration(interval), step);
-            let mut plain = TaskHeap::default();
+            let mut reference = TaskHeap::default();
             let mut rng = Rng::stream(interval, "aging");
             let mut now = Time(0);
             for id in 0..3_000 {
                 now.0 += rng.below(20) * rng.below(2);
                 match rng.below(if id < 1_500 { 5 } else { 8 }) {
                     0..=2 => {
-                        let new = Item { queued: now, ..item(id, now.0, 1, rng.below(20) as i32) };
-                        let turn = rng.below(50) as i64;
-                        queue.push(new.priority.into(), turn, new);
-                        plain.push(new.priority.into(), turn, new);
+                        let new_item = Item { queued: now, ..item(id, now.0, 1, rng.below(20) as i32) };
+                        let tie = rng.below(50) as i64;
+                        queue.push(new_item.priority.into(), tie, new_item);
+                        reference.push(new_item.priority.into(), tie, new_item);
                     }
                     3 => {
                         let task = TaskId(id.saturating_sub(rng.below(40) as u32));
-                        assert_eq!(queue.remove(task), plain.remove(task));
+                        assert_eq!(queue.remove(task), reference.remove(task));
                     }
                     _ => {
-                        let rank = |it: &&HeapEntry| (it.key - queue.aging_credit(now, &it.item), it.tie, it.item.task);
-                        let first = plain.iter().min_by_key(rank).map(|waiting| waiting.item);
+                        let rank = |entry: &&HeapEntry| (entry.key - queue.aging_credit(now, &entry.item), entry.tie, entry.item.task);
+                        let first = reference.iter().min_by_key(rank).map(|waiting| waiting.item);
                         assert_eq!(queue.first(now), first.as_ref());
-                        assert_eq!(queue.pop(now), first.and_then(|first| plain.remove(first.task)));
+                        assert_eq!(queue.pop(now), first.and_then(|first| reference.remove(first.task)));
                     }
                 }
-                assert!(queue.iter().eq(plain.iter()), "step {id} with an interval of {interval}");
+                assert!(queue.iter().eq(reference.iter()), "step {id} with an interval of {interval}");
             }
         }
     }

@@ -1,4 +1,4 @@
-//! A radix priority search tree: of the points whose key is at most a bound, the one with the least rank.
+//! A radix priority search tree, which finds the point of minimum rank among those whose key is at most a bound.
 //!
 //! McCreight, *Priority Search Trees* (1985). It is a heap by ranks and a trie by the bits of keys, so every operation walks
 //! one path, which is no longer than a key, and nothing is ever balanced.
@@ -11,20 +11,20 @@ type Link<R> = Option<Box<Node<R>>>;
 pub(super) struct SearchTree<R> {
     root: Link<R>,
     /// The highest bit that a key can have.
-    top: u128,
+    /*>>top_bit*/ top: u128,
 }
 
 #[derive(Clone)]
 struct Node<R> {
-    /// Invariant: the least of this subtree.
+    /// Invariant: the minimum point of this subtree.
     point: Point<R>,
     children: [Link<R>; 2],
 }
 
 impl<R: Copy + Ord> SearchTree<R> {
-    /// For keys up to `greatest`, which is above 0.
-    pub fn new(greatest: u128) -> Self {
-        Self { root: None, top: 1 << greatest.ilog2() }
+    /// Creates an empty tree for keys up to `max_key`, which must be above 0.
+    pub fn new(max_key: u128) -> Self {
+        Self { root: None, top: 1 << max_key.ilog2() }
     }
 
     pub fn insert(&mut self, mut point: Point<R>) {
@@ -51,15 +51,15 @@ impl<R: Copy + Ord> SearchTree<R> {
     pub fn min_up_to(&self, bound: u128) -> Option<Point<R>> {
         let mut link = &self.root;
         let mut bit = self.top;
-        let mut least = None;
+        let mut min = None;
         while let Some(node) = link {
-            // A subtree left of the bound's path is within the bound as a whole, and its root is its least.
+            // A subtree left of the bound's path lies entirely within the bound, and its root is its minimum.
             let within = [point(link), point(&node.children[0])].into_iter().flatten().filter(|(_, key)| *key <= bound);
-            least = within.chain(least).min();
+            min = within.chain(min).min();
             link = &node.children[side(bound, bit)];
             bit >>= 1;
         }
-        least
+        min
     }
 }
 
@@ -71,7 +71,7 @@ fn point<R: Copy>(link: &Link<R>) -> Option<Point<R>> {
     link.as_ref().map(|node| node.point)
 }
 
-/// The lesser child takes the place of a removed point, and is removed below.
+/// Removes the point with `key`. The smaller child point replaces it, and is then removed recursively.
 fn remove<R: Copy + Ord>(link: &mut Link<R>, mut key: u128, bit: u128) {
     let Some(node) = link else { return };
     if node.point.1 == key {

@@ -1,82 +1,79 @@
 //! Reclaiming of borrowed shares: the running tasks that are preempted for the first task of a tenant.
 //!
-//! A task is taken only from a tenant that has more than the waiting one will have, and at least as much when the task is
-//! gone: Kueue's fair-sharing strategy `LessThanOrEqualToFinalShare`. So what was taken back is never taken back again. The
-//! largest share gives first, and of its tasks the one that started last. Then, backwards, each task that need not go stays.
-//! The machine on which the fewest go is chosen; on ties, that of the largest share.
+//! A task is preempted only if its tenant has a larger share than the waiting tenant will have, and at least as large a share without the task. This is Kueue's fair-sharing strategy `LessThanOrEqualToFinalShare`, which ensures that a preemption is never reversed by another. Victims come from the largest share first, most recently started task first. A second pass, in reverse order, spares every unnecessary victim. The machine with the fewest victims is chosen, and ties go to the one whose first victim has the largest share.
 
 use super::{Amounts, Share, TenantQueues, add};
 use crate::queue::{Cluster, Held, Item, Machine};
 
 impl TenantQueues {
-    /// The places in `cluster.held` of the tasks that make way for `head`; `None` when it has no claim to enough.
+    /// Returns the indices in `cluster.held` of the tasks to preempt for `head`, or `None` if it cannot reclaim enough.
     pub(super) fn victims(&self, head: &Item, cluster: &Cluster) -> Option<Vec<usize>> {
         let tenant = head.tenant.index();
-        let claim = self.share_with(tenant, &add(&self.tenants[tenant].held, &head.demand.amounts()));
+        let final_share = self.share_with(tenant, &add(&self.tenants[tenant].held, &head.demand.amounts()));
         let share = |held: &Held| self.share(&held.item);
-        let mut by_node = vec![Vec::new(); cluster.machines.iter().map(|it| it.node.index() + 1).max()?];
-        for (place, held) in cluster.held.iter().enumerate().filter(|(_, held)| claim.is_less_than(&share(held))) {
-            by_node[held.node.index()].push(place);
+        let mut by_node = vec![Vec::new(); cluster.machines.iter().map(|machine| machine.node.index() + 1).max()?];
+        for (index, held) in cluster.held.iter().enumerate().filter(|(_, held)| final_share.is_less_than(&share(held))) {
+            by_node[held.node.index()].push(index);
         }
         let mut best: Option<Vec<usize>> = None;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
             let candidates = std::mem::take(&mut by_node[machine.node.index()]);
-            let Some(taken) = self.victims_on_machine(machine, candidates, (head, claim), cluster.held) else {
+            let Some(victims) = self.victims_on_machine(machine, candidates, (head, final_share), cluster.held) else {
                 continue;
             };
             let is_better = |best: &Vec<usize>| {
-                if taken.len() == best.len() {
-                    share(&cluster.held[best[0]]).is_less_than(&share(&cluster.held[taken[0]]))
+                if victims.len() == best.len() {
+                    share(&cluster.held[best[0]]).is_less_than(&share(&cluster.held[victims[0]]))
                 } else {
-                    taken.len() < best.len()
+                    victims.len() < best.len()
                 }
             };
-            if !taken.is_empty() && best.as_ref().is_none_or(is_better) {
-                best = Some(taken);
+            if !victims.is_empty() && best.as_ref().is_none_or(is_better) {
+                best = Some(victims);
             }
         }
         best
     }
 
-    /// Those of `candidates` that make room on one machine, for a task whose tenant will have the share `claim`.
+    /// Returns the `candidates` to preempt so that `head` fits on `machine`. `final_share` is the share that its tenant will then have.
     fn victims_on_machine(
         &self,
         machine: &Machine,
         mut candidates: Vec<usize>,
-        (head, claim): (&Item, Share),
+        (head, final_share): (&Item, Share),
         held: &[Held],
     ) -> Option<Vec<usize>> {
         let mut free = machine.free;
-        let mut taken = Vec::new();
+        let mut victims = Vec::new();
         while !free.fits(&head.demand) {
             let mut next: Option<(usize, Share)> = None;
-            // Tasks stand in the order in which they were given out.
-            for (at, &place) in candidates.iter().enumerate().rev() {
-                let item = &held[place].item;
+            // The candidates are in dispatch order, so this visits the newest first.
+            for (position, &index) in candidates.iter().enumerate().rev() {
+                let item = &held[index].item;
                 let tenant = item.tenant.index();
-                let gone = taken.iter().map(|&place: &usize| &held[place].item).filter(|it| it.tenant == item.tenant);
-                let has = gone.fold(self.tenants[tenant].held, |has, gone| subtract_demand(&has, gone));
-                let share = self.share_with(tenant, &has);
-                let kept = self.share_with(tenant, &subtract_demand(&has, item));
-                // With a share equal to the waiting tenant's, it could be the one that gets the room.
-                let keeps_enough = !kept.is_less_than(&claim) && self.share(head).is_less_than(&kept);
-                if keeps_enough && next.is_none_or(|(_, most)| most.is_less_than(&share)) {
-                    next = Some((at, share));
+                let preempted = victims.iter().map(|&index: &usize| &held[index].item).filter(|victim| victim.tenant == item.tenant);
+                let holdings = preempted.fold(self.tenants[tenant].held, |holdings, victim| subtract_demand(&holdings, victim));
+                let share = self.share_with(tenant, &holdings);
+                let share_after = self.share_with(tenant, &subtract_demand(&holdings, item));
+                // If the victim's tenant ended up tied with the waiting one, it could win the freed capacity back.
+                let keeps_enough = !share_after.is_less_than(&final_share) && self.share(head).is_less_than(&share_after);
+                if keeps_enough && next.is_none_or(|(_, max_share)| max_share.is_less_than(&share)) {
+                    next = Some((position, share));
                 }
             }
-            let place = candidates.remove(next?.0);
-            free.give(&held[place].item.demand);
-            taken.push(place);
+            let index = candidates.remove(next?.0);
+            free.give(&held[index].item.demand);
+            victims.push(index);
         }
-        for at in (0..taken.len()).rev() {
-            let mut with_it = free;
-            with_it.take(&held[taken[at]].item.demand);
-            if with_it.fits(&head.demand) {
-                free = with_it;
-                taken.remove(at);
+        for position in (0..victims.len()).rev() {
+            let mut free_if_spared = free;
+            free_if_spared.take(&held[victims[position]].item.demand);
+            if free_if_spared.fits(&head.demand) {
+                free = free_if_spared;
+                victims.remove(position);
             }
         }
-        Some(taken)
+        Some(victims)
     }
 }
 
