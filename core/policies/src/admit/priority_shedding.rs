@@ -23,7 +23,10 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
         ),
         Param::real("reserve", 0.0, 1.0, 0.05, "The share of attempts that count as priority 0."),
     ],
-    build: |values| Box::new(Shedder { limit: values.count(0), reserve: values.real(1) }),
+    build: |values| {
+        let values = values.by_key(ENTRY.params);
+        Box::new(Shedder { limit: values.count("limit"), reserve: values.real("reserve") })
+    },
 };
 
 #[derive(Clone)]
@@ -54,7 +57,7 @@ mod tests {
     use crate::admit::admission_pattern;
 
     #[test]
-    fn low_priorities_go_first_but_for_the_reserve() {
+    fn low_priorities_are_shed_first_except_for_the_reserve() {
         let arrivals = [(0, 9, 1), (0, 10, 1), (0, 10, 0), (0, 20, -5), (0, 0, 99)];
         assert_eq!(admission_pattern("priority_shedding", &arrivals), "+-+-+");
         assert_eq!(admission_pattern("priority_shedding: {reserve: 0.6}", &arrivals), "+++-+");

@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     source: "Beyer et al.: Site Reliability Engineering, ch. 22",
     measure: Measure::Count,
     params: &[Param::integer("limit", 1, 1_000_000, 20, "Maximum queue length.")],
-    build: |values| Box::new(TailDrop(values.count(0))),
+    build: |values| Box::new(TailDrop(values.by_key(ENTRY.params).count("limit"))),
 };
 
 #[derive(Clone)]
@@ -35,7 +35,7 @@ mod tests {
     use crate::admit::admission_pattern;
 
     #[test]
-    fn the_last_place_is_given() {
+    fn attempts_are_admitted_until_the_queue_reaches_the_limit() {
         assert_eq!(admission_pattern("queue_length", &[(0, 19, 0), (0, 20, 0)]), "+-");
     }
 }

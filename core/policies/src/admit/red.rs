@@ -27,14 +27,18 @@ pub struct Red {
     weight: f64,
     max_p: f64,
     count: f64,
-    /// Where chance decides.
+    /// Range of average queue lengths in which drops are random.
     pub band: std::ops::Range<f64>,
     pub average: f64,
 }
 
 impl Red {
     pub fn new(values: &Values) -> Self {
-        let [weight, min, max, max_p] = [0, 1, 2, 3].map(|place| values.real(place));
+        let values = values.by_key(ENTRY.params);
+        let weight = values.real("weight");
+        let min = values.real("min");
+        let max = values.real("max");
+        let max_p = values.real("max_p");
         Self { weight, max_p, count: -1.0, band: min..max, average: 0.0 }
     }
 }

@@ -22,8 +22,11 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         Param::millis("slow", 0, 5_000, "A call that takes longer is slow."),
     ],
     build: |values| {
-        let [limit, min, max] = [0, 1, 2].map(|place| values.count(place));
-        Box::new(Aimd { limit, min, max, backoff: values.real(3), slow_threshold: values.duration(4) })
+        let values = values.by_key(ENTRY.params);
+        let limit = values.count("initial");
+        let min = values.count("min");
+        let max = values.count("max");
+        Box::new(Aimd { limit, min, max, backoff: values.real("backoff"), slow_threshold: values.duration("slow") })
     },
 };
 
@@ -60,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_rises_by_one_and_falls_by_a_tenth() {
+    fn limit_rises_by_one_and_falls_by_a_tenth() {
         let mut aimd = Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow_threshold: Duration::SECOND };
         let now = switchyard_base::clock::Time::ZERO;
         let limits = [true, true, false, false].map(|ok| {

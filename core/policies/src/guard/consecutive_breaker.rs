@@ -1,7 +1,6 @@
 //! The circuit breaker of gobreaker: it opens after more than `failures` failures in a row.
 //!
-//! After `wait` it is half open: one failure opens it again, `trials` successes close it. Each state, and each `interval` while
-//! closed, starts with counts of zero and ignores calls that were sent before. `ratio` is the other rule of its documentation.
+//! After `wait` the breaker is half open: one failure opens it again, and `trials` successes close it. Each state, and each `interval` while closed, starts with counts of zero and ignores calls that were sent earlier. `ratio` selects the failure-ratio rule from gobreaker's documentation instead.
 
 use super::{Call, Circuit, Ended, Gate, Permit};
 use switchyard_base::clock::{Duration, Time};
@@ -53,10 +52,11 @@ pub struct Breaker {
 
 impl Breaker {
     pub fn new(values: &Values) -> Self {
-        let failures = values.count(0);
-        let wait = values.duration(1);
-        let trials = values.count(2);
-        Self { failures, wait, trials, interval: values.duration(3), ratio: values.real(4), ..Self::default() }
+        let values = values.by_key(ENTRY.params);
+        let failures = values.count("failures");
+        let wait = values.duration("wait");
+        let trials = values.count("trials");
+        Self { failures, wait, trials, interval: values.duration("interval"), ratio: values.real("ratio"), ..Self::default() }
     }
 
     pub fn advance(&mut self, now: Time) {
@@ -88,8 +88,8 @@ impl Breaker {
 impl Gate for Breaker {
     fn permit(&mut self, call: &Call) -> Permit {
         self.advance(call.now);
-        let tried = self.state == Circuit::HalfOpen && self.counts.requests >= self.trials;
-        Permit::unless(self.state == Circuit::Open || tried, Failure::BreakerOpen)
+        let trials_exhausted = self.state == Circuit::HalfOpen && self.counts.requests >= self.trials;
+        Permit::unless(self.state == Circuit::Open || trials_exhausted, Failure::BreakerOpen)
     }
 
     fn on_sent(&mut self, _call: &Call) {

@@ -5,7 +5,7 @@
 use super::{Context, Remedy};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Param, Values};
+use switchyard_base::policy::{KeyedValues, Param};
 
 pub(super) const INTERVAL: Param = Param::millis("interval", 1, 10_000, "The time between two sweeps.");
 pub(super) const BASE_EJECTION_TIME: Param =
@@ -17,7 +17,7 @@ pub(super) const SLOW: Param = Param::millis("slow", 0, 60_000, "An answer that 
 
 #[derive(Clone, Default)]
 pub(super) struct Host {
-    /// The end of its ejection.
+    /// End of the host's ejection, if it is ejected.
     ejected_until: Option<Time>,
     multiplier: u64,
     pub answers: u32,
@@ -36,29 +36,32 @@ pub(super) struct Ejections {
 }
 
 impl Ejections {
-    /// From values that begin with the five parameters above.
-    pub fn new(values: &Values) -> Self {
-        let [interval, base, cap, slow_threshold] = [0, 1, 2, 4].map(|place| values.duration(place));
+    /// Creates the state from `values`, which must include the five parameters defined in this module.
+    pub fn new(values: KeyedValues<'_>) -> Self {
+        let interval = values.duration("interval");
+        let base = values.duration("base");
+        let cap = values.duration("cap");
+        let slow_threshold = values.duration("slow");
         Self {
             interval,
             base,
             cap,
-            percent: values.real(3),
+            percent: values.real("max_percent"),
             slow_threshold,
             hosts: Vec::new(),
             next_sweep: Time::ZERO + interval,
         }
     }
 
-    /// `None` while it is ejected.
+    /// Returns the record of `node`, or `None` while it is ejected.
     pub fn host_unless_ejected(&mut self, node: NodeId) -> Option<&mut Host> {
         self.hosts.resize(self.hosts.len().max(node.index() + 1), Host::default());
         Some(&mut self.hosts[node.index()]).filter(|host| host.ejected_until.is_none())
     }
 
     pub fn eject(&mut self, cx: &mut Context, node: NodeId) {
-        let out = 1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();
-        if out as f64 * 100.0 > self.percent * cx.nodes as f64 {
+        let ejected_count = 1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();
+        if ejected_count as f64 * 100.0 > self.percent * cx.nodes as f64 {
             return cx.remedies.push(Remedy::Withheld { node });
         }
         let host = &mut self.hosts[node.index()];

@@ -1,6 +1,6 @@
-//! Quarantine: a task that was running on `strikes` workers when they were lost is not given out again.
+//! Quarantine: a task that was running on `strikes` workers when they were lost is not dispatched again.
 //!
-//! Dean and Ghemawat, *MapReduce* (2004), section 4.6, skip such records. It is the budget of requeueing. A harmless task that
+//! Dean and Ghemawat, *MapReduce* (2004), section 4.6, skip such records. The rule limits how often a task is requeued. A harmless task that
 //! shares its workers with a poisonous one may be caught too.
 
 use super::{Context, Healer, Remedy, Signal};
@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     source: "Dean, Ghemawat: MapReduce (2004), section 4.6",
     measure: Measure::Count,
     params: &[Param::integer("strikes", 1, 1_000, 2, "Workers lost before a task is quarantined.")],
-    build: |values| Box::new(Quarantine(values.count(0))),
+    build: |values| Box::new(Quarantine(values.by_key(ENTRY.params).count("strikes"))),
 };
 
 #[derive(Clone)]

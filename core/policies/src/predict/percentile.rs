@@ -1,9 +1,6 @@
 //! Percentile: the prediction is a percentile of the work of recent tasks.
 //!
-//! What cluster managers do who would rather reserve too much than too little (the recommender of Google's Autopilot, Rzadca
-//! et al. 2020, takes percentiles of recent use): the nearest rank of the last `window` lengths of the task's class (or
-//! tenant, or of all), `initial` while there are none. 50 is the median, which no single long task can move; higher
-//! percentiles are late only for few, and too long for most.
+//! Cluster managers that prefer reserving too much to too little work this way; the recommender of Google's Autopilot (Rzadca et al. 2020) takes percentiles of recent usage. The prediction is the nearest-rank percentile of the last `window` lengths in the task's class (or tenant, or all tasks), or `initial` while there are none. 50 is the median, which no single long task can distort. Higher percentiles underestimate few tasks and overestimate most.
 
 use super::per_scope::{PER, PerScope};
 use super::{Features, Predictor};
@@ -37,11 +34,12 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         PER,
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Percentile {
-            percent: values.integer(0) as u64,
-            window: values.integer(1) as usize,
-            initial: values.duration(2),
-            recent: PerScope::new(values.choice(3)),
+            percent: values.integer("percent") as u64,
+            window: values.integer("window") as usize,
+            initial: values.duration("initial"),
+            recent: PerScope::new(values.choice("per")),
         })
     },
 };

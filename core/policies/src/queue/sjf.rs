@@ -1,4 +1,4 @@
-//! Shortest job first: whenever a worker is free, the waiting task with the least work runs, to its end.
+//! Shortest job first: whenever a worker is free, the waiting task with the least work runs to completion.
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5; Stallings calls it shortest process next.
 //! Ties go to the earlier arrival, then to the lower id. The work is taken as known: guessing it from past tasks is
@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     measure: Measure::Duration,
     params: &[NEXT_BURST],
     build: |values| {
-        if values.flag(0) {
+        if values.by_key(ENTRY.params).flag("next_burst") {
             KeyedQueue::by_next_burst(false)
         } else {
             KeyedQueue::boxed(|item| item.work.0 as i64, false)

@@ -1,6 +1,6 @@
 //! Exponential backoff: retry i waits min(`cap`, `base` × `factor`^(i − 1)).
 //!
-//! Brooker (2015) starts from this. Few attempts span a long outage.
+//! Brooker (2015) uses this as the baseline. A few attempts can span a long outage.
 //! Clients that failed together retry together.
 
 use super::{BACKOFF, BROOKER, Schedule};
@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: BROOKER,
     measure: Measure::Duration,
     params: BACKOFF,
-    build: |values| Schedule::backoff(values, Schedule::capped_delay),
+    build: |values| Schedule::backoff(values.by_key(ENTRY.params), Schedule::capped_delay),
 };
 
 #[cfg(test)]

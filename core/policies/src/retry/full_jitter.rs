@@ -1,7 +1,6 @@
 //! Full jitter: a retry waits a random share of the exponential delay.
 //!
-//! Brooker (2015). It spreads a stampede over time.
-//! It lowers no load, so it does not end a metastable failure.
+//! Brooker (2015). Jitter spreads a thundering herd over time. It does not reduce the load, so it does not end a metastable failure.
 
 use super::{BACKOFF, BROOKER, Schedule};
 use switchyard_base::policy::{Entry, Measure};
@@ -13,7 +12,7 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: BROOKER,
     measure: Measure::Duration,
     params: BACKOFF,
-    build: |values| Schedule::backoff(values, |schedule, turn| turn.draw * schedule.capped_delay(turn)),
+    build: |values| Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| turn.draw * schedule.capped_delay(turn)),
 };
 
 #[cfg(test)]
@@ -21,7 +20,7 @@ mod tests {
     use crate::retry::delays;
 
     #[test]
-    fn the_cap_is_inside_the_draw() {
+    fn cap_applies_before_the_jitter() {
         assert_eq!(delays("full_jitter: {attempts: 4, cap: 300ms}"), [50.0, 100.0, 150.0]);
     }
 }

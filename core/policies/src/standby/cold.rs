@@ -1,6 +1,6 @@
 //! Cold standby: the spare is switched off until it is needed.
 //!
-//! Trivedi, chapter 8. It does not fail while it waits.
+//! Trivedi, chapter 8. The spare does not fail while it waits.
 //! It has to start and restore the last backup, and the writes since then are lost.
 
 use super::{Spare, TRIVEDI, takeover};
@@ -18,10 +18,11 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
         Param::real("cost", 0.0, 1.0, 0.1, "Cost of an idle spare, as a share of its price."),
     ],
     build: |values| {
+        let values = values.by_key(ENTRY.params);
         Box::new(Spare {
-            takeover: values.duration(0),
-            backup: values.duration(1),
-            cost: values.real(2),
+            takeover: values.duration("takeover"),
+            backup: values.duration("backup"),
+            cost: values.real("cost"),
             wear: 0.0,
             ..Spare::default()
         })
@@ -34,7 +35,7 @@ mod tests {
     use switchyard_base::clock::Time;
 
     #[test]
-    fn it_lacks_the_writes_since_the_full_hour() {
+    fn failover_loses_the_writes_since_the_hourly_backup() {
         let spare = build_policy::<Standby>("cold");
         assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 400.0);
         assert_eq!(spare.wear, 0.0);

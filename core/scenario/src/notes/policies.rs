@@ -63,7 +63,7 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
 
 /// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks never move past the first level that has no quantum.
 fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
-    let Value::Integer(count) = policy.values[0] else { return None };
+    let (_, &Value::Integer(count)) = policy.params().find(|(param, _)| param.key == "num_queues")? else { return None };
     let levels = (0..count as usize).map(|level| LevelDiscipline::of(level, policy.values));
     let last = levels.enumerate().find(|(_, discipline)| *discipline != LevelDiscipline::RoundRobin);
     match (param, last) {
