@@ -1,7 +1,6 @@
 //! The term history: each control node's role in each term, for the terms panel.
 //!
-//! Read from the trace event by event, so that the past and the known future are both there. Bounded: what comes after
-//! the last that is kept is left out.
+//! The history is built from the trace event by event, so it covers both the past and the part of the future that is already simulated. Its size is bounded: events after the limit is reached are ignored.
 
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
@@ -9,7 +8,7 @@ use switchyard::consensus::{Milestone, Role, Term};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{Event, EventKind, Site};
 
-/// The most spans that are kept.
+/// The maximum number of spans that are recorded.
 const SPANS_MAX: usize = 3_000;
 
 /// A span of time in which a control node had one role in one term. It ends where the node's next one begins.
@@ -17,30 +16,30 @@ const SPANS_MAX: usize = 3_000;
 pub struct RoleSpan {
     /// The control node.
     pub node: ReplicaId,
-    /// The event that began it.
+    /// The event that started the span.
     pub seq: Seq,
     /// The start time.
     pub from: Time,
     /// The term, ballot, epoch or view.
     pub period: Term,
-    /// The number that gives the period its colour.
+    /// The ordinal number of `period`, which determines its colour.
     pub term: u64,
     /// The role; `None` while the node is down.
     pub role: Option<Role>,
 }
 
-/// Every span that is known, in the order of their beginnings.
+/// All recorded role spans, in order of start time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TermHistory(Vec<RoleSpan>);
 
 impl TermHistory {
-    /// Takes in one event.
+    /// Starts a new span if `event` changes a control node's role or term.
     pub fn record(&mut self, event: &Event) {
         let Site::Control(node) = event.site else { return };
         if self.0.len() >= SPANS_MAX {
             return;
         }
-        let known = self.0.iter().rev().find(|span| span.node == node);
+        let previous = self.0.iter().rev().find(|span| span.node == node);
         let ordinal = |period: Term| match &event.kind {
             EventKind::Protocol { note } => note.numbering().ordinal(period),
             _ => period.0,
@@ -48,29 +47,29 @@ impl TermHistory {
         let ((period, term), role) = match event.kind.milestone() {
             Some(Milestone::Became(role, period)) => ((period, ordinal(period)), Some(role)),
             None if matches!(event.kind, EventKind::ReplicaCrashed { .. }) => {
-                (known.map(|span| (span.period, span.term)).unwrap_or_default(), None)
+                (previous.map(|span| (span.period, span.term)).unwrap_or_default(), None)
             }
             _ => return,
         };
-        if known.is_none_or(|span| (span.period, span.role) != (period, role)) {
+        if previous.is_none_or(|span| (span.period, span.role) != (period, role)) {
             self.0.push(RoleSpan { node, seq: event.seq, from: event.at, period, term, role });
         }
     }
 
-    /// The stretches of one node with their ends; the last one is open.
-    pub fn of(&self, node: ReplicaId) -> impl Iterator<Item = (RoleSpan, Option<Time>)> + '_ {
-        let mut own = self.0.iter().filter(move |span| span.node == node).copied().peekable();
+    /// Returns the spans of `node` with their end times. The last span has no end.
+    /*>>spans_of*/ pub fn of(&self, node: ReplicaId) -> impl Iterator<Item = (RoleSpan, Option<Time>)> + '_ {
+        let mut spans = self.0.iter().filter(move |span| span.node == node).copied().peekable();
         std::iter::from_fn(move || {
-            let span = own.next()?;
-            Some((span, own.peek().map(|next| next.from)))
+            let span = spans.next()?;
+            Some((span, spans.peek().map(|next| next.from)))
         })
     }
 
-    /// Who led in which term, the last first: the term, from when, and until when that node was something else.
+    /// Returns the periods of leadership, latest first: the term, the start time, and the end time if the period has ended.
     pub fn leaders(&self) -> Vec<(u64, Time, Option<Time>)> {
         let mut ends = BTreeMap::new();
-        let all = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));
-        let led = all.filter(|(span, _)| span.role == Some(Role::Leader));
-        led.map(|(span, end)| (span.term, span.from, end)).collect()
+        let spans = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));
+        let leader_spans = spans.filter(|(span, _)| span.role == Some(Role::Leader));
+        leader_spans.map(|(span, end)| (span.term, span.from, end)).collect()
     }
 }

@@ -1,16 +1,13 @@
-//! Every word on the page, in English and Simplified Chinese.
+//! All user-visible text of the page, in English and Simplified Chinese.
 //!
-//! One table, [`page`], holds a line for each string; [`policy`] gives the Chinese names of what the core's tables name
-//! in English, [`glossary`] the meaning of labels, [`class`] the names of classes in built-in scenarios, and [`errors`]
-//! the core's errors. Placeholders are `{0}`, `{1}`, so that each language puts them where its grammar wants them. What a
-//! person wrote (names of nodes, tasks, scenarios) is shown as it is.
+//! [`page`] is the catalogue, with one entry for each string. [`policy`] translates the English names in the core's policy tables, [`glossary`] defines labels, [`class`] translates the class names of built-in scenarios, and [`errors`] translates the core's errors. Placeholders are numbered (`{0}`, `{1}`), so that each language can order them as its grammar requires. User-written names of nodes, tasks and scenarios are not translated.
 
-/// A text for each of some built-in scenarios, and the function `of` that finds it by the scenario's key.
+/// Defines a table of texts for built-in scenarios, and a function `get` that looks one up by the scenario's key.
 macro_rules! by_scenario {
     ($($key:literal: $text:literal;)*) => {
-        pub(super) fn of(key: &str) -> Option<&'static str> {
+        pub(super) fn get(key: &str) -> Option<&'static str> {
             const TABLE: &[(&str, &str)] = &[$(($key, $text)),*];
-            TABLE.iter().find(|line| line.0 == key).map(|line| line.1)
+            TABLE.iter().find(|(scenario, _)| *scenario == key).map(|(_, text)| *text)
         }
     };
 }
@@ -55,7 +52,7 @@ impl Template for Text {
 mod tests {
     use super::*;
 
-    /// The placeholders of a string, sorted, each once.
+    /// Returns the placeholders in `text`, sorted and deduplicated.
     fn placeholders(text: &str) -> Vec<String> {
         let mut found: Vec<_> =
             text.split('{').skip(1).filter_map(|part| part.split_once('}')).map(|(name, _)| name.to_owned()).collect();

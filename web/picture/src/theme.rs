@@ -2,25 +2,25 @@
 
 use crate::text::Text;
 
-/// Light or dark.
+/// A colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system has it.
+    /// The operating system's light or dark preference.
     #[default]
     Auto,
-    /// Dark ink on light ground.
+    /// Dark text on a light background.
     Light,
-    /// Light ink on dark ground.
+    /// Light text on a dark background.
     Dark,
-    /// Black on white, larger and bolder: for a beamer in a bright room.
+    /// Larger, bolder black text on white, for a projector in a bright room.
     Projector,
 }
 
 impl Theme {
-    /// All, in the order of the button's cycle.
+    /// All themes, in the order in which the theme button cycles through them.
     pub const ALL: [Self; 4] = [Self::Auto, Self::Light, Self::Dark, Self::Projector];
 
-    /// How the `data-theme` attribute spells it.
+    /// Returns the theme's value for the `data-theme` attribute.
     pub fn key(self) -> &'static str {
         match self {
             Self::Auto => "auto",
@@ -30,12 +30,12 @@ impl Theme {
         }
     }
 
-    /// The theme with this key.
-    pub fn of_key(key: &str) -> Self {
+    /// Returns the theme with this `key`, or the default theme if the key is unknown.
+    /*>>from_key*/ pub fn of_key(key: &str) -> Self {
         Self::ALL.into_iter().find(|theme| theme.key() == key).unwrap_or_default()
     }
 
-    /// The next one of the cycle.
+    /// Returns the next theme in the cycle.
     #[must_use]
     pub fn next(self) -> Self {
         match self {
@@ -46,7 +46,7 @@ impl Theme {
         }
     }
 
-    /// What the button says.
+    /// Returns the label of the theme button.
     pub fn label(self) -> Text {
         match self {
             Self::Auto => Text::ThemeAuto,

@@ -1,9 +1,9 @@
-//! Axis ticks and the extent of a timeline: round numbers, few of them.
+//! Chooses a few round values for axis ticks and for the end of a timeline.
 
 use crate::numbers;
 use switchyard::clock::{Duration, SECOND, Time};
 
-/// Steps of time that people count in, in microseconds: 1, 2, 5 and their tens up to a second, then clock steps.
+/// Tick intervals of a second or more that suit a clock, in microseconds. Shorter intervals are 1, 2 or 5 times a power of ten.
 const TIME_STEPS: [u64; 18] = [
     SECOND,
     2 * SECOND,
@@ -25,36 +25,35 @@ const TIME_STEPS: [u64; 18] = [
     172_800 * SECOND,
 ];
 
-/// The smallest round step that cuts `span` into at most `most` pieces.
-pub fn time_step(span: Duration, most: u64) -> Duration {
-    let least = (span.0 / most.max(1)).max(1);
-    if least < SECOND {
-        return Duration(round_up(least));
+/// Returns the smallest round step that divides `span` into at most `max_steps` intervals.
+pub fn time_step(span: Duration, max_steps: u64) -> Duration {
+    let min_step = (span.0 / max_steps.max(1)).max(1);
+    if min_step < SECOND {
+        return Duration(round_up(min_step));
     }
-    let clock = TIME_STEPS.iter().copied().find(|step| *step >= least);
-    Duration(clock.unwrap_or_else(|| least.div_ceil(86_400 * SECOND) * 86_400 * SECOND))
+    let clock = TIME_STEPS.iter().copied().find(|step| *step >= min_step);
+    Duration(clock.unwrap_or_else(|| min_step.div_ceil(86_400 * SECOND) * 86_400 * SECOND))
 }
 
-/// The ticks of a time axis from `from` to `to`, and what stands at each.
-pub fn time_ticks(from: Time, to: Time, most: u64) -> Vec<(Time, String)> {
-    let step = time_step(to.since(from), most);
+/// Returns the times and labels of the ticks on a time axis from `from` to `to`.
+pub fn time_ticks(from: Time, to: Time, max_steps: u64) -> Vec<(Time, String)> {
+    let step = time_step(to.since(from), max_steps);
     let first = from.0.div_ceil(step.0);
     (first..=to.0 / step.0).map(|n| (Time(n * step.0), time_label(Time(n * step.0), step))).collect()
 }
 
-/// How far a timeline reaches that has to show `known`: a round time beyond it, so that it grows in rare steps and not
-/// all the time.
-pub fn timeline_end(known: Time) -> Time {
-    let known = known.0.max(10 * SECOND);
-    let unit = 1 << (63 - known.leading_zeros()).saturating_sub(1);
+/// Returns the end of a timeline that must include `latest`. The end is rounded up, so that the timeline grows in occasional steps instead of continuously.
+pub fn timeline_end(latest: Time) -> Time {
+    let latest = latest.0.max(10 * SECOND);
+    let unit = 1 << (63 - latest.leading_zeros()).saturating_sub(1);
     let step = time_step(Duration(unit), 1).0;
-    Time(known.div_ceil(step) * step)
+    Time(latest.div_ceil(step) * step)
 }
 
-/// A round number from `most` up for the top of a value axis.
-pub fn axis_max(most: f64) -> f64 {
+/// Rounds `max_value` up to a round number for the top of a value axis.
+pub fn axis_max(max_value: f64) -> f64 {
     let scale = 1_000.0;
-    let scaled = (most.max(0.001) * scale + 0.999) as u64;
+    let scaled = (max_value.max(0.001) * scale + 0.999) as u64;
     round_up(scaled) as f64 / scale
 }
 
@@ -69,14 +68,14 @@ fn time_label(at: Time, step: Duration) -> String {
     }
 }
 
-/// The smallest 1, 2 or 5 times a power of ten that is not smaller.
+/// Returns the smallest number of the form 1, 2 or 5 times a power of ten that is at least `value`.
 fn round_up(value: u64) -> u64 {
-    let mut ten = 1;
+    let mut power_of_ten = 1;
     loop {
-        if let Some(round) = [ten, 2 * ten, 5 * ten].into_iter().find(|round| *round >= value) {
+        if let Some(round) = [power_of_ten, 2 * power_of_ten, 5 * power_of_ten].into_iter().find(|round| *round >= value) {
             return round;
         }
-        ten *= 10;
+        power_of_ten *= 10;
     }
 }
 
@@ -108,8 +107,8 @@ mod tests {
 
     #[test]
     fn value_axes_end_on_round_numbers() {
-        for (most, shown) in [(0.0, 0.001), (0.93, 1.0), (3.0, 5.0), (12.0, 20.0), (100.0, 100.0)] {
-            assert_eq!(axis_max(most), shown, "{most}");
+        for (max_value, expected) in [(0.0, 0.001), (0.93, 1.0), (3.0, 5.0), (12.0, 20.0), (100.0, 100.0)] {
+            assert_eq!(axis_max(max_value), expected, "{max_value}");
         }
     }
 }

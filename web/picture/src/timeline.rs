@@ -1,7 +1,6 @@
 //! The timeline's data: event density over time, and marks for faults.
 //!
-//! It follows the trace: each call of [`Timeline::catch_up`] reads only the events that are new. Counts stand in buckets of
-//! equal width that double when the run outgrows them, so the memory is bounded whatever the run's length.
+//! The data is built incrementally: each call of [`Timeline::catch_up`] reads only new events. Events are counted in buckets of equal width, which doubles when the run outgrows them, so memory is bounded for runs of any length.
 
 mod marks;
 
@@ -11,23 +10,23 @@ use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard::trace::{Event, EventKind, Site, Trace};
 
-/// The most buckets, twice what is drawn.
+/// The maximum number of buckets, twice the number that is drawn.
 const BUCKETS_MAX: usize = 512;
-/// The most marks that are kept; later ones are left out.
+/// The maximum number of marks. Later ones are dropped.
 const MARKS_MAX: usize = 200;
-/// The first tasks, whose arrivals are kept: one has its name before it arrives.
+/// The number of initial tasks whose arrivals are recorded, so that a task can be named before it arrives.
 const ARRIVALS_MAX: usize = 256;
 
-/// What a mark on the timeline stands for.
+/// The kind of event that a timeline mark represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     /// A node crashed.
     Crash,
-    /// The detector believes a node down.
+    /// The failure detector declared a node down, or another fault occurred.
     Down,
     /// A node came back.
     Recovered,
-    /// A new leader took office.
+    /// A new leader was elected.
     Elected,
     /// A policy was changed, a node joined or left.
     Change,
@@ -36,7 +35,7 @@ pub enum MarkKind {
 /// Density and marks of one branch.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timeline {
-    /// Of which edition of which branch it is: [`switchyard::session::Session::edition`].
+    /// The version of the branch that this data describes, from [`switchyard::session::Session::edition`].
     edition: u64,
     next_seq: Seq,
     /// The width of a bucket in microseconds. Invariant: a power of two.
@@ -48,25 +47,25 @@ pub struct Timeline {
     arrivals: Vec<(ClassId, Time)>,
 }
 
-/// An event worth a mark.
+/// An event that is marked on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimelineMark {
-    /// When.
+    /// The time of the event.
     pub at: Time,
-    /// Its number in the trace.
+    /// The event's sequence number in the trace.
     pub seq: Seq,
-    /// What it is marked with.
+    /// The kind of mark.
     pub kind: MarkKind,
-    /// The node it happened to, if it happened to one.
+    /// The affected worker node, if any.
     pub node: Option<NodeId>,
-    /// Where it happened.
+    /// The site at which the event occurred.
     pub site: Site,
-    /// What it is called; `{0}` is the node.
+    /// The mark's label, in which `{0}` is the node's name.
     pub name: Text,
 }
 
 impl Timeline {
-    /// Nothing happened yet.
+    /// Creates an empty timeline for the given branch `edition`.
     pub fn new(edition: u64) -> Self {
         Self {
             edition,
@@ -79,7 +78,7 @@ impl Timeline {
         }
     }
 
-    /// Takes in what `trace` knows beyond what was seen; begins anew where another one is told.
+    /// Adds the events of `trace` that have not been read yet. Starts over if `edition` has changed.
     pub fn catch_up(&mut self, edition: u64, trace: &Trace) {
         if edition != self.edition {
             *self = Self::new(edition);
@@ -91,53 +90,53 @@ impl Timeline {
         }
     }
 
-    /// What went wrong or was changed, in order.
+    /// Returns the marks for faults and changes, in trace order.
     pub fn marks(&self) -> &[TimelineMark] {
         &self.marks
     }
 
-    /// The last mark before an event.
+    /// Returns the last mark before the event `next`.
     pub fn last_mark_before(&self, next: Seq) -> Option<&TimelineMark> {
-        self.marks.iter().rev().find(|notable| notable.seq < next)
+        self.marks.iter().rev().find(|mark| mark.seq < next)
     }
 
-    /// The class of a task and when it arrives, and how many of its class arrive with it and have lower numbers.
+    /// Returns the class and arrival time of `task`, and the number of tasks with lower IDs that have the same class and arrival time.
     pub fn arrival(&self, task: TaskId) -> Option<(ClassId, Time, usize)> {
         let arrival = self.arrivals.get(task.index())?;
         let before = self.arrivals[..task.index()].iter().filter(|other| *other == arrival).count();
         Some((arrival.0, arrival.1, before))
     }
 
-    /// Who was what in which term.
+    /// Returns the history of the control nodes' roles and terms.
     pub fn term_history(&self) -> &TermHistory {
         &self.term_history
     }
 
-    /// The stretches of time in which `node` was down, the last one open when it has not come back.
+    /// Returns the intervals in which `node` was down. The last has no end if the node has not recovered.
     pub fn down_intervals(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
-        let mut downs: Vec<(Time, Option<Time>)> = Vec::new();
-        for notable in self.marks.iter().filter(|notable| notable.node == Some(node)) {
-            match (notable.kind, downs.last_mut()) {
-                (MarkKind::Crash, _) => downs.push((notable.at, None)),
-                (MarkKind::Recovered, Some(last)) => last.1 = last.1.or(Some(notable.at)),
+        let mut intervals: Vec<(Time, Option<Time>)> = Vec::new();
+        for mark in self.marks.iter().filter(|mark| mark.node == Some(node)) {
+            match (mark.kind, intervals.last_mut()) {
+                (MarkKind::Crash, _) => intervals.push((mark.at, None)),
+                (MarkKind::Recovered, Some(last)) => last.1 = last.1.or(Some(mark.at)),
                 _ => {}
             }
         }
-        downs
+        intervals
     }
 
-    /// How much happened in each of `columns` equal parts of the time until `reach`, as a share of the most.
-    pub fn density_heights(&self, reach: Time, columns: usize) -> Vec<f64> {
+    /// Divides the time up to `end` into `columns` equal parts and returns the event count of each, relative to the largest.
+    pub fn density_heights(&self, end: Time, columns: usize) -> Vec<f64> {
         let mut sums = vec![0_u64; columns];
-        for (place, count) in self.counts.iter().enumerate() {
-            let middle = (place as u64 * self.bucket_width + self.bucket_width / 2).min(reach.0.saturating_sub(1));
-            let column = u128::from(middle) * columns as u128 / u128::from(reach.0.max(1));
+        for (index, count) in self.counts.iter().enumerate() {
+            let middle = (index as u64 * self.bucket_width + self.bucket_width / 2).min(end.0.saturating_sub(1));
+            let column = u128::from(middle) * columns as u128 / u128::from(end.0.max(1));
             if let Some(sum) = sums.get_mut(column as usize) {
                 *sum += u64::from(*count);
             }
         }
-        let most = sums.iter().copied().max().unwrap_or(0).max(1);
-        sums.into_iter().map(|sum| sum as f64 / most as f64).collect()
+        let max_sum = sums.iter().copied().max().unwrap_or(0).max(1);
+        sums.into_iter().map(|sum| sum as f64 / max_sum as f64).collect()
     }
 
     fn count(&mut self, event: &Event) {
@@ -145,11 +144,11 @@ impl Timeline {
             self.bucket_width *= 2;
             self.counts = self.counts.chunks(2).map(|pair| pair.iter().sum()).collect();
         }
-        let place = (event.at.0 / self.bucket_width) as usize;
-        if self.counts.len() <= place {
-            self.counts.resize(place + 1, 0);
+        let index = (event.at.0 / self.bucket_width) as usize;
+        if self.counts.len() <= index {
+            self.counts.resize(index + 1, 0);
         }
-        self.counts[place] += 1;
+        self.counts[index] += 1;
         if let EventKind::TaskArrived { task, class, .. } = event.kind
             && task.index() == self.arrivals.len()
             && task.index() < ARRIVALS_MAX
@@ -157,7 +156,7 @@ impl Timeline {
             self.arrivals.push((class, event.at));
         }
         if let Some((kind, name)) = marks::of_event(&event.kind).filter(|_| self.marks.len() < MARKS_MAX)
-            // One violation brings many more.
+            // Mark only the first violation, because it causes many more.
             && (name != Text::MarkViolation || self.marks.iter().all(|earlier| earlier.name != name))
         {
             let Event { at, seq, site, .. } = *event;
@@ -166,12 +165,12 @@ impl Timeline {
     }
 }
 
-/// What an event is marked with, if it is worth a mark.
+/// Returns the kind of timeline mark for an event, or `None` if it gets no mark.
 pub fn mark_of(kind: &EventKind) -> Option<MarkKind> {
     marks::of_event(kind).map(|(mark, _)| mark)
 }
 
-/// The node that an event is about.
+/// Returns the worker node that `event` concerns, if any.
 pub fn node_of(event: &Event) -> Option<NodeId> {
     match event.kind {
         EventKind::TaskAssigned { node, .. }

@@ -7,29 +7,29 @@ use crate::subject::{MAIN_TALL, Picture};
 /// The height of the line of links below a figure, in CSS pixels.
 pub const FOOTER_HEIGHT: u32 = 44;
 
-/// What a figure shows.
+/// The parts that an embedded figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EmbedLayout {
-    /// Whether the stage is there.
+    /// Whether the stage (the main picture) is shown.
     pub stage: bool,
-    /// Whether it begins with the picture of the scenario's subject, and not with the whole cluster.
+    /// Whether the stage initially shows the scenario's topic-specific picture instead of the whole cluster.
     pub starts_with_picture: bool,
-    /// Whether that picture is limited to its main part.
+    /// Whether the topic-specific picture is limited to its main part.
     pub main_only: bool,
-    /// The panel below it.
+    /// The panel below the stage, if any.
     pub panel: Option<Tab>,
-    /// Whether there is a transport.
+    /// Whether the playback controls are shown.
     pub controls: bool,
-    /// Whether the picture's knob stands beside it.
+    /// Whether the picture's knob, a control that varies one setting, is shown.
     pub knob: bool,
 }
 
 impl EmbedLayout {
-    /// The whole cluster with the transport: what an address without `views` shows.
+    /// The whole cluster with playback controls. This is the layout for a URL without a `views` parameter.
     pub const STAGE: Self =
         Self { stage: true, starts_with_picture: false, main_only: false, panel: None, controls: true, knob: true };
 
-    /// How the `data-embed` attribute spells what is there.
+    /// Returns the value of the `data-embed` attribute: the names of the visible parts, separated by spaces.
     pub fn embed_attribute(self) -> String {
         let parts = [
             ("stage", self.stage),
@@ -37,36 +37,36 @@ impl EmbedLayout {
             ("panel", self.panel.is_some()),
             ("controls", self.controls),
         ];
-        parts.iter().filter(|(_, there)| *there).map(|(part, _)| *part).collect::<Vec<_>>().join(" ")
+        parts.iter().filter(|(_, is_shown)| *is_shown).map(|(part, _)| *part).collect::<Vec<_>>().join(" ")
     }
 
-    /// The still figure of what is there.
+    /// Returns the kind of static figure that corresponds to this layout.
     pub fn figure_kind(self) -> Kind {
         self.panel
             .filter(|_| !self.stage)
             .map_or(if self.starts_with_picture { Kind::Subject } else { Kind::Stage }, Tab::still)
     }
 
-    /// What shows the same as a still figure.
-    pub fn of(kind: Kind) -> Self {
-        let alone = |panel: Tab| Self { stage: false, panel: Some(panel), ..Self::STAGE };
-        let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && alone(*panel).figure_kind() == kind);
-        panel.map_or(Self { starts_with_picture: kind == Kind::Subject, ..Self::STAGE }, alone)
+    /// Returns the layout that shows the same content as a static figure of this `kind`.
+    /*>>from_figure_kind*/ pub fn of(kind: Kind) -> Self {
+        let panel_only = |panel: Tab| Self { stage: false, panel: Some(panel), ..Self::STAGE };
+        let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && panel_only(*panel).figure_kind() == kind);
+        panel.map_or(Self { starts_with_picture: kind == Kind::Subject, ..Self::STAGE }, panel_only)
     }
 
-    /// How high it wants to be where it is so wide, in CSS pixels; `picture` is that of its scenario, once that is known.
+    /// Returns the preferred height for the given `width`, in CSS pixels. `picture` is the scenario's picture, if already known.
     pub fn height(self, width: f64, picture: Option<Picture>) -> u32 {
         let stage = match width {
             _ if !self.stage => 0,
             _ if self.main_only => picture.map_or(MAIN_TALL, |picture| picture.main_height),
-            // The page's own knob stands above it, and both have to be in sight on a laptop.
+            // The host page has its own knob above the figure, and both must fit on a laptop screen.
             640.0.. if !self.knob => 400,
             ..640.0 => 600,
             ..1024.0 => 540,
             _ => 440,
         };
         let panel = if self.panel.is_some() { 264 } else { 0 };
-        // One line, two, or three.
+        // The controls take one, two or three lines, depending on the width.
         let controls = match width {
             _ if !self.controls => 0,
             ..480.0 => 142,

@@ -35,64 +35,64 @@ use switchyard::trace::{
 };
 use vocabulary::Vocabulary;
 
-/// What happened, in one sentence without its full stop.
+/// Describes `event` in one sentence, without a full stop.
 pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
-    let task = |id: TaskId| frame.task_name(id);
-    let node = |id: NodeId| frame.node_name(id);
+    let task_name = |id: TaskId| frame.task_name(id);
+    let node_name = |id: NodeId| frame.node_name(id);
     let fill = |text: Text, values: &[&str]| lang.fill(text, values);
     match event.kind {
-        EventKind::TaskArrived { task: t, work, .. } => fill(Text::EvArrived, &[&task(t), &format_duration(work)]),
-        EventKind::TaskSubmitted { task: t } => fill(Text::EvSubmitted, &[&task(t)]),
-        EventKind::TaskAssigned { task: t, node: n, attempt, .. } => {
-            fill(Text::EvAssigned, &[&task(t), &node(n), &attempt.to_string()])
+        EventKind::TaskArrived { task, work, .. } => fill(Text::EvArrived, &[&task_name(task), &format_duration(work)]),
+        EventKind::TaskSubmitted { task } => fill(Text::EvSubmitted, &[&task_name(task)]),
+        EventKind::TaskAssigned { task, node, attempt, .. } => {
+            fill(Text::EvAssigned, &[&task_name(task), &node_name(node), &attempt.to_string()])
         }
-        EventKind::TaskHeldBack { task: t, unfinished: 1 } => fill(Text::EvHeldBackOne, &[&task(t)]),
-        EventKind::TaskHeldBack { task: t, unfinished } => fill(Text::EvHeldBack, &[&task(t), &unfinished.to_string()]),
-        EventKind::TaskReleased { task: t } => fill(Text::EvReleased, &[&task(t)]),
-        EventKind::TaskQueued { task: t, length } => fill(Text::EvQueued, &[&task(t), &length.to_string()]),
-        EventKind::TaskStarted { task: t, node: n, remaining, .. } => {
-            fill(Text::EvStarted, &[&task(t), &node(n), &format_duration(remaining)])
+        EventKind::TaskHeldBack { task, unfinished: 1 } => fill(Text::EvHeldBackOne, &[&task_name(task)]),
+        EventKind::TaskHeldBack { task, unfinished } => fill(Text::EvHeldBack, &[&task_name(task), &unfinished.to_string()]),
+        EventKind::TaskReleased { task } => fill(Text::EvReleased, &[&task_name(task)]),
+        EventKind::TaskQueued { task, length } => fill(Text::EvQueued, &[&task_name(task), &length.to_string()]),
+        EventKind::TaskStarted { task, node, remaining, .. } => {
+            fill(Text::EvStarted, &[&task_name(task), &node_name(node), &format_duration(remaining)])
         }
-        EventKind::TaskPreempted { task: t, node: n, remaining, by: Some(by), .. } => {
-            fill(Text::EvPreemptedBy, &[&task(t), &node(n), &task(by), &format_duration(remaining)])
+        EventKind::TaskPreempted { task, node, remaining, by: Some(by), .. } => {
+            fill(Text::EvPreemptedBy, &[&task_name(task), &node_name(node), &task_name(by), &format_duration(remaining)])
         }
-        EventKind::TaskPreempted { task: t, node: n, remaining, by: None, .. } => {
-            fill(Text::EvPreempted, &[&task(t), &node(n), &format_duration(remaining)])
+        EventKind::TaskPreempted { task, node, remaining, by: None, .. } => {
+            fill(Text::EvPreempted, &[&task_name(task), &node_name(node), &format_duration(remaining)])
         }
-        EventKind::TaskBlocked { task: t, node: n, remaining, until, .. } => {
-            fill(Text::EvBlocked, &[&task(t), &node(n), &format_time(until), &format_duration(remaining)])
+        EventKind::TaskBlocked { task, node, remaining, until, .. } => {
+            fill(Text::EvBlocked, &[&task_name(task), &node_name(node), &format_time(until), &format_duration(remaining)])
         }
-        EventKind::TaskUnblocked { task: t } => fill(Text::EvUnblocked, &[&task(t)]),
-        EventKind::Resilience(ref what) => incident::sentence(frame, lang, event.site, **what),
-        EventKind::Disk(what) => disk::sentence(frame, lang, &site_name(frame, lang, event.site), what),
+        EventKind::TaskUnblocked { task } => fill(Text::EvUnblocked, &[&task_name(task)]),
+        EventKind::Resilience(ref incident) => incident::sentence(frame, lang, event.site, **incident),
+        EventKind::Disk(disk_event) => disk::sentence(frame, lang, &site_name(frame, lang, event.site), disk_event),
         EventKind::QueueBoosted => fill(Text::EvBoosted, &[&site_name(frame, lang, event.site)]),
-        EventKind::TaskFinished { task: t, node: n, .. } => fill(Text::EvFinished, &[&task(t), &node(n)]),
-        EventKind::TaskCompleted { task: t, turnaround, late, .. } => {
+        EventKind::TaskFinished { task, node, .. } => fill(Text::EvFinished, &[&task_name(task), &node_name(node)]),
+        EventKind::TaskCompleted { task, turnaround, late, .. } => {
             let text = if late { Text::EvCompletedLate } else { Text::EvCompleted };
-            fill(text, &[&task(t), &format_duration(turnaround)])
+            fill(text, &[&task_name(task), &format_duration(turnaround)])
         }
-        EventKind::TaskRequeued { task: t, attempt, reason } => {
-            fill(Text::EvRequeued, &[&task(t), &attempt.to_string(), lang.translate(requeue_text(reason))])
+        EventKind::TaskRequeued { task, attempt, reason } => {
+            fill(Text::EvRequeued, &[&task_name(task), &attempt.to_string(), lang.translate(requeue_text(reason))])
         }
-        EventKind::TaskRejected { task: t, reason } => {
-            fill(Text::EvRejected, &[&task(t), lang.translate(reject_text(reason))])
+        EventKind::TaskRejected { task, reason } => {
+            fill(Text::EvRejected, &[&task_name(task), lang.translate(reject_text(reason))])
         }
-        EventKind::Fenced { node: n, attempt, current, what, .. } => {
-            fill(Text::EvFenced, &[message_name(lang, what), &node(n), &attempt.to_string(), &current.to_string()])
+        EventKind::Fenced { node, attempt, current, what: message, .. } => {
+            fill(Text::EvFenced, &[message_name(lang, message), &node_name(node), &attempt.to_string(), &current.to_string()])
         }
-        EventKind::MessageSent { to, what, task: about, .. } => {
-            let what = message_name(lang, what);
+        EventKind::MessageSent { to, what: message, task: related_task, .. } => {
+            let message = message_name(lang, message);
             let from = site_name(frame, lang, event.site);
             let to = site_name(frame, lang, to);
-            match about {
-                Some(about) => fill(Text::EvSentFor, &[what, &from, &to, &task(about)]),
-                None => fill(Text::EvSent, &[what, &from, &to]),
+            match related_task {
+                Some(related_task) => fill(Text::EvSentFor, &[message, &from, &to, &task_name(related_task)]),
+                None => fill(Text::EvSent, &[message, &from, &to]),
             }
         }
-        EventKind::MessageDelivered { what, .. } => {
-            fill(Text::EvDelivered, &[message_name(lang, what), &site_name(frame, lang, event.site)])
+        EventKind::MessageDelivered { what: message, .. } => {
+            fill(Text::EvDelivered, &[message_name(lang, message), &site_name(frame, lang, event.site)])
         }
-        EventKind::MessageDropped { what, reason, .. } => {
+        EventKind::MessageDropped { what: message, reason, .. } => {
             let reason = match reason {
                 DropReason::Lost => Text::DropLost,
                 DropReason::ReceiverDown => Text::DropDown,
@@ -101,47 +101,47 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
                 DropReason::Full => Text::DropFull,
                 DropReason::Duplicate => Text::DropDuplicate,
             };
-            fill(Text::EvDropped, &[message_name(lang, what), lang.translate(reason)])
+            fill(Text::EvDropped, &[message_name(lang, message), lang.translate(reason)])
         }
         EventKind::PolicyChanged { family, index } => fill(Text::EvPolicy, &[policy_name_at(lang, family, index)]),
         EventKind::NetworkCut { ways: 1 } => lang.translate(Text::EvNetworkCutOne).to_owned(),
-        EventKind::NetworkCut { ways } => fill(Text::EvNetworkCut, &[&ways.to_string()]),
+        EventKind::NetworkCut { ways: link_count } => fill(Text::EvNetworkCut, &[&link_count.to_string()]),
         EventKind::NetworkHealed => lang.translate(Text::EvNetworkHealed).to_owned(),
         EventKind::LinkImpaired { to } => {
             fill(Text::EvImpaired, &[&site_name(frame, lang, event.site), &site_name(frame, lang, to)])
         }
-        EventKind::OrderRefused { task: t, node: n, term, current, what, .. } => {
-            order_refused(frame, lang, n, what, &task(t), [term, current])
+        EventKind::OrderRefused { task, node, term, current, what: message, .. } => {
+            order_refused(frame, lang, node, message, &task_name(task), [term, current])
         }
         ref other => match (container::sentence(frame, lang, other), event.site) {
-            (Some(told), _) => told,
+            (Some(text), _) => text,
             (None, Site::Control(id)) => replica_sentence(frame, lang, id, other),
             (None, _) => node_sentence(frame, lang, other),
         },
     }
 }
 
-/// A worker refuses an order of the first period, because it knows of the second.
-fn order_refused(frame: &Frame, lang: Lang, node: NodeId, what: MessageKind, about: &str, periods: [u32; 2]) -> String {
-    let words = Vocabulary::of(&frame.view, lang);
-    let [old, new] = periods.map(|period| words.term_label(Term(period.into())));
-    words.fill(Text::EvOrderRefused, &[&frame.node_name(node), message_name(lang, what), about, &old, &new])
+/// Describes a worker's refusal of an order from the term `periods[0]`, because it has seen the term `periods[1]`.
+fn order_refused(frame: &Frame, lang: Lang, node: NodeId, message: MessageKind, subject: &str, periods: [u32; 2]) -> String {
+    let vocabulary = Vocabulary::of(&frame.view, lang);
+    let [old, new] = periods.map(|period| vocabulary.term_label(Term(period.into())));
+    vocabulary.fill(Text::EvOrderRefused, &[&frame.node_name(node), message_name(lang, message), subject, &old, &new])
 }
 
-/// The part of [`sentence`] about one control node, or the network between them.
+/// Implements [`sentence`] for events about a control node or the network between control nodes.
 fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) -> String {
     let name = frame.replica_name(id);
-    let words = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::of(&frame.view, lang);
     match *kind {
         EventKind::Protocol { ref note } => vocabulary::reason(frame, lang, id, note),
         EventKind::Consensus { ref note } => raft::sentence(frame, lang, id, note),
         EventKind::TookOffice { term, open: 0 } => {
-            words.fill(Text::EvTookOffice, &[&name, &words.term_label(Term(term))])
+            vocabulary.fill(Text::EvTookOffice, &[&name, &vocabulary.term_label(Term(term))])
         }
         EventKind::TookOffice { term, open } => {
-            words.fill(Text::EvTookOfficeOpen, &[&name, &words.term_label(Term(term)), &open.to_string()])
+            vocabulary.fill(Text::EvTookOfficeOpen, &[&name, &vocabulary.term_label(Term(term)), &open.to_string()])
         }
-        EventKind::LeftOffice { term } => words.fill(Text::EvLeftOffice, &[&name, &words.term_label(Term(term))]),
+        EventKind::LeftOffice { term } => vocabulary.fill(Text::EvLeftOffice, &[&name, &vocabulary.term_label(Term(term))]),
         EventKind::ReplicaCrashed { lost: 0 } => lang.fill(Text::EvReplicaCrashed, &[&name]),
         EventKind::ReplicaCrashed { lost } => lang.fill(Text::EvReplicaCrashedLost, &[&name, &lost.to_string()]),
         EventKind::ReplicaRestarted => lang.fill(Text::EvReplicaRestarted, &[&name]),
@@ -171,101 +171,101 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::ReadAnswered { index, .. } => lang.fill(Text::EvRead, &[&name, &index.to_string()]),
         EventKind::ReadRefused { .. } => lang.fill(Text::EvReadRefused, &[&name]),
         EventKind::Broken { violation } => {
-            let promise = lang.translate(invariant_text(violation.invariant));
-            lang.fill(Text::EvBroken, &[promise, &describe_violation(frame, lang, &violation)])
+            let property = lang.translate(invariant_text(violation.invariant));
+            lang.fill(Text::EvBroken, &[property, &describe_violation(frame, lang, &violation)])
         }
         ref other => node_sentence(frame, lang, other),
     }
 }
 
-/// The part of [`sentence`] about nodes alone.
+/// Implements [`sentence`] for events that concern only a worker node.
 fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
-    let about = |text: Text, node: NodeId| lang.fill(text, &[&frame.node_name(node)]);
+    let describe = |text: Text, node: NodeId| lang.fill(text, &[&frame.node_name(node)]);
     match *kind {
-        EventKind::NodeCrashed { node, lost: 0 } => about(Text::EvCrashedNone, node),
-        EventKind::NodeCrashed { node, lost: 1 } => about(Text::EvCrashedOne, node),
+        EventKind::NodeCrashed { node, lost: 0 } => describe(Text::EvCrashedNone, node),
+        EventKind::NodeCrashed { node, lost: 1 } => describe(Text::EvCrashedOne, node),
         EventKind::NodeCrashed { node, lost } => {
             lang.fill(Text::EvCrashed, &[&frame.node_name(node), &lost.to_string()])
         }
-        EventKind::NodeRestarted { node } => about(Text::EvRestarted, node),
-        EventKind::NodePaused { node } => about(Text::EvPaused, node),
-        EventKind::NodeResumed { node } => about(Text::EvResumed, node),
+        EventKind::NodeRestarted { node } => describe(Text::EvRestarted, node),
+        EventKind::NodePaused { node } => describe(Text::EvPaused, node),
+        EventKind::NodeResumed { node } => describe(Text::EvResumed, node),
         EventKind::NodeSlowed { node, speed } => {
             let speed = format!("{}×", format_decimal(f64::from(speed) / 1_000.0, 2));
             lang.fill(Text::EvSlowed, &[&frame.node_name(node), &speed])
         }
-        EventKind::NodeAdded { node } => about(Text::EvAdded, node),
-        EventKind::NodeRemoved { node } => about(Text::EvRemoved, node),
+        EventKind::NodeAdded { node } => describe(Text::EvAdded, node),
+        EventKind::NodeRemoved { node } => describe(Text::EvRemoved, node),
         EventKind::NodeDown { node, silence, timeout } => {
             lang.fill(Text::EvDown, &[&frame.node_name(node), &format_duration(silence), &format_duration(timeout)])
         }
-        EventKind::NodeUp { node } => about(Text::EvUp, node),
+        EventKind::NodeUp { node } => describe(Text::EvUp, node),
         _ => String::new(),
     }
 }
 
-/// What stands under the stage: the sentence of the last thing worth telling, or how things are.
+/// The text below the main picture: the latest notable event, or else the current status.
 pub struct Narration {
     /// The sentence.
     pub text: String,
-    /// True when something happened, so that it is worth being read aloud.
+    /// Whether the text reports an event rather than a status, and is therefore worth reading aloud.
     pub is_news: bool,
 }
 
-/// What is told below the stage: what happened, and what that means or how things are since.
+/// The caption below the main picture: an event, and its meaning or the resulting state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StageCaption {
-    /// What happened.
+    /// The main sentence.
     pub text: String,
-    /// What stands below it, in smaller type.
+    /// The second line, shown in smaller type.
     pub detail: String,
 }
 
-/// Simulated time for which news stays: at least this long, and longer when time runs fast.
+/// The number of seconds of playback for which an event stays in the caption.
 const CAPTION_SECONDS: u64 = 4;
 
-/// For how much simulated time an event is news.
+/// Returns the simulated time for which an event stays in the caption. It grows with the playback speed, and is at least half of `CAPTION_SECONDS`.
 fn caption_duration(frame: &Frame) -> Duration {
     Duration(frame.speed.simulated_micros(CAPTION_SECONDS).max(CAPTION_SECONDS * 500_000))
 }
 
-/// Tells the moment.
+/// Returns the narration for `frame`.
 pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let view = &frame.view;
     let tally = &view.tally;
-    let calm = |text: String| Narration { text, is_news: false };
+    let status_text = |text: String| Narration { text, is_news: false };
     if view.over {
-        return calm(ending::end_caption(frame, lang).text);
+        return status_text(ending::end_caption(frame, lang).text);
     }
     if frame.is_behind {
-        return calm(lang.fill(Text::NarrateBehind, &[&frame.speed.label()]));
+        return status_text(lang.fill(Text::NarrateBehind, &[&frame.speed.label()]));
     }
     let trace = frame.trace();
-    let seen = frame.timeline.last_mark_before(view.next);
-    let fresh = caption_duration(frame);
-    if let Some(event) = seen.filter(|seen| view.now.since(seen.at) <= fresh).and_then(|seen| trace.get(seen.seq)) {
+    let last_mark = frame.timeline.last_mark_before(view.next);
+    let max_age = caption_duration(frame);
+    if let Some(event) = last_mark.filter(|last_mark| view.now.since(last_mark.at) <= max_age).and_then(|last_mark| trace.get(last_mark.seq)) {
         return Narration { text: headline(frame, lang, event), is_news: true };
     }
     if view.next == Seq(0) {
-        // A caption stays until it can have been read, so this one is still true when things have begun to happen.
-        return calm(match view.control.len() {
+        // A caption stays long enough to be read, so this one must remain true after the first events.
+        return status_text(match view.control.len() {
             2.. => lang.translate(Text::NarrateStartVacant).to_owned(),
             _ => lang.count(view.workers.len() as u64, Text::NarrateStartOne, Text::NarrateStart),
         });
     }
-    if let Some(story) = view.metrics.resilience.as_ref().and_then(|_| incident::clients_caption(frame, lang)) {
-        return calm(story);
+    if let Some(text) = view.metrics.resilience.as_ref().and_then(|_| incident::clients_caption(frame, lang)) {
+        return status_text(text);
     }
     if !view.services.is_empty() && view.classes.is_empty() {
         let tally = &view.container_tally;
         let [ready, desired] = [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
-        return calm(lang.fill(Text::NarrateContainers, &[&ready, &desired]));
+        return status_text(lang.fill(Text::NarrateContainers, &[&ready, &desired]));
     }
     let [running, waiting, done] = [tally.running, tally.waiting, tally.completed].map(|count| count.to_string());
-    calm(lang.fill(Text::NarrateCalm, &[&running, &waiting, &done]))
+    status_text(lang.fill(Text::NarrateCalm, &[&running, &waiting, &done]))
 }
 
-/// Where the tasks stand, in a sentence; nothing where there are none.
+/// Returns a sentence with the task counts, or an empty string if there are no tasks.
 pub fn task_summary(frame: &Frame, lang: Lang) -> String {
     let tally = &frame.view.tally;
     if frame.view.classes.is_empty() || tally.arrived == 0 {
@@ -275,12 +275,12 @@ pub fn task_summary(frame: &Frame, lang: Lang) -> String {
     lang.fill(Text::StoryCounts, &counts.map(|count| count.to_string()).each_ref().map(String::as_str))
 }
 
-/// "1 replica", "8 replicas".
+/// Formats a replica count, such as "1 replica" or "8 replicas".
 pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
     lang.count(count, Text::ReplicaCountOne, Text::ReplicaCount)
 }
 
-/// The event as a sentence of its own. What a scenario calls something keeps its letters.
+/// Describes `event` as a complete sentence with a full stop. Names from the scenario are never capitalised.
 pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
     const CAPITALISED_WORDS: [&str; 4] = ["the ", "all ", "safety ", "services "];
     let mut text = news_sentence(frame, lang, event);
@@ -290,21 +290,21 @@ pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
     text + lang.translate(Text::FullStop)
 }
 
-/// The event as news: for a lost node, how many tasks went back because of it; else the event's own sentence.
+/// Describes `event` for a caption. For a node that was declared down, reports how many tasks were requeued as a result, if any. Otherwise returns [`sentence`].
 pub fn news_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let EventKind::NodeDown { node, .. } = event.kind else { return sentence(frame, lang, event) };
     let trace = frame.trace();
     let after = trace.since(event.seq).take_while(|later| later.at == event.at && later.seq < frame.view.next);
-    let back =
+    let requeued =
         after.filter(|later| matches!(later.kind, EventKind::TaskRequeued { reason: RequeueReason::NodeLost, .. }));
-    match back.count() {
+    match requeued.count() {
         0 => sentence(frame, lang, event),
         1 => lang.fill(Text::NarrateRequeuedOne, &[&frame.node_name(node)]),
         count => lang.fill(Text::NarrateRequeued, &[&frame.node_name(node), &count.to_string()]),
     }
 }
 
-/// What a place is called.
+/// Returns the display name of `site`.
 pub fn site_name(frame: &Frame, lang: Lang, site: Site) -> String {
     match site {
         Site::Client(class) => lang.fill(Text::SiteClient, &[&frame.class_name(lang, class)]),
@@ -316,7 +316,7 @@ pub fn site_name(frame: &Frame, lang: Lang, site: Site) -> String {
     }
 }
 
-/// The name of a policy by its place in its family's table.
+/// Returns the name of the policy at `index` in its family's table.
 pub fn policy_name_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
     let index = usize::from(index);
     match family {
@@ -327,9 +327,9 @@ pub fn policy_name_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static s
     }
 }
 
-/// What a message is called.
-pub fn message_name(lang: Lang, what: MessageKind) -> &'static str {
-    lang.translate(match what {
+/// Returns the display name of a kind of message.
+pub fn message_name(lang: Lang, message: MessageKind) -> &'static str {
+    lang.translate(match message {
         MessageKind::Resilience(message) => incident::message_text(message),
         MessageKind::Repair(RepairMessage::RepairRequest) => Text::MsgRepairRequest,
         MessageKind::Repair(RepairMessage::RepairReply) => Text::MsgRepairReply,

@@ -1,7 +1,6 @@
 //! The messages between the playground and its background worker.
 //!
-//! A [`Job`] and [`WorkerMessage`] are JSON texts, which the core reads anyway. A [`Request`] is the first item of an array, and its files
-//! follow. Its answer and all that is written come back in an array too: they may be longer than the core's texts.
+//! [`Job`] and [`WorkerMessage`] are sent as JSON, for which the core already has a parser. A [`Request`] is sent as the first item of an array, followed by its files. Answers to requests and exported files also come back in an array, because they may exceed the size limit of the core's parser.
 
 pub mod cluster;
 pub mod file;
@@ -12,60 +11,60 @@ use switchyard::import::table::ColumnMap;
 use switchyard::race::{Curves, FewestOutcome, FewestPlan, FewestTrial, Setting};
 use switchyard::scenario::{Additions, Scenario};
 
-/// The worker's name, by which the engine knows whom it serves.
+/// The name of the web worker, from which the engine recognises that it serves the playground.
 pub const NAME: &str = "playground";
 
-/// What is asked of the worker.
+/// A job for the background worker.
 #[derive(Serialize, Deserialize)]
 pub enum Job {
-    /// The figures of lanes at rising load.
+    /// A sweep that computes the metrics of several settings at increasing load.
     Sweep {
-        /// What is run.
+        /// The scenario to run.
         scenario: Box<Scenario>,
-        /// Its later keys.
+        /// The scenario's keys that were added after version 0.1.0.
         additions: Additions,
-        /// The lanes.
+        /// The settings to compare, one for each lane of the race.
         settings: Vec<Setting>,
-        /// The loads.
+        /// The load levels (ρ) to run.
         rhos: Vec<f64>,
-        /// How often each.
+        /// The number of seeds to run for each setting and load.
         seeds: u32,
     },
-    /// One trial of a search for the fewest, in a scenario with its later keys.
+    /// One trial of a search for the smallest count that meets a goal, with the scenario and its `Additions`.
     Trial(Box<Scenario>, Additions, FewestPlan, FewestTrial),
-    /// Something that leaves the page as a file.
+    /// An export to a file.
     Write(ExportRequest),
-    /// The frames of a clip, each told as [`WorkerMessage::Written`].
+    /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].
     Frames {
-        /// The figure.
+        /// The figure to render in each frame.
         order: ExportRequest,
-        /// The moments, in microseconds.
+        /// The simulated time of each frame, in microseconds.
         moments: Vec<u64>,
     },
 }
 
-/// What is asked about files.
+/// A request to the worker that may be accompanied by files.
 #[derive(Serialize, Deserialize)]
 pub enum Request {
-    /// Something about a Kubernetes cluster.
+    /// A question about a Kubernetes cluster.
     Cluster(cluster::Question),
-    /// The scenario of the file with this name, whose bytes follow; with columns, it is a table.
+    /// A request to read a scenario from the named file, whose bytes follow. If a `ColumnMap` is given, the file is read as a table.
     Open(String, Option<ColumnMap>),
 }
 
-/// What the worker tells.
+/// A message from the worker to the page.
 #[derive(Serialize, Deserialize)]
 pub enum WorkerMessage {
-    /// It is there, and takes a job.
+    /// The worker has started and can accept a job.
     Ready,
-    /// So much is done, 0 to 1.
+    /// The completed fraction of a sweep, from 0 to 1, and the curves so far.
     Progress(f64, Curves),
-    /// All is done.
+    /// The final curves of a sweep.
     Done(Curves),
-    /// What a trial came to.
+    /// A trial and its outcome.
     Tried(FewestTrial, FewestOutcome),
-    /// This was to be written, or is the answer to a [`Request`].
+    /// The content of an export, or the answer to a [`Request`].
     Written(String),
-    /// It came to nothing.
+    /// The error message of a failed job.
     Failed(String),
 }

@@ -1,4 +1,4 @@
-//! The outcome of a whole run in the measures of its subject, and how two outcomes differ.
+//! The final metrics of a run, selected by the kind of picture that shows it, and their comparison with an earlier run.
 
 use super::{paxos, ring};
 use crate::frame::Frame;
@@ -9,157 +9,157 @@ use switchyard::clock::{Duration, Time};
 use switchyard::race::{FIGURES, Unit, Work, shortfalls};
 use switchyard::subject::PictureKind;
 
-/// Measures that count what was lost, so that undone work cannot improve them.
-const LOSSES: [Text; 4] = [Text::DisksBroken, Text::MeasureShardsLost, Text::Outage, Text::MeasureFailed];
+/// Metrics that count losses, which a run cannot improve by leaving work unfinished.
+/*>>LOSS_METRICS*/ const LOSSES: [Text; 4] = [Text::DisksBroken, Text::MeasureShardsLost, Text::Outage, Text::MeasureFailed];
 
-/// A label and a value as it is shown. Values that look the same count as equal.
+/// A metric's label and formatted value. Values that are formatted alike count as equal.
 type Metric = (Text, String);
 
-/// The measures of a run that is over, the most telling first.
+/// The metrics of a finished run, the most relevant first.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
     metrics: Vec<Metric>,
     work: Work,
-    /// True when the outage lasts to the end of the run, and would have gone on. Two such cannot be compared.
+    /// Whether the outage was still going on when the run ended. Two such outages cannot be compared.
     is_outage_open: bool,
 }
 
-/// A measure in which two outcomes differ.
+/// A metric in which two outcomes differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// Its label.
+    /// The metric's label.
     pub label: Text,
-    /// Its value in the one, and in the earlier one.
+    /// The formatted values in the current run and in the earlier run, in that order.
     pub values: [String; 2],
 }
 
 impl Outcome {
-    /// That of the run which has this end.
-    pub fn of(ending: &Frame) -> Self {
-        let work = Work::of(&ending.view);
+    /// Computes the outcome of a run from its final frame.
+    /*>>from_final_frame*/ pub fn of(final_frame: &Frame) -> Self {
+        let work = Work::of(&final_frame.view);
         let undone = (Text::MeasureUndone, format_trimmed(work.undone, 0));
-        let is_outage_open = ending.view.metrics.clients().is_some_and(|it| !it.has_recovered());
-        let measures = metrics(ending, is_outage_open).into_iter().flatten().chain([undone]).collect();
+        let is_outage_open = final_frame.view.metrics.clients().is_some_and(|clients| !clients.has_recovered());
+        let measures = metrics(final_frame, is_outage_open).into_iter().flatten().chain([undone]).collect();
         Self { metrics: measures, work, is_outage_open }
     }
 
-    /// Its value of a measure.
+    /// Returns the formatted value of the metric with this `label`.
     pub fn value(&self, label: Text) -> Option<&str> {
-        self.metrics.iter().find(|(own, _)| *own == label).map(|(_, value)| value.as_str())
+        self.metrics.iter().find(|(candidate, _)| *candidate == label).map(|(_, value)| value.as_str())
     }
 
-    fn comparable(&self, earlier: &Self) -> impl Iterator<Item = &Metric> {
-        let are_open = self.is_outage_open && earlier.is_outage_open;
-        self.metrics.iter().filter(move |(label, _)| !(are_open && *label == Text::Outage))
+    /*>>comparable_metrics*/ fn comparable(&self, earlier: &Self) -> impl Iterator<Item = &Metric> {
+        let both_outages_open = self.is_outage_open && earlier.is_outage_open;
+        self.metrics.iter().filter(move |(label, _)| !(both_outages_open && *label == Text::Outage))
     }
 
-    /// Where it differs from an earlier outcome. Times are of finished work only, so a shortfall goes before them.
+    /// Returns the metrics that differ from `earlier`. Times cover only finished work, so if one run completed markedly less, the unfinished work is listed before them.
     pub fn differences(&self, earlier: &Self) -> Vec<Change> {
-        let differs = |(label, value): &Metric| {
+        let to_change = |(label, value): &Metric| {
             let before = earlier.value(*label).filter(|before| before != value)?;
             Some(Change { label: *label, values: [value.clone(), before.to_owned()] })
         };
-        let mut all: Vec<_> = self.comparable(earlier).filter_map(differs).collect();
-        let falls_short = shortfalls(&[self.work, earlier.work]).iter().any(Option::is_some);
-        if falls_short && all.first().is_some_and(|first| !LOSSES.contains(&first.label)) {
-            let undone = all.pop_if(|last| last.label == Text::MeasureUndone);
-            all.splice(..0, undone);
+        let mut changes: Vec<_> = self.comparable(earlier).filter_map(to_change).collect();
+        let has_shortfall = shortfalls(&[self.work, earlier.work]).iter().any(Option::is_some);
+        if has_shortfall && changes.first().is_some_and(|first| !LOSSES.contains(&first.label)) {
+            let undone = changes.pop_if(|last| last.label == Text::MeasureUndone);
+            changes.splice(..0, undone);
         }
-        all
+        changes
     }
 
-    /// A headline and a second line. `settings` name this run and the earlier one.
-    pub fn sentences(&self, earlier: &Self, lang: Lang, [setting, before]: [&str; 2]) -> [String; 2] {
+    /// Returns a headline and a second line that compare this run with `earlier`. `setting` and `earlier_setting` are the names of the two runs.
+    pub fn sentences(&self, earlier: &Self, lang: Lang, [setting, earlier_setting]: [&str; 2]) -> [String; 2] {
         // A line never breaks within a value.
-        let whole = |value: &str| value.replace(' ', "\u{a0}");
-        let named = |label: Text, value: &str| format!("{} {}", lang.translate(label), whole(value));
-        let say = |text, first: &str, Change { label, values: [value, old] }: &Change| {
-            lang.fill(text, &[first, &named(*label, value), &whole(old)])
+        let non_breaking = |value: &str| value.replace(' ', "\u{a0}");
+        let format_metric = |label: Text, value: &str| format!("{} {}", lang.translate(label), non_breaking(value));
+        let describe_change = |text, run_name: &str, Change { label, values: [value, old] }: &Change| {
+            lang.fill(text, &[run_name, &format_metric(*label, value), &non_breaking(old)])
         };
         let differences = self.differences(earlier);
         let (label, value) = self.comparable(earlier).next().expect("undone work is always measured");
-        let same = || lang.fill(Text::KnobSame, &[setting, &named(*label, value)]);
-        let against = || lang.fill(Text::KnobAgainst, &[before]);
+        let unchanged_text = || lang.fill(Text::KnobSame, &[setting, &format_metric(*label, value)]);
+        let baseline_text = || lang.fill(Text::KnobAgainst, &[earlier_setting]);
         [
-            differences.first().map_or_else(same, |first| say(Text::KnobDiffers, setting, first)),
-            differences.get(1).map_or_else(against, |second| say(Text::KnobAlso, before, second)),
+            differences.first().map_or_else(unchanged_text, |first| describe_change(Text::KnobDiffers, setting, first)),
+            differences.get(1).map_or_else(baseline_text, |second| describe_change(Text::KnobAlso, earlier_setting, second)),
         ]
     }
 }
 
-fn metrics(ending: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
-    let view = &ending.view;
-    let metrics = &ending.view.metrics;
-    let named = |label: Text, key: &str| {
-        let figure = FIGURES.iter().find(|figure| figure.key == key)?;
-        Some((label, format_value(figure.unit, figure.of(metrics, &view.tally)?)))
+fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
+    let view = &final_frame.view;
+    let metrics = &final_frame.view.metrics;
+    let labelled_metric = |label: Text, key: &str| {
+        let definition = FIGURES.iter().find(|definition| definition.key == key)?;
+        Some((label, format_value(definition.unit, definition.of(metrics, &view.tally)?)))
     };
-    let known = |key: &str| named(metric_label(key)?, key);
+    let metric = |key: &str| labelled_metric(metric_label(key)?, key);
     let count = |label: Text, count: u64| Some((label, count.to_string()));
     let time = |label: Text, value: f64| (metrics.all.tasks > 0).then(|| (label, format_seconds(value)));
-    let wait = known("wait_mean");
-    let longest = time(Text::MeasureLongestWait, metrics.all.wait.max);
-    let latency = named(Text::MeasureLatency, "turnaround_mean");
-    let tail = named(Text::ClientP99, "turnaround_p99");
-    let makespan = named(Text::Makespan, "makespan");
+    let wait = metric("wait_mean");
+    let longest_wait = time(Text::MeasureLongestWait, metrics.all.wait.max);
+    let latency = labelled_metric(Text::MeasureLatency, "turnaround_mean");
+    let p99_latency = labelled_metric(Text::ClientP99, "turnaround_p99");
+    let makespan = labelled_metric(Text::Makespan, "makespan");
     let violations = count(Text::DisksBroken, view.control_tally.broken);
-    match ending.picture_kind {
+    match final_frame.picture_kind {
         PictureKind::Queue => vec![
-            named(Text::MeasureMissed, "missed").filter(|_| metrics.all.due > 0),
-            longest.clone().filter(|_| view.queue_policy.key == "priority"),
+            labelled_metric(Text::MeasureMissed, "missed").filter(|_| metrics.all.due > 0),
+            longest_wait.clone().filter(|_| view.queue_policy.key == "priority"),
             wait,
-            named(Text::MeasureResponse, "response_mean"),
-            longest.filter(|_| view.queue_policy.key != "priority"),
+            labelled_metric(Text::MeasureResponse, "response_mean"),
+            longest_wait.filter(|_| view.queue_policy.key != "priority"),
             time(Text::MeasureWeighted, metrics.all.weighted_turnaround),
             count(Text::MeasurePreemptions, view.tally.preempted),
         ],
-        PictureKind::Balance => vec![named(Text::MeasureFailed, "clients_failed"), latency, tail],
+        PictureKind::Balance => vec![labelled_metric(Text::MeasureFailed, "clients_failed"), latency, p99_latency],
         PictureKind::Ring => vec![
-            metrics.elastic.as_ref().and_then(|it| count(Text::MeasureShardsLost, it.data?.lost.into())),
-            known("elastic_moved")
-                .or_else(|| Some((Text::MeasureKeysMoved, format_value(Unit::Share, ring::moved_share(ending)?)))),
-            known("elastic_imbalance"),
+            metrics.elastic.as_ref().and_then(|elastic| count(Text::MeasureShardsLost, elastic.data?.lost.into())),
+            metric("elastic_moved")
+                .or_else(|| Some((Text::MeasureKeysMoved, format_value(Unit::Share, ring::moved_share(final_frame)?)))),
+            metric("elastic_imbalance"),
             latency,
-            tail,
+            p99_latency,
         ],
         PictureKind::Packing => {
-            vec![known("batch_done"), known("batch_starved"), known("batch_turnaround"), wait, longest, makespan]
+            vec![metric("batch_done"), metric("batch_starved"), metric("batch_turnaround"), wait, longest_wait, makespan]
         }
-        PictureKind::Job => vec![makespan, known("batch_wasted"), wait],
+        PictureKind::Job => vec![makespan, metric("batch_wasted"), wait],
         PictureKind::Autoscale => vec![
-            known("elastic_reversals").filter(|_| view.tally.arrived > 0),
-            tail,
-            metrics.elastic.as_ref().map(|it| (Text::MeasureBill, format_value(Unit::Money, it.bill.total))),
+            metric("elastic_reversals").filter(|_| view.tally.arrived > 0),
+            p99_latency,
+            metrics.elastic.as_ref().map(|elastic| (Text::MeasureBill, format_value(Unit::Money, elastic.bill.total))),
             count(Text::MeasureRestarts, view.container_tally.restarts),
             view.services
                 .iter()
-                .filter_map(|it| it.time_to_ready)
+                .filter_map(|service| service.time_to_ready)
                 .reduce(f64::max)
-                .map(|it| (Text::MeasureReady, format_seconds(it))),
+                .map(|seconds| (Text::MeasureReady, format_seconds(seconds))),
         ],
         PictureKind::Requests => vec![
-            metrics.clients().map(|it| {
-                (Text::Outage, [if is_outage_open { "≥ " } else { "" }, &format_seconds(it.outage)].concat())
+            metrics.clients().map(|clients| {
+                (Text::Outage, [if is_outage_open { "≥ " } else { "" }, &format_seconds(clients.outage)].concat())
             }),
-            named(Text::MeasureFailed, "clients_failed"),
-            known("clients_p99"),
-            known("clients_amplification"),
+            labelled_metric(Text::MeasureFailed, "clients_failed"),
+            metric("clients_p99"),
+            metric("clients_amplification"),
             latency,
         ],
         PictureKind::Detector => {
             let keys = ["availability_downtime", "availability_price", "detector_time", "detector_false_alarms"];
-            keys.into_iter().chain(["detector_messages"]).map(known).collect()
+            keys.into_iter().chain(["detector_messages"]).map(metric).collect()
         }
         _ => vec![
             violations,
-            (ending.picture_kind == PictureKind::Paxos).then(|| {
+            (final_frame.picture_kind == PictureKind::Paxos).then(|| {
                 let never = || format!("> {}", format_duration(view.now.since(Time::ZERO)));
                 (
                     Text::MeasureChosen,
-                    paxos::chosen_at(ending).map_or_else(never, |at| format_duration(at.since(Time::ZERO))),
+                    paxos::chosen_at(final_frame).map_or_else(never, |at| format_duration(at.since(Time::ZERO))),
                 )
             }),
-            known("disks_down"),
+            metric("disks_down"),
             count(Text::MeasureDone, view.tally.completed).filter(|_| view.tally.arrived > 0),
             Some((Text::MeasureLeaderless, format_duration(Duration(view.control_tally.leaderless_us)))),
         ],
@@ -172,25 +172,25 @@ mod tests {
     use crate::subject::Picture;
     use crate::subject::check::player;
 
-    fn turned(key: &str, label: &str) -> [String; 2] {
+    /*>>sentences_after_choosing*/ fn turned(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
-        let origin = player.frame().session().scenario().clone();
-        let knob = (Picture::of(&origin).unwrap().knob)(&origin, Lang::En).unwrap();
+        let original = player.frame().session().scenario().clone();
+        let knob = (Picture::of(&original).unwrap().knob)(&original, Lang::En).unwrap();
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
-        player.load_variant(choice.apply_to(&origin).unwrap().into(), origin.into()).unwrap();
+        player.load_variant(choice.apply_to(&original).unwrap().into(), original.into()).unwrap();
         let frame = player.frame_after_lookahead();
-        let [own, earlier] = [&frame.final_frame, &frame.baseline].map(|end| Outcome::of(end.as_ref().unwrap()));
-        own.sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label]).map(|it| it.replace('\u{a0}', " "))
+        let [current, earlier] = [&frame.final_frame, &frame.baseline].map(|end| Outcome::of(end.as_ref().unwrap()));
+        current.sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label]).map(|sentence| sentence.replace('\u{a0}', " "))
     }
 
     #[test]
-    fn outages_that_do_not_end_are_neither_longer_nor_as_before() {
+    fn comparison_skips_outages_that_end_in_neither_run() {
         let mut player = player("metastable");
         let earlier = Outcome::of(player.frame_after_lookahead().final_frame.as_ref().unwrap());
-        let mut own = earlier.clone();
-        own.metrics[0].1 = "≥ 1 s".to_owned();
-        let [said, _] = own.sentences(&earlier, Lang::En, ["A", "B"]);
-        assert_eq!(said, "A: failed requests 2400, as before.");
+        let mut current = earlier.clone();
+        current.metrics[0].1 = "≥ 1 s".to_owned();
+        let [headline, _] = current.sentences(&earlier, Lang::En, ["A", "B"]);
+        assert_eq!(headline, "A: failed requests 2400, as before.");
     }
 
     #[test]

@@ -1,7 +1,6 @@
 //! The picture `packing`: nodes as bins, tasks as blocks to scale, and the processors over time.
 //!
-//! Every scenario has the same parts: the queue, the bins, the schedule and a bar for each class, job or tenant. Its
-//! [`Topic`] decides which of them is the main one, which stays when the room is small.
+//! Every scenario has the same parts: the queue, the bins, the schedule and a bar for each class, job or tenant. The scenario's [`Topic`] selects the main part, which is still shown when space is short.
 
 mod model;
 mod bins;
@@ -27,66 +26,66 @@ pub const PICTURE: Picture = Picture {
     knob: knob::of,
 };
 
-/// The least height in which both the bins and the schedule can be read.
+/// The minimum height at which both the bins and the schedule are legible.
 const TALL_HEIGHT_MIN: f64 = 440.0;
 
-fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let model = Model::new(canvas.frame, &session, canvas.lang);
     if model.topic == Topic::Holding {
-        gangs::draw(pen, &model, canvas)
+        gangs::draw(svg, &model, canvas)
     } else if canvas.is_narrow() {
-        draw_narrow(pen, &model, canvas)
+        draw_narrow(svg, &model, canvas)
     } else {
-        draw_wide(pen, &model, canvas.area)
+        draw_wide(svg, &model, canvas.area)
     }
     canvas.area.height
 }
 
-/// The queue and the bins.
-fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+/// Draws only the queue and the bins, and returns the height used.
+fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
-    draw_main(pen, &Model::new(canvas.frame, &session, canvas.lang), canvas.area, false);
+    draw_main(svg, &Model::new(canvas.frame, &session, canvas.lang), canvas.area, false);
     canvas.area.height
 }
 
-fn draw_wide(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let has_both = area.height >= TALL_HEIGHT_MIN && schedule::is_readable(model);
-    let row = if !has_both {
+fn draw_wide(svg: &mut SvgBuilder, model: &Model, area: Area) {
+    let shows_bins_and_schedule = area.height >= TALL_HEIGHT_MIN && schedule::is_readable(model);
+    let row = if !shows_bins_and_schedule {
         area
     } else if model.prefers_schedule() {
         let (above, row) = area.split_top(0.56 * area.height, GAP);
-        schedule::draw(pen, model, above);
+        schedule::draw(svg, model, above);
         row
     } else {
         let (row, below) = area.split_top(0.64 * area.height, GAP);
-        schedule::draw(pen, model, below);
+        schedule::draw(svg, model, below);
         row
     };
     let share = if model.is_multi_tenant() { 0.34 } else { 0.25 };
     let (main, side) = row.split_left(row.width - (share * row.width).max(200.0), GAP);
-    draw_main(pen, model, main, !has_both && model.prefers_schedule());
-    bars::draw(pen, &bars::of(model), side);
+    draw_main(svg, model, main, !shows_bins_and_schedule && model.prefers_schedule());
+    bars::draw(svg, &bars::of(model), side);
 }
 
-fn draw_narrow(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
+fn draw_narrow(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     let area = canvas.area;
     let bars = bars::of(model);
     if canvas.is_low() && !model.is_multi_tenant() {
-        return draw_main(pen, model, area, model.prefers_schedule());
+        return draw_main(svg, model, area, model.prefers_schedule());
     }
-    let each = if canvas.is_low() { 18.0 } else { 26.0 };
-    let height = (38.0 + each * bars.rows.len() as f64).min(0.48 * area.height);
+    let row_height = if canvas.is_low() { 18.0 } else { 26.0 };
+    let height = (38.0 + row_height * bars.rows.len() as f64).min(0.48 * area.height);
     let (main, below) = area.split_top(area.height - height - 6.0, 6.0);
-    draw_main(pen, model, main, model.prefers_schedule());
-    bars::draw(pen, &bars, below);
+    draw_main(svg, model, main, model.prefers_schedule());
+    bars::draw(svg, &bars, below);
 }
 
-/// The queue, beside the schedule or the bins.
-fn draw_main(pen: &mut SvgBuilder, model: &Model, area: Area, as_schedule: bool) {
+/// Draws the queue next to either the schedule or the bins.
+fn draw_main(svg: &mut SvgBuilder, model: &Model, area: Area, as_schedule: bool) {
     let as_schedule = as_schedule && schedule::is_readable(model);
     let share = if model.nodes.len() == 1 && !as_schedule { 0.4 } else { 0.17 };
     let (queue, rest) = area.split_left((share * area.width).max(if as_schedule { 66.0 } else { 76.0 }), GAP / 2.0);
-    bins::draw_queue(pen, model, queue);
-    if as_schedule { schedule::draw(pen, model, rest) } else { bins::draw(pen, model, rest) }
+    bins::draw_queue(svg, model, queue);
+    if as_schedule { schedule::draw(svg, model, rest) } else { bins::draw(svg, model, rest) }
 }

@@ -1,4 +1,4 @@
-//! The world of a frame, and a bounded window of its recent events.
+//! Access to a frame's `World`, to a bounded window of its recent events, and to the faults so far.
 
 use crate::frame::{Frame, StageSide};
 use crate::text::Text;
@@ -9,19 +9,26 @@ use switchyard::scenario::{Input, Step};
 use switchyard::trace::{Event, EventKind, Incident, Part, Trace};
 use switchyard::world::World;
 
-/// How many of the latest events are read.
-pub const LOOK_BACK: u64 = 10_000;
+/// The maximum number of recent events that are read.
+/*>>EVENT_WINDOW*/ pub const LOOK_BACK: u64 = 10_000;
 
-/// A stretch of time in which something was wrong.
+/// A period in which a node was crashed, paused or slow, or in which workers returned errors.
 #[derive(Clone, Copy)]
 pub struct Fault {
-    /// None for errors of all workers.
+    /// The affected node, or `None` for errors that affect all workers.
     pub node: Option<NodeId>,
-    /// The word for it.
+    /// The label for the kind of fault.
     pub kind: Text,
     pub from: Time,
     pub to: Option<Time>,
 }
+
+/// The number of events that are read from the time of each input that precedes the event window.
+const EVENTS_PER_INPUT: usize = 4;
+/// The maximum number of script steps, and of user inputs, that are examined for early faults.
+const INPUTS_MAX: usize = 32;
+/// The number of latest faults that are searched for the one that an event ends.
+const FAULT_SEARCH_MAX: usize = 256;
 
 pub fn world(frame: &Frame) -> Ref<'_, World> {
     Ref::map(frame.session(), |session| {
@@ -29,7 +36,7 @@ pub fn world(frame: &Frame) -> Ref<'_, World> {
     })
 }
 
-/// The events from a moment until the frame's, as far as they are within reach.
+/// Returns the events from time `from` up to `frame`, limited to the last `EVENT_WINDOW` events.
 pub fn events_since<'a>(
     frame: &Frame,
     trace: &'a Trace,
@@ -40,41 +47,41 @@ pub fn events_since<'a>(
     trace.since(Seq(first)).take(next.saturating_sub(first) as usize)
 }
 
-/// The moment from which all events are within reach.
+/// Returns the time at which the window of readable events begins.
 pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
     let first = frame.view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0);
     if first == 0 { Time::ZERO } else { trace.get(Seq(first)).map_or(frame.view.now, |event| event.at) }
 }
 
-/// The faults so far, by their beginnings. Beyond the reach, those that inputs caused.
+/// Returns the faults so far in order of start time. Before the event window, only faults caused by scripted or user inputs are found.
 pub fn faults(frame: &Frame) -> Vec<Fault> {
     let trace = frame.trace();
     let mut faults = Vec::new();
     let mut next = Seq(0);
     let horizon = window_start(frame, &trace);
-    let early = input_times(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(4));
+    let early = input_times(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(EVENTS_PER_INPUT));
     for event in early.filter(|event| event.at < horizon).chain(events_since(frame, &trace, horizon)) {
         if event.seq >= next {
             next = Seq(event.seq.0 + 1);
             update_faults(frame, &mut faults, event);
         }
     }
-    // The event does not say whether errors begin or end.
+    // A `Reconfigured` event does not record whether errors begin or end, so check the current error rate.
     let has_errors = frame.view.metrics.resilience.as_ref().is_some_and(|view| view.errors.rate > 0.0);
     faults.retain(|fault| fault.node.is_some() || fault.to.is_some() || has_errors);
     faults
 }
 
 fn input_times(frame: &Frame, before: Time) -> Vec<Time> {
-    let ends = |step: &Step| match &step.input {
-        Input::Stall(spell) => [step.at, step.at + spell.length],
+    let start_and_end = |step: &Step| match &step.input {
+        Input::Stall(stall) => [step.at, step.at + stall.length],
         _ => [step.at, Time::NEVER],
     };
     let session = frame.session();
-    let steps = session.scenario().script.iter().take(32).chain(session.inputs().iter().rev().take(32));
-    let mut moments: Vec<_> = steps.flat_map(ends).filter(|at| *at < before).collect();
-    switchyard::order::sort_by_key(&mut moments, |at| (at.0, 0));
-    moments
+    let steps = session.scenario().script.iter().take(INPUTS_MAX).chain(session.inputs().iter().rev().take(INPUTS_MAX));
+    let mut times: Vec<_> = steps.flat_map(start_and_end).filter(|at| *at < before).collect();
+    switchyard::order::sort_by_key(&mut times, |at| (at.0, 0));
+    times
 }
 
 fn update_faults(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
@@ -83,7 +90,7 @@ fn update_faults(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
         EventKind::NodePaused { node } => (Some(node), Some(Text::Paused)),
         EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => (Some(node), None),
         EventKind::NodeSlowed { node, speed } => {
-            let is_slow = frame.worker(node).is_some_and(|it| f64::from(speed) + 0.5 < it.nominal_speed * 1e3);
+            let is_slow = frame.worker(node).is_some_and(|worker| f64::from(speed) + 0.5 < worker.nominal_speed * 1e3);
             (Some(node), is_slow.then_some(Text::Slow))
         }
         EventKind::Resilience(ref incident) if matches!(**incident, Incident::Reconfigured { part: Part::Errors }) => {
@@ -92,7 +99,7 @@ fn update_faults(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
         }
         _ => return,
     };
-    if let Some(last) = faults.iter_mut().rev().take(256).find(|fault| fault.node == node) {
+    if let Some(last) = faults.iter_mut().rev().take(FAULT_SEARCH_MAX).find(|fault| fault.node == node) {
         last.to.get_or_insert(event.at);
     }
     faults.extend(kind.map(|kind| Fault { node, kind, from: event.at, to: None }));

@@ -1,7 +1,6 @@
-//! Single-decree Paxos: proposers, acceptors, the messages between them, and the ladder of ballots.
+//! The picture of single-decree Paxos: proposers, acceptors, the messages between them, and the list of ballots (the "ladder").
 //!
-//! Every node is an acceptor, and is drawn a second time as a proposer once it has started a ballot. Of a run with many
-//! decrees the latest is shown.
+//! Every node is an acceptor, and is drawn a second time as a proposer once it has started a ballot. If a run has several decrees, the latest is shown.
 
 mod decree;
 mod stage;
@@ -24,76 +23,76 @@ use switchyard_diagram::svg::SvgBuilder;
 pub const PICTURE: Picture =
     Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
 
-/// When a value was chosen.
+/// Returns the time at which the latest decree's value was chosen, if it has been.
 pub fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
     Decree::of(frame).chosen()?.chosen_at
 }
 
-fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let decree = Decree::of(canvas.frame);
     let area = canvas.area;
     if area.width >= 900.0 {
         let (stage, side) = area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
-        stage::draw(pen, canvas, &decree, stage);
-        ladder::draw_with_verdict(pen, canvas, &decree, side);
+        stage::draw(svg, canvas, &decree, stage);
+        ladder::draw_with_verdict(svg, canvas, &decree, side);
         return area.height;
     }
     let (verdict, rest) = area.split_top(if area.height < 440.0 { 28.0 } else { 48.0 }, 6.0);
-    ladder::verdict(pen, canvas, &decree, verdict);
+    ladder::verdict(svg, canvas, &decree, verdict);
     if canvas.is_low() || !canvas.is_narrow() && area.height < 500.0 {
-        stage::draw(pen, canvas, &decree, rest);
+        stage::draw(svg, canvas, &decree, rest);
     } else {
         let (stage, below) = rest.split_top(rest.height - (0.4 * area.height - 92.0).max(86.0), 8.0);
-        stage::draw(pen, canvas, &decree, stage);
-        ladder::draw_alone(pen, canvas, &decree, below);
+        stage::draw(svg, canvas, &decree, stage);
+        ladder::draw_alone(svg, canvas, &decree, below);
     }
     area.height
 }
 
-/// The nodes and their messages.
-fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    stage::draw(pen, canvas, &Decree::of(canvas.frame), canvas.area);
+/// Draws only the nodes and their messages, and returns the height used.
+fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+    stage::draw(svg, canvas, &Decree::of(canvas.frame), canvas.area);
     canvas.area.height
 }
 
-/// The rule that is broken; or, where proposers are too patient for a duel, when the second one starts; or the random wait.
+/// Returns the setting that the user can vary. If the scenario deliberately breaks a protocol rule, the knob toggles that rule. If the timeouts are too long for duelling proposers, it sets the second proposer's start time. Otherwise it sets the random backoff.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
     if let Some(mistake) = control.mistake() {
         return Some(rule_knob(control.key(), mistake, lang));
     }
     let Plan::Replicas { params: AnyParams::Paxos(params), .. } = *control.build() else { return None };
-    let [least, most] = params.common.timeout;
-    let mut starts = scenario.script.iter().enumerate().filter_map(|(place, step)| match &step.input {
-        Input::Timeout(name) => Some((place, step.at, name)),
+    let [min_timeout, max_timeout] = params.common.timeout;
+    let mut starts = scenario.script.iter().enumerate().filter_map(|(index, step)| match &step.input {
+        Input::Timeout(name) => Some((index, step.at, name)),
         _ => None,
     });
-    if let Some(((_, first, _), (place, own, name))) = starts.next().zip(starts.next())
-        && least < most
-        && least >= Common::default().timeout[0]
+    if let Some(((_, first_start, _), (index, second_start, name))) = starts.next().zip(starts.next())
+        && min_timeout < max_timeout
+        && min_timeout >= Common::default().timeout[0]
     {
-        let usual = [5_000, 15_000, 25_000, 45_000].map(|after| (first + Duration(after)).0 as f64);
-        let usual: Vec<_> =
-            usual.into_iter().filter(|at| scenario.until.is_none_or(|end| *at < end.0 as f64)).collect();
+        let presets = [5_000, 15_000, 25_000, 45_000].map(|after| (first_start + Duration(after)).0 as f64);
+        let presets: Vec<_> =
+            presets.into_iter().filter(|at| scenario.until.is_none_or(|end| *at < end.0 as f64)).collect();
         let choice = |at: f64| {
             let at = Time(at as u64).since(Time::ZERO);
-            Choice::new(format_duration(at), &format!("script.{place}.at"), at.to_string())
+            Choice::new(format_duration(at), &format!("script.{index}.at"), at.to_string())
         };
-        if usual.len() > 1 {
-            return Some(Knob::numeric(&lang.fill(Text::PaxosKnobStart, &[name]), own.0 as f64, &usual, choice));
+        if presets.len() > 1 {
+            return Some(Knob::numeric(&lang.fill(Text::PaxosKnobStart, &[name]), second_start.0 as f64, &presets, choice));
         }
     }
     let choice = |wait: f64| {
         let wait = Duration(wait as u64);
         let label = lang
             .fill(if wait.is_zero() { Text::PaxosKnobNone } else { Text::PaxosKnobUpTo }, &[&format_duration(wait)]);
-        Choice::new(label, "control.paxos.election_timeout_max", (least + wait).to_string())
+        Choice::new(label, "control.paxos.election_timeout_max", (min_timeout + wait).to_string())
     };
-    let usual = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
-    Some(Knob::numeric(lang.translate(Text::PaxosKnobWait), most.0.saturating_sub(least.0) as f64, &usual, choice))
+    let presets = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
+    Some(Knob::numeric(lang.translate(Text::PaxosKnobWait), max_timeout.0.saturating_sub(min_timeout.0) as f64, &presets, choice))
 }
 
-/// A knob that keeps a rule of a protocol, or breaks it by `mistake`.
+/// Returns a knob that switches between the correct `protocol` and its variant with the deliberate bug `mistake`.
 pub(super) fn rule_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
     Knob::categorical(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
         let label = lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });

@@ -1,6 +1,6 @@
-//! A queue discipline on one processor: the ready queue in its order, the CPU, and the Gantt chart that they make.
+//! The picture of a queue discipline on one processor: the ordered ready queue, the CPU, and the resulting Gantt chart.
 //!
-//! Nodes that are added while the run goes on are not drawn.
+//! Nodes that are added during the run are not drawn.
 
 mod order;
 mod model;
@@ -26,20 +26,20 @@ pub const PICTURE: Picture = Picture {
     knob: knob::knob,
 };
 
-fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::of(canvas.frame, canvas.lang);
     let gap = if canvas.is_low() || canvas.is_narrow() { 6.0 } else { GAP };
     let (above, below) = canvas.area.split_top(ready::height(canvas, &model), gap);
-    ready::draw(pen, canvas, &model, above);
-    chart::draw(pen, canvas, &model, below);
+    ready::draw(svg, canvas, &model, above);
+    chart::draw(svg, canvas, &model, below);
     canvas.area.height
 }
 
-/// The ready queue and the CPU.
-fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+/// Draws only the ready queue and the CPU, and returns the height used.
+fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::of(canvas.frame, canvas.lang);
     let height = if canvas.is_low() { canvas.area.height } else { ready::height(canvas, &model) };
     let (above, _) = canvas.area.split_top(height, 0.0);
-    ready::draw(pen, canvas, &model, above);
+    ready::draw(svg, canvas, &model, above);
     above.height
 }

@@ -1,7 +1,6 @@
-//! The picture `ring`: who owns which keys or shards, and what moved when a node last joined or left.
+//! The `ring` picture: the nodes that own each key or shard, and the items that moved when a node last joined or left.
 //!
-//! A method with a ring is drawn as one, the others as a grid. Owners are asked of the core's own balancers and partitioners. Under a
-//! balancer that does not hash, keys have no owners, and the picture is `balance`.
+//! Methods that use a hash ring are drawn as a ring, and the others as a grid. Owners are computed by the simulator's own balancers and partitioners. If the balancer does not hash, keys have no owners and the `balance` picture is drawn instead.
 
 mod owners;
 mod keys;
@@ -29,28 +28,28 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 pub const PICTURE: Picture =
     Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
 
-/// `None` where nothing has an owner.
+/// Returns the owners of the shards or keys, or `None` if nothing has an owner.
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
     let has_data = frame.session().scenario().data.is_some();
     if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
 }
 
-/// The share of keys that the last change of nodes has moved.
+/// Returns the share of keys that the last membership change moved.
 pub fn moved_share(frame: &Frame) -> Option<f64> {
     Some(owners_of(frame).filter(|owners| owners.has_changed())?.share(owners::RingItem::has_moved))
 }
 
-fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(pen, canvas) };
+fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+    let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(svg, canvas) };
     let area = canvas.area;
     let recent = RecentPicks::of(canvas.frame);
-    let is_upright = area.width < 1.3 * area.height;
-    let (main, side) = if is_upright {
+    let is_portrait = area.width < 1.3 * area.height;
+    let (main, side) = if is_portrait {
         area.split_top((area.height * if canvas.is_narrow() { 0.6 } else { 0.58 }).round(), 8.0)
     } else {
         area.split_left((area.width * 0.47).min(area.height * 1.35).round(), GAP)
     };
-    draw_owners(pen, canvas, &owners, &recent, main);
+    draw_owners(svg, canvas, &owners, &recent, main);
     let (first, second) = if side.height >= 340.0 {
         side.split_top((side.height * 0.56).round(), GAP)
     } else if side.width >= 600.0 {
@@ -65,29 +64,29 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     } else {
         (rows::draw, loads::draw)
     };
-    for (content, area) in [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0) {
-        let inner = card(pen, area);
-        content(pen, canvas, &owners, if area.width < 300.0 { inner.inset(-4.0, -4.0) } else { inner });
+    for (draw_content, area) in [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0) {
+        let inner = card(svg, area);
+        draw_content(svg, canvas, &owners, if area.width < 300.0 { inner.inset(-4.0, -4.0) } else { inner });
     }
     area.height
 }
 
-/// Who owns which keys.
-fn main(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.main)(pen, canvas) };
-    draw_owners(pen, canvas, &owners, &RecentPicks::of(canvas.frame), canvas.area);
+/// Draws only the ring or grid of owners, and returns the height used.
+fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+    let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.main)(svg, canvas) };
+    draw_owners(svg, canvas, &owners, &RecentPicks::of(canvas.frame), canvas.area);
     canvas.area.height
 }
 
-fn draw_owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
+fn draw_owners(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
     if owners.has_ring() {
-        wheel::draw(pen, canvas, owners, recent, area)
+        wheel::draw(svg, canvas, owners, recent, area)
     } else {
-        grids::owners(pen, canvas, owners, recent, area)
+        grids::owners(svg, canvas, owners, recent, area)
     }
 }
 
-/// What draws the content of a card.
+/// A function that draws the content of a card.
 type Card = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
 
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
@@ -110,9 +109,9 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             choice,
         ));
     }
-    let all = owners::PARTITIONERS;
-    let own = owners::key_and_label(data.partitioner).0;
-    let name = |key: &str| all.iter().find(|it| it.1 == key).map_or("", |it| lang.translate(it.2));
+    let partitioners = owners::PARTITIONERS;
+    let current = owners::key_and_label(data.partitioner).0;
+    let name = |key: &str| partitioners.iter().find(|entry| entry.1 == key).map_or("", |entry| lang.translate(entry.2));
     let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
-    Some(Knob::categorical(lang.translate(Text::RingKnobPartitioner), own, &all.map(|it| it.1), choice))
+    Some(Knob::categorical(lang.translate(Text::RingKnobPartitioner), current, &partitioners.map(|entry| entry.1), choice))
 }

@@ -1,13 +1,12 @@
 //! The classes of tasks in built-in scenarios, in Chinese.
 //!
-//! Inputs and figures refer to a class by the name that its scenario gives it, so it is translated only where it is shown.
-//! All other scenarios keep the names that they chose; the title tells whether a scenario is a built-in one.
+//! Inputs and metrics refer to a class by its name in the scenario, so the name is translated only for display. Other scenarios keep their own class names, except for a few generic ones. A built-in scenario is recognised by its title.
 
 use super::Lang;
 use switchyard::builtin::TITLES;
 
-/// How a scenario spells it, and its Chinese.
-const LINES: &[(&str, &str)] = &[
+/// Pairs of a class name in a scenario and its Chinese translation.
+/*>>TRANSLATIONS*/ const LINES: &[(&str, &str)] = &[
     ("America", "美洲"),
     ("Asia", "亚洲"),
     ("Europe", "欧洲"),
@@ -75,21 +74,21 @@ const LINES: &[(&str, &str)] = &[
     ("wide", "宽任务"),
 ];
 
-/// Names that only say what kind of work it is, and are translated in every scenario.
+/// Generic class names, which are translated in every scenario.
 const GENERIC: [&str; 3] = ["tasks", "requests", "jobs"];
 
 /// Names that are the same in both languages.
 #[cfg(test)]
 const UNTRANSLATED: [&str; 5] = ["A", "B", "C", "nice-5", "nice-0"];
 
-/// A class of the scenario with this title, as this language names it.
+/// Returns the display name in `lang` of the class `name` in the scenario with this `title`.
 pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
     if lang == Lang::Zh { chinese(title, name).unwrap_or(name) } else { name }
 }
 
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
-    let own = GENERIC.contains(&name) || TITLES.iter().any(|(_, known)| *known == title);
-    LINES.iter().find(|line| own && line.0 == name).map(|line| line.1)
+    let is_translatable = GENERIC.contains(&name) || TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
+    LINES.iter().find(|entry| is_translatable && entry.0 == name).map(|entry| entry.1)
 }
 
 #[cfg(test)]
@@ -99,16 +98,16 @@ mod tests {
     use switchyard::scenario::Scenario;
 
     #[test]
-    fn every_class_of_every_built_in_scenario_speaks_chinese() {
+    fn every_built_in_class_has_a_chinese_name() {
         for (key, text) in builtin::SCENARIOS {
             let scenario = Scenario::parse(text).expect("a test reads every built-in scenario");
-            let of_jobs = scenario.batch.iter().flat_map(|batch| {
+            let batch_names = scenario.batch.iter().flat_map(|batch| {
                 let names = batch.jobs.iter().map(|job| &job.name).chain(batch.queues.iter().map(|queue| &queue.name));
                 names.map(String::as_str).chain(batch.classes())
             });
-            for name in scenario.workload.iter().map(|source| source.class.as_str()).chain(of_jobs) {
-                let known = class_name(Lang::Zh, &scenario.title, name) != name;
-                assert!(known || UNTRANSLATED.contains(&name), "{key}: {name} has no Chinese");
+            for name in scenario.workload.iter().map(|source| source.class.as_str()).chain(batch_names) {
+                let is_translated = class_name(Lang::Zh, &scenario.title, name) != name;
+                assert!(is_translated || UNTRANSLATED.contains(&name), "{key}: {name} has no Chinese");
             }
         }
     }

@@ -1,13 +1,10 @@
 //! Chinese translations of the core's errors about scenarios, links, files and inputs.
 //!
-//! The core says it in English, for every host alike. [`run`], [`file`], [`notes`] and [`script`] hold its messages as its source spells them, with
-//! their holes, each beside its Chinese, in which `{0}` is what stood in the first hole. What stood there may be a message
-//! of its own. A message that no line fits is shown as it is; a test reads the core's source and names the lines that are
-//! missing.
+//! The core always reports errors in English. [`run`], [`file`], [`notes`] and [`script`] list its format strings exactly as in its source, each with a Chinese template in which `{0}` is the value of the first placeholder. A value may itself be a message. A message that matches no entry is shown untranslated. A test scans the core's source and lists the missing entries.
 
 macro_rules! lines {
     ($($english:literal, $chinese:literal;)*) => {
-        /// The core's English, and its Chinese.
+        /// Pairs of an English format string of the core and its Chinese template.
         pub const LINES: &[(&str, &str)] = &[$(($english, $chinese)),*];
     };
 }
@@ -21,10 +18,10 @@ mod source;
 
 use super::Lang;
 
-/// How a message offers the word that is nearest to a mistyped one. It may stand at the end of any other.
+/// The start of the spelling suggestion that may be appended to any message.
 const HINT: &str = " (did you mean \"";
 
-/// What stands around a message and says where it is, or how often.
+/// Templates that wrap another message to add its location or a count.
 const WRAPPERS: &[(&str, &str)] = &[
     ("{} ({} times)", "{0}（{1} 次）"),
     ("lane {}: {}", "赛道 {0}：{1}"),
@@ -39,7 +36,7 @@ const WRAPPERS: &[(&str, &str)] = &[
     ("line {} of the script: {}", "脚本第 {0} 行：{1}"),
 ];
 
-/// Messages whose holes hold single words of the core.
+/// Messages into which the core inserts a single word of its own, with that word filled in so that it is translated too.
 const WORDS: &[(&str, &str)] = &[
     ("there is no field {:?}: expected one of {}", "没有字段“{0}”：可用的有 {1}"),
     ("there is no kind {:?}: expected one of {}", "没有类型“{0}”：可用的有 {1}"),
@@ -49,9 +46,9 @@ const WORDS: &[(&str, &str)] = &[
     ("nothing where {} was expected", "这里是空的，应为{0}"),
 ];
 
-/// The core's errors in the reader's language.
+/// Translation of the core's errors into the user's language.
 pub trait TranslateError {
-    /// What the core said of something that it refuses.
+    /// Returns the core's error `message` in this language, or unchanged if there is no translation.
     fn translate_error(self, message: &str) -> String;
 }
 
@@ -65,105 +62,104 @@ fn chinese(message: &str) -> String {
     if let Some((rest, word)) = message.strip_suffix("\"?)").and_then(|message| message.rsplit_once(HINT)) {
         return format!("{}（是否应为“{word}”？）", chinese(rest));
     }
-    // Where it is comes first, and may stand before any other: `nodes.0.cpu: the message`.
-    if let Some(((_, values), line)) =
-        WRAPPERS.iter().find_map(|(english, line)| Some((match_template(english, message)?, line)))
+    // Handle the location first, because it may prefix any message: `nodes.0.cpu: the message`.
+    if let Some(((_, values), template)) =
+        WRAPPERS.iter().find_map(|(english, template)| Some((match_template(english, message)?, template)))
     {
-        return fill_template(line, &values);
+        return fill_template(template, &values);
     }
-    let is_path = |text: &str| text.chars().all(|letter| letter.is_alphanumeric() || "._-".contains(letter));
-    let after = |mark: &str| message.split_once(mark).filter(|(name, _)| is_path(name));
-    if let Some((path, rest)) = after(": ") {
-        let said = chinese(rest);
-        if said != rest {
-            return format!("{path}：{said}");
+    let is_path = |text: &str| text.chars().all(|ch| ch.is_alphanumeric() || "._-".contains(ch));
+    let split_after_path = |separator: &str| message.split_once(separator).filter(|(name, _)| is_path(name));
+    if let Some((path, rest)) = split_after_path(": ") {
+        let translated = chinese(rest);
+        if translated != rest {
+            return format!("{path}：{translated}");
         }
     }
-    let lines = [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten();
-    let fits = lines.filter_map(|(english, chinese)| Some((match_template(english, message)?, chinese)));
-    // Of several, the one that says most itself.
-    if let Some(((_, values), line)) = fits.max_by_key(|((own, _), _)| *own) {
-        return fill_template(line, &values);
+    let translations = [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten();
+    let matches = translations.filter_map(|(english, chinese)| Some((match_template(english, message)?, chinese)));
+    // If several templates match, prefer the one with the most literal text.
+    if let Some(((_, values), template)) = matches.max_by_key(|((literal_len, _), _)| *literal_len) {
+        return fill_template(template, &values);
     }
-    // `w3 is down`.
-    let said = after(" ").and_then(|(name, rest)| Some(format!("{name} {}", phrase(rest)?)));
-    said.unwrap_or_else(|| message.to_owned())
+    // Fall back to a name followed by a fixed phrase, such as `w3 is down`.
+    let translated = split_after_path(" ").and_then(|(name, rest)| Some(format!("{name} {}", phrase(rest)?)));
+    translated.unwrap_or_else(|| message.to_owned())
 }
 
-/// The Chinese of a message without holes.
+/// Returns the Chinese translation of a message without placeholders.
 fn phrase(message: &str) -> Option<&'static str> {
     run::LINES.iter().find(|(english, _)| *english == message).map(|(_, chinese)| *chinese)
 }
 
-/// A template in parts: what stands before each hole with the hole's name, and what stands after the last one. Holes
-/// without anything between them are one.
-fn parts(template: &str) -> (Vec<(String, &str)>, String) {
-    let mut holes = Vec::new();
-    let mut own = String::new();
+/// Splits `template` into pairs of literal text and the name of the following placeholder, plus the trailing text. Adjacent placeholders count as one.
+/*>>parse_template*/ fn parts(template: &str) -> (Vec<(String, &str)>, String) {
+    let mut placeholders = Vec::new();
+    let mut literal = String::new();
     let mut rest = template;
     while let Some(at) = rest.find(['{', '}']) {
-        own += &rest[..at];
+        literal += &rest[..at];
         let (brace, after) = rest[at..].split_at(1);
         rest = after;
         match after.split_once('}') {
             _ if after.starts_with(brace) => {
-                own += brace;
+                literal += brace;
                 rest = &after[1..];
             }
             Some((name, after)) if brace == "{" => {
                 rest = after;
-                if !own.is_empty() || holes.is_empty() {
-                    holes.push((std::mem::take(&mut own), name));
+                if !literal.is_empty() || placeholders.is_empty() {
+                    placeholders.push((std::mem::take(&mut literal), name));
                 }
             }
-            _ => own += brace,
+            _ => literal += brace,
         }
     }
-    (holes, own + rest)
+    (placeholders, literal + rest)
 }
 
-/// What stands in a hole, and whether it stood in quotes: then a person wrote it.
+/// The text matched by a placeholder, and whether it was quoted. Quoted text is user input and is not translated.
 type Value<'m> = (&'m str, bool);
 
-/// What stands in the holes of `template` when it is `message`, and how many bytes of it are the template's own.
+/// Matches `message` against `template`. Returns the number of bytes matched literally and the placeholders' values.
 fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Value<'m>>)> {
-    let (holes, end) = parts(template);
-    // `{:?}` writes a text in double quotes, and a single letter in single ones.
-    let fits = |quote: &str| {
+    let (placeholders, end) = parts(template);
+    // `{:?}` puts a string in double quotes and a `char` in single quotes.
+    let match_with_quote = |quote: &str| {
         let mut rest = message;
-        let mut before = "";
-        let mut own = 0;
+        let mut closing_quote = "";
+        let mut literal_len = 0;
         let mut values = Vec::new();
-        for (place, (text, name)) in holes.iter().enumerate() {
-            let after = if name.ends_with(":?") { quote } else { "" };
-            let text = format!("{before}{text}{after}");
-            let at = if place == 0 { rest.starts_with(&text).then_some(0) } else { rest.find(&text) }?;
-            if place > 0 {
-                values.push((&rest[..at], !before.is_empty()));
+        for (index, (text, name)) in placeholders.iter().enumerate() {
+            let opening_quote = if name.ends_with(":?") { quote } else { "" };
+            let text = format!("{closing_quote}{text}{opening_quote}");
+            let at = if index == 0 { rest.starts_with(&text).then_some(0) } else { rest.find(&text) }?;
+            if index > 0 {
+                values.push((&rest[..at], !closing_quote.is_empty()));
             }
             rest = &rest[at + text.len()..];
-            own += text.len();
-            before = after;
+            literal_len += text.len();
+            closing_quote = opening_quote;
         }
-        let end = format!("{before}{end}");
+        let end = format!("{closing_quote}{end}");
         let last = rest.strip_suffix(&end)?;
-        if !holes.is_empty() {
-            values.push((last, !before.is_empty()));
+        if !placeholders.is_empty() {
+            values.push((last, !closing_quote.is_empty()));
         }
-        (last.is_empty() || !holes.is_empty()).then_some((own + end.len(), values))
+        (last.is_empty() || !placeholders.is_empty()).then_some((literal_len + end.len(), values))
     };
-    fits("\"").or_else(|| fits("'"))
+    match_with_quote("\"").or_else(|| match_with_quote("'"))
 }
 
-/// The template with `values`, each in Chinese when it is a message itself, in its holes.
+/// Fills `template` with `values`, translating each unquoted value that is itself a message.
 fn fill_template(template: &str, values: &[Value]) -> String {
-    let (holes, end) = parts(template);
-    let value = |name: &str| match name.parse::<usize>().ok().and_then(|place| values.get(place)) {
+    let (placeholders, end) = parts(template);
+    let value = |name: &str| match name.parse::<usize>().ok().and_then(|index| values.get(index)) {
         Some((text, false)) => chinese(text),
         Some((text, true)) => (*text).to_owned(),
         None => String::new(),
     };
-    holes.iter().map(|(text, name)| text.clone() + &value(name)).collect::<String>() + &end
+    placeholders.iter().map(|(text, name)| text.clone() + &value(name)).collect::<String>() + &end
 }
 
 #[cfg(test)]
@@ -173,7 +169,7 @@ mod tests {
     use switchyard::scenario::Scenario;
 
     #[test]
-    fn errors_of_scenarios_speak_chinese() {
+    fn scenario_errors_are_translated() {
         let cases = [
             ("version: 1\nnodes: [{cpu: -2}]", "第 2 行第 15 列，nodes.0.cpu：-2 超出范围：应为 0.001 到 4000000"),
             ("version: 1\nnodes: [{}]\npolicies: {queue: fcsf}", "（是否应为“fcfs”？）"),
@@ -182,33 +178,33 @@ mod tests {
             ("nodes: []", "缺少“version”：场景以 version: 1 开头"),
         ];
         for (text, expected) in cases {
-            let said = Lang::Zh.translate_error(&Scenario::parse(text).unwrap_err().to_string());
-            assert!(said.contains(expected), "{said}");
+            let translated = Lang::Zh.translate_error(&Scenario::parse(text).unwrap_err().to_string());
+            assert!(translated.contains(expected), "{translated}");
         }
     }
 
     #[test]
-    fn errors_of_sentences_speak_chinese() {
+    fn predicate_errors_are_translated() {
         for (text, expected) in [("queue of w3 >", "应为数或指标"), ("two leaders ?", "这里的“?”没有意义")]
         {
-            let said = Lang::Zh.translate_error(&Predicate::parse(text).unwrap_err().message);
-            assert!(said.contains(expected), "{said}");
+            let translated = Lang::Zh.translate_error(&Predicate::parse(text).unwrap_err().message);
+            assert!(translated.contains(expected), "{translated}");
         }
     }
 
     #[test]
-    fn what_a_person_wrote_stays() {
+    fn user_text_and_unknown_messages_are_not_translated() {
         assert_eq!(Lang::Zh.translate_error("there is no node \"is down\""), "没有节点“is down”");
         assert_eq!(Lang::Zh.translate_error("some other words"), "some other words");
         assert_eq!(Lang::En.translate_error("the run is over"), "the run is over");
     }
 
     #[test]
-    fn chinese_asks_for_no_more_than_english_has() {
+    fn chinese_templates_use_only_placeholders_of_the_english() {
         for (english, chinese) in [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten() {
-            let there = parts(english).0.len();
+            let available = parts(english).0.len();
             for (_, name) in parts(chinese).0 {
-                assert!(name.parse::<usize>().is_ok_and(|place| place < there), "{english}: {chinese}");
+                assert!(name.parse::<usize>().is_ok_and(|index| index < available), "{english}: {chinese}");
             }
         }
     }

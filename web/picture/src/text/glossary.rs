@@ -1,14 +1,13 @@
 //! The glossary: a one-line definition of the page's labels, shown as tooltips.
 //!
-//! A line belongs to the strings under which the word stands. A figure's line gives its formula, as
-//! [`switchyard::view::Metrics`] and [`switchyard::view::Summary`] compute it.
+//! Each entry lists all labels under which its term appears. The entry for a metric gives its formula, as computed by [`switchyard::view::Metrics`] and [`switchyard::view::Summary`].
 
 use super::{Lang, Text};
 
-/// The labels that it explains, its English, its Chinese.
-type Line = (&'static [Text], &'static str, &'static str);
+/// A glossary entry: the labels that it explains, the English definition and the Chinese definition.
+/*>>Definition*/ type Line = (&'static [Text], &'static str, &'static str);
 
-const LINES: &[Line] = &[
+/*>>DEFINITIONS*/ const LINES: &[Line] = &[
     (
         &[Text::FigTerm, Text::Terms],
         "A period with at most one leader. Terms are numbered; a higher number is later.",
@@ -222,10 +221,10 @@ const LINES: &[Line] = &[
     ),
 ];
 
-/// What the word under which `label` stands means, in one line; `None` for a label that explains itself.
+/// Returns the one-line definition of `label`, or `None` if it has no glossary entry.
 pub fn meaning(lang: Lang, label: Text) -> Option<&'static str> {
-    let line = LINES.iter().find(|line| line.0.contains(&label))?;
-    Some(if lang == Lang::Zh { line.2 } else { line.1 })
+    let &(_, english, chinese) = LINES.iter().find(|(labels, _, _)| labels.contains(&label))?;
+Some(if lang == Lang::Zh { chinese } else { english })
 }
 
 #[cfg(test)]
@@ -235,12 +234,12 @@ mod tests {
     #[test]
     fn a_meaning_is_one_short_line_in_both_languages() {
         for (labels, english, chinese) in LINES {
-            let [formula, same] = [english, chinese].map(|line| line.starts_with("= "));
-            assert!(formula || english.ends_with('.'), "{english}");
+            let [english_is_formula, chinese_is_formula] = [english, chinese].map(|line| line.starts_with("= "));
+            assert!(english_is_formula || english.ends_with('.'), "{english}");
             assert!(english.chars().count() <= 100, "{english}");
-            assert!(same || chinese.ends_with('。'), "{chinese}");
+            assert!(chinese_is_formula || chinese.ends_with('。'), "{chinese}");
             assert!(chinese.chars().count() <= 40, "{chinese}");
-            assert_eq!(formula, same, "{english}");
+            assert_eq!(english_is_formula, chinese_is_formula, "{english}");
             assert!(!labels.is_empty(), "{english}");
         }
     }

@@ -1,18 +1,17 @@
-//! The sentence above the stage of each built-in scenario: the textbook's term, then the point.
+//! The headline above the picture of each built-in scenario: the textbook term, followed by the main point.
 //!
-//! A headline stands alone, since a reader may come by a link and has seen no other scenario. It says what the scenario is
-//! about; what happens at a moment is the caption's to say.
+//! A headline must be self-contained, because a reader who follows a link may have seen no other scenario. It describes the scenario as a whole, while the caption describes current events.
 
 mod english;
 mod chinese;
 
 use super::{Lang, pseudo};
 
-/// The headline of the built-in scenario with this key.
+/// Returns the headline of the built-in scenario with this `key`.
 pub fn scenario_headline(lang: Lang, key: &str) -> Option<&'static str> {
     match lang {
-        Lang::En => english::of(key).map(pseudo::apply),
-        Lang::Zh => chinese::of(key),
+        Lang::En => english::get(key).map(pseudo::apply),
+        Lang::Zh => chinese::get(key),
     }
 }
 
@@ -22,8 +21,8 @@ mod tests {
     use crate::text::scenario_summary;
     use switchyard::builtin::{self, TITLES};
 
-    /// Words that point at another scenario.
-    const POINTERS: [&str; 9] = [
+    /// Phrases that refer to another scenario.
+    /*>>CROSS_REFERENCES*/ const POINTERS: [&str; 9] = [
         "The same",
         "as before",
         "scenario",
@@ -35,18 +34,18 @@ mod tests {
         "护航效应中",
     ];
 
-    fn stands_alone(text: &str) -> bool {
-        !text.starts_with('同') && !POINTERS.iter().any(|words| text.contains(words))
+    /*>>is_self_contained*/ fn stands_alone(text: &str) -> bool {
+        !text.starts_with('同') && !POINTERS.iter().any(|phrase| text.contains(phrase))
     }
 
     #[test]
-    fn every_scenario_has_a_headline_of_its_own_that_fits_a_line_and_stands_alone() {
-        for (lang, longest, stop) in [(Lang::En, 112, '.'), (Lang::Zh, 70, '。')] {
+    fn headlines_are_unique_short_and_self_contained() {
+        for (lang, max_chars, full_stop) in [(Lang::En, 112, '.'), (Lang::Zh, 70, '。')] {
             let mut seen = Vec::new();
             for (key, _) in TITLES {
                 let headline = scenario_headline(lang, key).unwrap_or_else(|| panic!("{key} has none in {lang:?}"));
-                assert!(headline.chars().count() <= longest, "{key}: {headline}");
-                assert!(headline.ends_with(stop), "{key}: {headline}");
+                assert!(headline.chars().count() <= max_chars, "{key}: {headline}");
+                assert!(headline.ends_with(full_stop), "{key}: {headline}");
                 assert!(stands_alone(headline), "{key}: {headline}");
                 assert!(!seen.contains(&headline), "{key}: {headline}");
                 seen.push(headline);
@@ -56,10 +55,10 @@ mod tests {
     }
 
     #[test]
-    fn every_summary_on_the_site_stands_alone() {
+    fn summaries_are_self_contained() {
         for (key, _) in TITLES {
-            let own = builtin::scenario(key).unwrap().summary;
-            for summary in [Lang::En, Lang::Zh].map(|lang| scenario_summary(lang, key).unwrap_or(&own)) {
+            let english = builtin::scenario(key).unwrap().summary;
+            for summary in [Lang::En, Lang::Zh].map(|lang| scenario_summary(lang, key).unwrap_or(&english)) {
                 assert!(stands_alone(summary), "{key}: {summary}");
             }
         }

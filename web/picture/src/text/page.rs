@@ -1,26 +1,25 @@
-//! The catalogue: a line for each string of the page, English and Simplified Chinese side by side, in sections.
+//! The string catalogue: every string of the page, with English and Simplified Chinese side by side, in sections.
 //!
-//! Each file below this one holds the sections of one subject, as a macro that adds them to what it is given and calls the
-//! next file's. So all of them become one enum.
+//! Each submodule holds the sections of one topic as a macro, which appends them to its input and calls the next submodule's macro. The last macro turns all sections into one enum.
 
 macro_rules! catalogue {
     ($({ $($key:ident: $english:literal, $chinese:literal;)* })*) => {
-        /// A string of the page.
+        /// The key of a translatable string of the page.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[allow(missing_docs)]
         pub enum Text { $($($key,)*)* }
 
         impl Text {
-            /// Every string.
+            /// All keys, in catalogue order.
             pub const ALL: &'static [Self] = &[$($(Self::$key,)*)*];
 
-            /// Its English.
+            /// Returns the English text.
             pub fn english(self) -> &'static str {
                 const TABLE: &[&str] = &[$($($english,)*)*];
                 TABLE[self as usize]
             }
 
-            /// Its Chinese.
+            /// Returns the Chinese text.
             pub fn chinese(self) -> &'static str {
                 const TABLE: &[&str] = &[$($($chinese,)*)*];
                 TABLE[self as usize]
@@ -29,7 +28,7 @@ macro_rules! catalogue {
     };
 }
 
-/// The sections of a file, as a macro with the file's name.
+/// Defines a macro `$name` that appends a file's sections to its input and calls the next macro in the chain.
 macro_rules! sections {
     ($dollar:tt $name:ident: $($sections:tt)*) => {
         macro_rules! $name {
@@ -89,7 +88,7 @@ mod database;
 #[macro_use]
 mod subject;
 
-/// The last of the chain: it has them all.
+/// Ends the macro chain by passing all collected sections to `catalogue!`.
 macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }

@@ -1,4 +1,4 @@
-//! Chinese names and summaries of the policies, by the key of their table entry; English stands in the core's tables.
+//! Chinese names and summaries of the policies, keyed like the core's policy tables, which hold the English.
 
 mod resilience;
 #[cfg(test)]
@@ -8,10 +8,10 @@ use super::{Lang, pseudo};
 use switchyard::consensus::ControlPolicy;
 use switchyard::policy::{Entry, Family, Param};
 
-/// A key, and what stands for it in Chinese: the name and a sentence.
-type Line = (&'static str, &'static str, &'static str);
+/// A lookup key, a Chinese name and a one-sentence Chinese description.
+/*>>Translation*/ type Line = (&'static str, &'static str, &'static str);
 
-/// Family and key, name, summary.
+/// The name and summary of each policy, keyed by `family/policy`.
 const POLICIES: &[Line] = &[
     ("queue/script", "你的策略", "脚本中 key(task, now) 的值最小的任务先运行。"),
     ("balance/script", "你的策略", "把任务交给脚本中 pick(task, nodes) 返回的节点。"),
@@ -227,7 +227,7 @@ const POLICIES: &[Line] = &[
     ("consensus/primary_backup", "主备复制", "视图服务把租约交给一台服务器；所有备份都保存了才算记录下来。"),
 ];
 
-/// Policy and parameter, name, help.
+/// The name and help text of each parameter, keyed by `policy.parameter`.
 const PARAMS: &[Line] = &[
     ("priority.preemptive", "抢占", "优先级更高的任务到达时，是否立即抢占正在运行的任务。"),
     ("priority.aging_interval", "老化间隔", "每等待多久优先级提高一级：越短老化越快，0 表示不老化。"),
@@ -402,39 +402,39 @@ const PARAMS: &[Line] = &[
     ("primary_backup.drift", "时钟误差", "允许时钟偏差的比例；主节点按它的两倍提前结束租约。"),
 ];
 
-/// The policy's name in this language.
+/// Returns the policy's name in `lang`.
 pub fn policy_name<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
-    chinese::<F>(lang, entry.key).map_or_else(|| pseudo::apply(entry.name), |line| line.1)
+    chinese::<F>(lang, entry.key).map_or_else(|| pseudo::apply(entry.name), |translation| translation.1)
 }
 
-/// The name of the policy with this key; empty where the family has none.
+/// Returns the name of the policy with this `key`, or an empty string if family `F` has no such policy.
 pub fn name_of_key<F: Family>(lang: Lang, key: &str) -> &'static str {
     F::entry_of(key).map_or("", |entry| policy_name::<F>(lang, entry))
 }
 
-/// The policy's one sentence in this language.
+/// Returns the policy's one-sentence summary in `lang`.
 pub fn policy_summary<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
-    chinese::<F>(lang, entry.key).map_or_else(|| pseudo::apply(entry.summary), |line| line.2)
+    chinese::<F>(lang, entry.key).map_or_else(|| pseudo::apply(entry.summary), |translation| translation.2)
 }
 
-/// What a parameter is called in this language; English is how scenarios spell it.
+/// Returns a parameter's display name in `lang`. The English name is normally its key in scenario files, with spaces for underscores.
 pub fn param_name(lang: Lang, policy: &str, param: &'static Param) -> String {
-    // These keys are the flags of OSTEP's program, and say little by themselves.
+    // These keys are the flags of the simulator in the OSTEP textbook, and are not self-explanatory.
     let english = match (policy, param.key) {
         (_, "num_queues") => "levels",
         ("mlfq", "stay") => "I/O resets the quantum",
         ("mlfq", "iobump") => "to the front after I/O",
         (_, key) => key,
     };
-    param_line(lang, policy, param).map_or_else(|| english.replace('_', " "), |line| line.1.to_owned())
+    param_line(lang, policy, param).map_or_else(|| english.replace('_', " "), |translation| translation.1.to_owned())
 }
 
-/// What a parameter does, in this language.
+/// Returns a parameter's help text in `lang`.
 pub fn param_help(lang: Lang, policy: &str, param: &'static Param) -> &'static str {
-    param_line(lang, policy, param).map_or_else(|| pseudo::apply(param.help), |line| line.2)
+    param_line(lang, policy, param).map_or_else(|| pseudo::apply(param.help), |translation| translation.2)
 }
 
-fn param_line(lang: Lang, policy: &str, param: &Param) -> Option<&'static Line> {
+/*>>param_translation*/ fn param_line(lang: Lang, policy: &str, param: &Param) -> Option<&'static Line> {
     if lang == Lang::Zh { chinese_param(policy, param.key) } else { None }
 }
 
@@ -443,16 +443,16 @@ fn chinese<F: Family>(lang: Lang, key: &str) -> Option<&'static Line> {
 }
 
 fn chinese_param(policy: &str, param: &str) -> Option<&'static Line> {
-    let is_of = |line: &Line, owner: &str| {
-        line.0.split_once('.').is_some_and(|(owners, key)| key == param && owners.split(' ').any(|it| it == owner))
+    let belongs_to = |translation: &Line, owner: &str| {
+        translation.0.split_once('.').is_some_and(|(owners, key)| key == param && owners.split(' ').any(|candidate| candidate == owner))
     };
-    let of = |owner| PARAMS.iter().chain(resilience::PARAMS).find(|line| is_of(line, owner));
+    let lookup = |owner| PARAMS.iter().chain(resilience::PARAMS).find(|translation| belongs_to(translation, owner));
     // Protocols share most of their parameters.
-    of(policy).or_else(|| ControlPolicy::new(policy).and_then(|_| of("consensus")))
+    lookup(policy).or_else(|| ControlPolicy::new(policy).and_then(|_| lookup("consensus")))
 }
 
 fn chinese_policy(family: &str, policy: &str) -> Option<&'static Line> {
-    POLICIES.iter().chain(resilience::POLICIES).find(|line| line.0.split_once('/') == Some((family, policy)))
+    POLICIES.iter().chain(resilience::POLICIES).find(|translation| translation.0.split_once('/') == Some((family, policy)))
 }
 
 #[cfg(test)]
@@ -474,14 +474,14 @@ mod tests {
         for entry in F::TABLE.iter().chain(F::entry_of(switchyard::script::KEY)) {
             assert!(chinese::<F>(Lang::Zh, entry.key).is_some(), "{} {} has no Chinese name", F::NAME, entry.key);
             for param in entry.params {
-                let known = param_help(Lang::Zh, entry.key, param) != param.help;
-                assert!(known, "{} {}: {} has no Chinese help", F::NAME, entry.key, param.key);
+                let is_translated = param_help(Lang::Zh, entry.key, param) != param.help;
+                assert!(is_translated, "{} {}: {} has no Chinese help", F::NAME, entry.key, param.key);
             }
         }
     }
 
     #[test]
-    fn every_policy_and_parameter_speaks_chinese() {
+    fn every_policy_and_parameter_has_a_chinese_translation() {
         check::<Queue>();
         check::<Balance>();
         check::<Place>();

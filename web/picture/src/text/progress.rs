@@ -1,22 +1,22 @@
-//! The sentence on unfinished work. The core has its English.
+//! The sentence that explains unfinished work. The English version comes from the core.
 
 use super::{Lang, fill_template};
 use crate::numbers::format_time;
 use switchyard::progress::{Cause, Unfinished};
 
-/// How many tasks are unfinished, since when, and why.
+/// Returns a sentence stating how many tasks are unfinished, since when, and why.
 pub fn unfinished_sentence(lang: Lang, unfinished: &Unfinished) -> String {
     let Unfinished { tasks, stuck, .. } = *unfinished;
     let since = format_time(unfinished.since);
     if lang == Lang::En {
         return unfinished.worded(&since);
     }
-    let why = fill_template(chinese(unfinished.cause).unwrap_or(unfinished.cause.words()), &[&unfinished.subject]);
+    let reason = fill_template(chinese(unfinished.cause).unwrap_or(unfinished.cause.words()), &[&unfinished.subject]);
     match stuck {
         0 if tasks == 0 => "所有任务都已完成，下一批周期作业在运行结束时刚刚释放。".to_owned(),
-        0 => format!("还有 {tasks} 个任务没有完成，最早的在 {since} 到达：{why}。"),
-        _ if stuck == tasks => format!("还有 {tasks} 个任务没有完成，从 {since} 起就卡住了：{why}。"),
-        _ => format!("还有 {tasks} 个任务没有完成，其中 {stuck} 个从 {since} 起就卡住了：{why}。"),
+        0 => format!("还有 {tasks} 个任务没有完成，最早的在 {since} 到达：{reason}。"),
+        _ if stuck == tasks => format!("还有 {tasks} 个任务没有完成，从 {since} 起就卡住了：{reason}。"),
+        _ => format!("还有 {tasks} 个任务没有完成，其中 {stuck} 个从 {since} 起就卡住了：{reason}。"),
     }
 }
 
@@ -57,10 +57,10 @@ mod tests {
     use switchyard::{clock::Time, scenario::Scenario, world::World};
 
     #[test]
-    fn every_cause_has_its_chinese_with_the_same_subject() {
+    fn every_cause_has_a_translation_with_the_same_placeholder() {
         for cause in Cause::ALL {
             assert_eq!(
-                chinese(*cause).map(|words| words.contains("{0}")),
+                chinese(*cause).map(|template| template.contains("{0}")),
                 Some(cause.words().contains("{0}")),
                 "{cause:?}"
             );
@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn the_sentence_has_the_times_of_the_page() {
+    fn sentence_uses_the_time_format_of_the_page() {
         let text = "version: 1\nnodes: [{count: 1}]\nworkload: [{tasks: [{work: 9s}]}]\nscript: [{at: 2s, crash: w1}]";
         let mut world = World::new(&Scenario::parse(text).expect("it reads")).expect("it is sound");
         world.run(Time::NEVER, &mut ());

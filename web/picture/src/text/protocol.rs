@@ -1,11 +1,10 @@
-//! The protocols' own words in Chinese; English stands in their profiles in the core. Names of messages and fields stay as
-//! the papers write them.
+//! Chinese translations of the consensus protocols' terminology. The English is in the protocols' profiles in the core. Names of messages and fields stay as in the papers.
 
 use super::{Lang, pseudo};
 use switchyard::consensus::profile;
 
 pub(super) const PHRASES: &[(&str, &str)] = &[
-    // The rows of the Rosetta table.
+    // The row headings of the table that compares the protocols' terminology (`ROSETTA`).
     ("Term or equivalent", "任期或对应概念"),
     ("Leader role", "谁来领导"),
     ("Other roles", "其余节点"),
@@ -20,7 +19,7 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
     ("Disk writes per command per replica", "每条命令各副本的落盘次数"),
     ("Messages for a new leader", "更换领导者的消息数"),
     ("Disk writes for a new leader", "更换领导者的落盘次数"),
-    // Its cells.
+    // The cells of the terminology table.
     ("term", "任期"),
     ("ballot", "提案号"),
     ("lock", "锁编号"),
@@ -74,7 +73,7 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
     ("view service", "视图服务"),
     ("spare", "备用节点"),
     ("no lease", "没有租约"),
-    // What a change of leader is busy with.
+    // The phases of a leader failover.
     ("pre-votes", "预投票"),
     ("votes", "投票"),
     ("no-op", "空操作"),
@@ -84,7 +83,7 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
     ("logs", "比对日志"),
     ("state", "传输状态"),
     ("first write", "首次写入"),
-    // Mistakes.
+    // Deliberate protocol bugs.
     ("What if the vote were not on disk?", "如果投票不落盘呢？"),
     ("What if a log that is behind got votes too?", "如果日志落后的节点也能得票呢？"),
     ("What if entries of old terms were committed by counting?", "如果旧任期的条目也凭副本数提交呢？"),
@@ -146,7 +145,7 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
     ("What if the primary answered before its backups have the write?", "如果备份还没收到写入，主节点就答复呢？"),
 ];
 
-/// By protocol and reason.
+/// Chinese sentence templates, keyed by `protocol/reason`.
 const REASONS: &[(&str, &str)] = &[
     ("paxos/Started", "{node} 以接受者身份启动，磁盘上最后的锁编号是 {lock}"),
     ("paxos/WantsLock", "{node} 在第 {decree} 号决议中提议由自己持锁"),
@@ -211,18 +210,18 @@ const REASONS: &[(&str, &str)] = &[
     ("primary_backup/Compacted", "{node} 把到索引 {index} 为止的日志压缩成快照"),
 ];
 
-/// A phrase of a profile, or a role, in this language.
+/// Translates a role name or a phrase of a protocol profile into `lang`.
 pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
     match lang {
         Lang::En => pseudo::apply(english),
-        Lang::Zh => PHRASES.iter().find(|line| line.0 == english).map_or(english, |line| line.1),
+        Lang::Zh => PHRASES.iter().find(|entry| entry.0 == english).map_or(english, |entry| entry.1),
     }
 }
 
-/// The sentence of a protocol's reason, with the names of its fields in braces.
+/// Returns the sentence template for a protocol's decision `reason`, with field names in braces.
 pub fn reason_sentence(lang: Lang, protocol: &str, reason: &str) -> Option<&'static str> {
-    let chinese = REASONS.iter().find(|line| lang == Lang::Zh && line.0.split_once('/') == Some((protocol, reason)));
-    Some(chinese.or(profile(protocol)?.reasons.iter().find(|line| line.0 == reason))?.1)
+    let chinese = REASONS.iter().find(|entry| lang == Lang::Zh && entry.0.split_once('/') == Some((protocol, reason)));
+    Some(chinese.or(profile(protocol)?.reasons.iter().find(|entry| entry.0 == reason))?.1)
 }
 
 #[cfg(test)]
@@ -233,7 +232,7 @@ mod tests {
     use switchyard::policy::Family as _;
 
     #[test]
-    fn every_profile_speaks_chinese_of_the_same_fields() {
+    fn every_profile_is_translated_with_the_same_fields() {
         let fields = |text: &'static str| text.split(['{', '}']).skip(1).step_by(2).collect::<BTreeSet<_>>();
         let is_word = |word: &str| word.len() > 1 && word != "zxid" && word.bytes().all(|b| b.is_ascii_lowercase());
         for (key, profile) in Consensus::TABLE.iter().filter_map(|entry| Some((entry.key, profile(entry.key)?))) {

@@ -1,5 +1,4 @@
-//! A language for tests: English with accents, two fifths longer, in brackets. What does not pass through the catalogue
-//! stands out by its plain letters, and what has no room for German or Finnish is cut here already.
+//! Pseudo-localisation for tests: English with accents, 40 % longer, in brackets. Text that bypasses the catalogue is recognisable by its plain letters, and layouts too tight for German or Finnish show truncated text.
 //!
 //! `localStorage["switchyard.lang"] = "x-pseudo"` switches it on when the page is loaded.
 
@@ -7,53 +6,53 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// How the `lang` attribute spells it.
+/// The language tag of the pseudo-locale, as used in the `lang` attribute.
 pub const TAG: &str = "x-pseudo";
 
-static ON: AtomicBool = AtomicBool::new(false);
+/*>>IS_ENABLED*/ static ON: AtomicBool = AtomicBool::new(false);
 
 thread_local! {
-    /// What was stretched already: strings of the page live as long as it does.
+    /// The cache of pseudo-localised strings. They are leaked, because the page's strings live as long as the page.
     static STRETCHED: RefCell<BTreeMap<&'static str, &'static str>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// Switches it on where the page's language is this one.
+/// Enables pseudo-localisation if `tag` is [`TAG`], and disables it otherwise.
 pub fn init(tag: &str) {
     ON.store(tag == TAG, Ordering::Relaxed);
 }
 
-/// The text, or its longer twin while this language is on.
+/// Returns the pseudo-localised form of `text` if pseudo-localisation is enabled, or else `text`.
 pub fn apply(text: &'static str) -> &'static str {
     if ON.load(Ordering::Relaxed) { stretch_cached(text) } else { text }
 }
 
 fn stretch_cached(text: &'static str) -> &'static str {
-    STRETCHED.with_borrow_mut(|known| *known.entry(text).or_insert_with(|| String::leak(stretch(text))))
+    STRETCHED.with_borrow_mut(|cache| *cache.entry(text).or_insert_with(|| String::leak(stretch(text))))
 }
 
-/// Letters that are as wide and higher or deeper, in the order of the alphabet.
+/// The accented lower-case and upper-case alphabets. The letters are as wide as the plain ones, but extend further up or down.
 const ACCENTED: [&str; 2] = ["åƀćđéƒğĥíĵķĺɱñóþɋŕšţúṽŵẋýž", "ÅƁĆĐÉƑĞĤÍĴĶĹṀÑÓÞɊŔŠŢÚṼŴẊÝŽ"];
 
-/// `[Şţóṕ one two]`: every letter with an accent, placeholders as they are, and words for two fifths more.
+/// Pseudo-localises `text`, as in `[Şţóṕ one two]`: accents every letter outside placeholders and appends words to make it 40 % longer.
 fn stretch(text: &str) -> String {
     let mut out = String::from("[");
-    let mut placeholder = false;
-    for letter in text.chars() {
-        placeholder = (placeholder || letter == '{') && letter != '}';
-        let place = match letter {
-            _ if placeholder => None,
-            'a'..='z' => ACCENTED[0].chars().nth(letter as usize - 'a' as usize),
-            'A'..='Z' => ACCENTED[1].chars().nth(letter as usize - 'A' as usize),
+    let mut in_placeholder = false;
+    for ch in text.chars() {
+        in_placeholder = (in_placeholder || ch == '{') && ch != '}';
+        let accented = match ch {
+            _ if in_placeholder => None,
+            'a'..='z' => ACCENTED[0].chars().nth(ch as usize - 'a' as usize),
+            'A'..='Z' => ACCENTED[1].chars().nth(ch as usize - 'A' as usize),
             _ => None,
         };
-        out.push(place.unwrap_or(letter));
+        out.push(accented.unwrap_or(ch));
     }
-    let wanted = text.chars().count() * 2 / 5;
-    let mut more = ["one", "two", "three", "four", "five", "six"].into_iter().cycle();
+    let padding_len = text.chars().count() * 2 / 5;
+    let mut filler_words = ["one", "two", "three", "four", "five", "six"].into_iter().cycle();
     let mut added = 0;
-    while added < wanted {
-        let word = more.next().unwrap_or_default();
-        let word: String = word.chars().take((wanted - added).max(1)).collect();
+    while added < padding_len {
+        let word = filler_words.next().unwrap_or_default();
+        let word: String = word.chars().take((padding_len - added).max(1)).collect();
         added += word.len() + 1;
         out = out + " " + &word;
     }
@@ -71,8 +70,8 @@ mod tests {
             let plain = text.english();
             let long = stretch(text.english());
             assert!(long.chars().count() * 10 >= plain.chars().count() * 14, "{long}");
-            for place in 0..9 {
-                let placeholder = format!("{{{place}}}");
+            for index in 0..9 {
+                let placeholder = format!("{{{index}}}");
                 assert_eq!(long.matches(&placeholder).count(), plain.matches(&placeholder).count(), "{long}");
             }
         }

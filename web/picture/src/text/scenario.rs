@@ -1,5 +1,4 @@
-//! The built-in scenarios in the chooser: their groups, and their titles and summaries in Chinese. English stands in the
-//! scenarios themselves.
+//! The groups of the built-in scenarios in the scenario chooser, and their Chinese titles and summaries. The English is in the scenario files.
 
 mod batch;
 mod elastic;
@@ -7,8 +6,8 @@ mod resilience;
 
 use super::{Lang, Text};
 
-/// A built-in scenario: key, group, title, summary.
-type Line = (&'static str, Text, &'static str, &'static str);
+/// A built-in scenario's key, group, Chinese title and Chinese summary.
+/*>>ScenarioEntry*/ type Line = (&'static str, Text, &'static str, &'static str);
 
 const LINES: &[Line] = &[
     (
@@ -735,42 +734,42 @@ pub const GROUPS: [Text; 19] = [
 const TABLES: [&[Line]; 4] = [LINES, resilience::LINES, elastic::LINES, batch::LINES];
 const COUNT: usize = LINES.len() + resilience::LINES.len() + elastic::LINES.len() + batch::LINES.len();
 
-/// The groups alone, in the order of [`LINES`]: a page in English does not fetch the Chinese beside them.
+/// The key and group of each scenario, in table order. They are extracted at compile time so that an English page does not download the Chinese texts.
 const GROUP_OF: [(&str, Text); COUNT] = {
     let mut groups = [("", Text::GroupStart); COUNT];
-    let mut place = 0;
-    while place < COUNT {
+    let mut index = 0;
+    while index < COUNT {
         let mut table = 0;
-        let mut row = place;
+        let mut row = index;
         while row >= TABLES[table].len() {
             row -= TABLES[table].len();
             table += 1;
         }
-        let line = TABLES[table][row];
-        groups[place] = (line.0, line.1);
-        place += 1;
+        let entry = TABLES[table][row];
+        groups[index] = (entry.0, entry.1);
+        index += 1;
     }
     groups
 };
 
-/// The group of the scenario with this key; the first for one that is not listed.
+/// Returns the group of the scenario with this `key`, or the first group if it is not listed.
 pub fn scenario_group(key: &str) -> Text {
     static TABLE: [(&str, Text); COUNT] = GROUP_OF;
-    TABLE.iter().find(|line| line.0 == key).map_or(GROUPS[0], |line| line.1)
+    TABLE.iter().find(|entry| entry.0 == key).map_or(GROUPS[0], |entry| entry.1)
 }
 
-/// Its title in Chinese, when that is the language.
+/// Returns the scenario's Chinese title, or `None` if `lang` is not Chinese or `key` is unknown.
 pub fn scenario_title(lang: Lang, key: &str) -> Option<&'static str> {
-    if lang == Lang::Zh { line(key).map(|line| line.2) } else { None }
+    if lang == Lang::Zh { line(key).map(|entry| entry.2) } else { None }
 }
 
-/// Its summary, likewise.
+/// Returns the scenario's Chinese summary, or `None` if `lang` is not Chinese or `key` is unknown.
 pub fn scenario_summary(lang: Lang, key: &str) -> Option<&'static str> {
-    if lang == Lang::Zh { line(key).map(|line| line.3) } else { None }
+    if lang == Lang::Zh { line(key).map(|entry| entry.3) } else { None }
 }
 
-fn line(key: &str) -> Option<&'static Line> {
-    TABLES.into_iter().flatten().find(|line| line.0 == key)
+/*>>find_entry*/ fn line(key: &str) -> Option<&'static Line> {
+    TABLES.into_iter().flatten().find(|entry| entry.0 == key)
 }
 
 #[cfg(test)]
@@ -780,7 +779,7 @@ mod tests {
     #[test]
     fn every_built_in_scenario_is_listed_in_a_shown_group() {
         for (key, _) in switchyard::builtin::SCENARIOS {
-            assert!(line(key).is_some_and(|line| GROUPS.contains(&line.1)), "{key} has no line here");
+            assert!(line(key).is_some_and(|entry| GROUPS.contains(&entry.1)), "{key} has no line here");
         }
     }
 }

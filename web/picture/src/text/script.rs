@@ -1,9 +1,9 @@
-//! The Chinese of what a script can use and of the examples; English stands in the core's tables.
+//! Chinese help for the names available to scripts, and Chinese titles of the example scripts. The English is in the core's tables.
 
 use super::{Lang, pseudo};
 use switchyard::script::{Example, Name};
 
-/// A name, and what it is.
+/// Pairs of a name available to scripts and its Chinese help text.
 const NAMES: &[(&str, &str)] = &[
     ("task.work", "总工作量（秒）"),
     ("task.remaining", "剩余工作量（秒）"),
@@ -46,7 +46,7 @@ const NAMES: &[(&str, &str)] = &[
     ("random()", "0 到 1 之间的随机数，不含 1"),
 ];
 
-/// An example's key, and its title.
+/// Pairs of an example's key and its Chinese title.
 const EXAMPLES: &[(&str, &str)] = &[
     ("fcfs", "先来先服务"),
     ("sjf", "短作业优先"),
@@ -67,18 +67,18 @@ const EXAMPLES: &[(&str, &str)] = &[
     ("headroom", "平滑负载并留出余量"),
 ];
 
-/// What a name of a script is, in this language.
+/// Returns the help text in `lang` for a name available to scripts.
 pub fn name_help(lang: Lang, name: &Name) -> &'static str {
     lookup(lang, NAMES, name.name).unwrap_or_else(|| pseudo::apply(name.help))
 }
 
-/// The title of an example in this language.
+/// Returns the title of an example script in `lang`.
 pub fn example_title(lang: Lang, example: &Example) -> &'static str {
     lookup(lang, EXAMPLES, example.key).unwrap_or_else(|| pseudo::apply(example.title))
 }
 
 fn lookup(lang: Lang, table: &[(&str, &'static str)], key: &str) -> Option<&'static str> {
-    table.iter().find(|line| lang == Lang::Zh && line.0 == key).map(|line| line.1)
+    table.iter().find(|entry| lang == Lang::Zh && entry.0 == key).map(|entry| entry.1)
 }
 
 #[cfg(test)]
@@ -89,8 +89,8 @@ mod tests {
 
     #[test]
     fn the_tables_have_the_names_and_examples_of_the_core_and_no_others() {
-        let keys = |table: &[(&'static str, &str)]| table.iter().map(|line| line.0).collect::<BTreeSet<_>>();
+        let keys = |table: &[(&'static str, &str)]| table.iter().map(|entry| entry.0).collect::<BTreeSet<_>>();
         assert_eq!(keys(NAMES), Role::ALL.into_iter().flat_map(Role::names).map(|name| name.name).collect());
-        assert_eq!(keys(EXAMPLES), Role::ALL.into_iter().flat_map(Role::examples).map(|it| it.key).collect());
+        assert_eq!(keys(EXAMPLES), Role::ALL.into_iter().flat_map(Role::examples).map(|example| example.key).collect());
     }
 }

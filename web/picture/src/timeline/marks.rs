@@ -1,4 +1,4 @@
-//! Which events leave a mark on the timeline, and its name.
+//! Selects the events that get a mark on the timeline, and their labels.
 
 use super::MarkKind::{self, Change, Crash, Down, Elected, Recovered};
 use crate::text::Text;
@@ -6,8 +6,8 @@ use switchyard::guard::Circuit;
 use switchyard::heal::Remedy;
 use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Retirement};
 
-/// The mark of an event that is news. `{0}` in its name is the node.
-pub fn of_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
+/// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label is the node's name.
+/*>>for_event*/ pub fn of_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     Some(match kind {
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => (Crash, Text::MarkCrashes),
         EventKind::Broken { .. } => (Crash, Text::MarkViolation),
@@ -39,7 +39,7 @@ pub fn of_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     })
 }
 
-fn of_incident(incident: &Incident) -> Option<(MarkKind, Text)> {
+/*>>for_incident*/ fn of_incident(incident: &Incident) -> Option<(MarkKind, Text)> {
     Some(match incident {
         Incident::CircuitChanged { state: Circuit::Open, .. } => (Down, Text::MarkOpens),
         Incident::CircuitChanged { state: Circuit::Closed, .. } => (Recovered, Text::MarkCloses),
@@ -49,13 +49,13 @@ fn of_incident(incident: &Incident) -> Option<(MarkKind, Text)> {
         Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
         Incident::Healed { .. } => (Change, Text::MarkHealing),
         Incident::Reconfigured { .. } => (Change, Text::MarkSetting),
-        Incident::Elastic(what) => return of_adjustment(what),
-        Incident::Batch(what) => return of_job(what),
+        Incident::Elastic(adjustment) => return of_adjustment(adjustment),
+        Incident::Batch(job_event) => return of_job(job_event),
         _ => return None,
     })
 }
 
-fn of_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
+/*>>for_adjustment*/ fn of_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
     Some(match adjustment {
         Adjustment::ShardsLost { .. } => (Down, Text::MarkShardsLost),
         Adjustment::NodeRetiring { reason: Retirement::SpotNotice, .. } => (Down, Text::MarkSpotNotice),
@@ -65,7 +65,7 @@ fn of_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
     })
 }
 
-fn of_job(event: &JobEvent) -> Option<(MarkKind, Text)> {
+/*>>for_job_event*/ fn of_job(event: &JobEvent) -> Option<(MarkKind, Text)> {
     Some(match event {
         JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => (Down, Text::MarkJobStops),
         JobEvent::StageBegan { .. } => (Change, Text::MarkStage),

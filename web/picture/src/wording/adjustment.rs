@@ -1,12 +1,12 @@
-//! Events about autoscalers and data as sentences, and their marks on the timeline.
+//! Describes events about autoscalers and sharded data as sentences.
 
 use super::{fill_text, format_replicas};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::trace::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
 
-/// `here` is the name of the event's site.
-pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjustment) -> String {
+/// Describes an `adjustment` that occurred at the site named `site_name`.
+pub(super) fn sentence(frame: &Frame, lang: Lang, site_name: &str, adjustment: Adjustment) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let name = |node| frame.node_name(node);
     let pool_name = |pool: u8| {
@@ -19,7 +19,7 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjust
                 ScaleBasis::Forecast => fill(Text::ByForecast, &[&recommended]),
                 ScaleBasis::Schedule => fill(Text::BySchedule, &[&recommended]),
             };
-            let held = match limit {
+            let limit_note = match limit {
                 Some(ScaleLimit::Window) => lang.translate(Text::HeldByWindow),
                 Some(ScaleLimit::Policy) => lang.translate(Text::HeldByPolicy),
                 Some(ScaleLimit::Bounds) => lang.translate(Text::HeldByBounds),
@@ -27,9 +27,9 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjust
             };
             let replicas = format_replicas(lang, to.into());
             if from == to {
-                fill(Text::EvReplicasHeld, &[&frame.service_name(service), &replicas, &reason, &held])
+                fill(Text::EvReplicasHeld, &[&frame.service_name(service), &replicas, &reason, &limit_note])
             } else {
-                fill(Text::EvReplicasChanged, &[&frame.service_name(service), &from, &replicas, &reason, &held])
+                fill(Text::EvReplicasChanged, &[&frame.service_name(service), &from, &replicas, &reason, &limit_note])
             }
         }
         Adjustment::NodesOrdered { pool, nodes, pending } => fill(
@@ -63,7 +63,7 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjust
         Adjustment::ShardMoved { shard, from: None, to } => fill(Text::EvShardRestored, &[&shard, &name(to)]),
         Adjustment::ShardsLost { node, shards } => fill(Text::EvShardsLost, &[&name(node), &shards]),
         Adjustment::ReadMisdirected { task, shard } => {
-            fill(Text::EvMisdirected, &[&frame.task_name(task), &shard, &here])
+            fill(Text::EvMisdirected, &[&frame.task_name(task), &shard, &site_name])
         }
     }
 }

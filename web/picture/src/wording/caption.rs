@@ -1,6 +1,6 @@
-//! The caption of the whole system. An election is told as it happens: whose timer ran out, who voted for whom, who leads.
+//! The caption of the whole-cluster picture. An election is narrated step by step: the timeout, the votes and the new leader.
 //!
-//! An event is told only while the state still agrees with it; after that, [`status`] speaks.
+//! An event is reported only while it is consistent with the current state. After that, the caption comes from [`status`].
 
 pub use super::StageCaption;
 use super::ending::end_caption;
@@ -18,67 +18,66 @@ use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{Event, EventKind, MessageKind, Site};
 use switchyard::view::{ControlView, Health};
 
-/// How far back the story of an election is looked for, in events.
-const LOOK_BACK: usize = 20_000;
-/// For how many seconds of watching the result of an election goes before news of workers.
+/// The number of recent events that are searched for the steps of an election.
+/*>>EVENT_WINDOW*/ const LOOK_BACK: usize = 20_000;
+/// The number of seconds of playback for which an election result takes priority over worker events.
 const RESULT_SECONDS: u64 = 4;
 
-/// What stands below the stage at this moment.
+/// Returns the caption for `frame`.
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return end_caption(frame, lang);
     }
-    let story = if frame.view.control.len() > 1 { of_control(frame, lang) } else { of_workers(frame, lang) };
-    if frame.view.broken.is_some() { with_violation(frame, lang, story) } else { story }
+    let caption = if frame.view.control.len() > 1 { of_control(frame, lang) } else { of_workers(frame, lang) };
+    if frame.view.broken.is_some() { with_violation(frame, lang, caption) } else { caption }
 }
 
-/// A violated safety property goes before everything while it is news, and is repeated below whatever comes after it.
-fn with_violation(frame: &Frame, lang: Lang, story: StageCaption) -> StageCaption {
+/// Adds a safety violation to `caption`. A recent violation replaces the caption, and an older one replaces only its second line.
+fn with_violation(frame: &Frame, lang: Lang, caption: StageCaption) -> StageCaption {
     let violation = status::violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
     if at.is_some_and(|at| frame.view.now.since(at) <= caption_duration(frame)) {
         StageCaption { text: violation, detail: broken_assumptions(frame, lang).into_iter().next().unwrap_or_default() }
     } else {
-        StageCaption { detail: violation, ..story }
+        StageCaption { detail: violation, ..caption }
     }
 }
 
-fn of_workers(frame: &Frame, lang: Lang) -> StageCaption {
-    let news = narrate(frame, lang);
+/*>>worker_caption*/ fn of_workers(frame: &Frame, lang: Lang) -> StageCaption {
+    let narration = narrate(frame, lang);
     let view = &frame.view;
     let has_tasks_only = view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
     match status::workers(view, lang) {
-        _ if news.is_news => StageCaption { text: news.text, detail: task_summary(frame, lang) },
-        Some(said) if has_tasks_only && !frame.is_behind => {
-            StageCaption { text: said, detail: task_summary(frame, lang) }
+        _ if narration.is_news => StageCaption { text: narration.text, detail: task_summary(frame, lang) },
+        Some(text) if has_tasks_only && !frame.is_behind => {
+            StageCaption { text, detail: task_summary(frame, lang) }
         }
-        _ => StageCaption { text: news.text, detail: String::new() },
+        _ => StageCaption { text: narration.text, detail: String::new() },
     }
 }
 
-/// Faults, reads and refusals are told when they happen, unless an election is under way; then the story
-/// of who leads stands again.
-fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
+/// Returns the caption for a replicated control plane. Recent faults, reads and refusals are reported unless an election is in progress. Otherwise the caption describes the leadership.
+/*>>control_plane_caption*/ fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
         return StageCaption { text: narrate(frame, lang).text, detail: String::new() };
     }
     let trace = frame.trace();
-    let lasts = caption_duration(frame);
+    let max_age = caption_duration(frame);
     let past = trace.until(frame.view.next).rev().take(LOOK_BACK);
-    let mut recent = past.take_while(|event| frame.view.now.since(event.at) <= lasts);
-    let news = recent
+    let mut recent = past.take_while(|event| frame.view.now.since(event.at) <= max_age);
+    let notable_event = recent
         .find(|event| leadership_node(event).is_some() || is_news(event))
         .filter(|event| leadership_node(event).is_none());
     let is_contested = frame.leader().is_none() && frame.view.control.iter().any(is_candidate);
-    match news {
+    match notable_event {
         Some(event) if !(is_contested || is_of_worker(event) && is_election_fresh(frame)) => {
             let detail = if is_of_worker(event) { task_summary(frame, lang) } else { leadership(frame, lang) };
-            let said = match (&event.kind, frame.view.cuts.len()) {
-                // Cuts add up, and the event knows only its own.
-                (EventKind::NetworkCut { .. }, ways @ 2..) => lang.fill(Text::StandCut, &[&ways.to_string()]),
+            let text = match (&event.kind, frame.view.cuts.len()) {
+                // Cuts accumulate, but the event counts only the links that it cut.
+                (EventKind::NetworkCut { .. }, link_count @ 2..) => lang.fill(Text::StandCut, &[&link_count.to_string()]),
                 _ => headline(frame, lang, event),
             };
-            StageCaption { text: said, detail }
+            StageCaption { text, detail }
         }
         _ => election_caption(frame, lang).unwrap_or_else(|| current_state_caption(frame, lang)),
     }
@@ -88,7 +87,7 @@ fn is_candidate(node: &ControlView) -> bool {
     is_awake(node) && matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
 }
 
-fn is_news(event: &Event) -> bool {
+/*>>is_notable*/ fn is_news(event: &Event) -> bool {
     match &event.kind {
         EventKind::ReadAnswered { .. } | EventKind::ReadRefused { .. } | EventKind::OrderRefused { .. } => true,
         EventKind::Disk(_) => true,
@@ -99,8 +98,8 @@ fn is_news(event: &Event) -> bool {
     }
 }
 
-/// True for what happens to a worker and says nothing about who leads.
-fn is_of_worker(event: &Event) -> bool {
+/// Returns whether `event` concerns a worker and is unrelated to leadership.
+/*>>is_worker_event*/ fn is_of_worker(event: &Event) -> bool {
     node_of(event).is_some() && !matches!(event.kind, EventKind::OrderRefused { .. })
 }
 
@@ -108,18 +107,18 @@ fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
     StageCaption { text: leadership(frame, lang), detail: task_summary(frame, lang) }
 }
 
-/// True while time passes and the leadership has only just changed: a caption that waits to be read would skip the result.
+/// Returns whether playback is running and the leadership has just changed. Captions stay long enough to be read, so showing another event now would hide the result.
 fn is_election_fresh(frame: &Frame) -> bool {
     let trace = frame.trace();
-    let fresh = frame.chosen_speed.simulated_micros(RESULT_SECONDS);
+    let max_age_micros = frame.chosen_speed.simulated_micros(RESULT_SECONDS);
     let past = trace.until(frame.view.next).rev().take(LOOK_BACK);
     frame.playing
         && past
-            .take_while(|event| frame.view.now.since(event.at).0 <= fresh)
+            .take_while(|event| frame.view.now.since(event.at).0 <= max_age_micros)
             .any(|event| leadership_node(event).is_some())
 }
 
-/// The last thing that happened to the leadership, where control nodes vote.
+/// Returns a caption for the latest leadership event, or `None` if there is none or there are fewer than two control nodes.
 pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     if frame.view.control.len() < 2 {
         return None;
@@ -128,7 +127,7 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     let past = || trace.until(frame.view.next).rev().take(LOOK_BACK);
     let (node, event) = past().find_map(|event| Some((frame.replica(leadership_node(event)?)?, event)))?;
     let since = || past().take_while(|later| later.seq > event.seq);
-    let story = match event.kind {
+    let caption = match event.kind {
         _ if !still_holds(frame, node, event) => match refusal(since(), node.id) {
             Some(refusal) if is_awake(node) && has_lost(frame, node, event) => {
                 StageCaption { text: lang.fill(Text::StoryLost, &[&node.name]), detail: headline(frame, lang, refusal) }
@@ -148,10 +147,10 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
             StageCaption { text: headline(frame, lang, event), detail }
         }
     };
-    Some(story)
+    Some(caption)
 }
 
-/// True while a node is what this event made it, and a leader has no rival.
+/// Returns whether `node` is still in the state into which `event` put it. A leader must also have no rival, unless the event is recent.
 fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
     let leaders = frame.view.control.iter().filter(|node| node.replica.role == Role::Leader && is_awake(node));
     match event.kind.milestone() {
@@ -164,89 +163,89 @@ fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
     }
 }
 
-/// True when this event began a campaign that has only just failed.
+/// Returns whether `event` recently started a campaign that has since failed.
 fn has_lost(frame: &Frame, node: &ControlView, event: &Event) -> bool {
-    let stood = matches!(event.kind.milestone(), Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _)));
-    stood && node.replica.role == Role::Follower && is_recent(frame, event)
+    let became_candidate = matches!(event.kind.milestone(), Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _)));
+    became_candidate && node.replica.role == Role::Follower && is_recent(frame, event)
 }
 
 fn is_recent(frame: &Frame, event: &Event) -> bool {
     frame.view.now.since(event.at) <= caption_duration(frame)
 }
 
-/// A node has become the leader with so many votes of so many.
+/// Returns the caption for a node that became leader with `granted` of `voters` votes.
 fn elected_caption(frame: &Frame, lang: Lang, event: &Event, [granted, voters]: [u8; 2]) -> StageCaption {
     let name = super::site_name(frame, lang, event.site);
     let voters_for = voters_for(frame, lang, event);
-    let said = if voters_for.is_empty() {
+    let text = if voters_for.is_empty() {
         lang.fill(Text::StoryLeadsAlone, &[&name])
     } else {
         lang.fill(Text::StoryLeads, &[&name, &voters_for])
     };
     let majority = lang.fill(Text::StoryMajority, &[&granted.to_string(), &voters.to_string()]);
-    StageCaption { text: said, detail: majority + &task_summary(frame, lang) }
+    StageCaption { text, detail: majority + &task_summary(frame, lang) }
 }
 
-/// A node asks for votes: why, and how far it is.
+/// Returns the caption for a candidate: the reason for its campaign and its progress.
 fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> StageCaption {
     let trace = frame.trace();
     let past = || trace.until(frame.view.next).rev().take(LOOK_BACK);
-    let is_heir = matches!(&event.kind, EventKind::Consensus { note }
+    let is_transfer_target = matches!(&event.kind, EventKind::Consensus { note }
         if matches!(**note, Why::BecameCandidate { campaign: Campaign::Transfer, .. }));
-    // A timer that is made to run out early was not waiting for a leader. Timeouts differ by a factor of two as a rule.
+    // Blame a silent leader only if the silence lasted at least half a timeout, since timeouts usually vary by a factor of two. A shorter silence means that the timer was fired early.
     let timeout = node.election.map_or(Duration::ZERO, |timer| timer.due.since(timer.set));
-    let said = match silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
-        _ if is_heir => lang.fill(Text::StoryStandsAsHeir, &[&node.name]),
+    let text = match silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
+        _ if is_transfer_target => lang.fill(Text::StoryStandsAsHeir, &[&node.name]),
         Some(silence) => {
             lang.fill(Text::StoryStandsAfter, &[&node.name, &format_duration(silence).replace(' ', "\u{a0}")])
         }
         None => lang.fill(Text::StoryStands, &[&node.name]),
     };
-    let yes = format_names(frame, lang, &votes(past(), node.id));
+    let supporters = format_names(frame, lang, &votes(past(), node.id));
     let needed = (node.replica.membership.voters.len() / 2 + 1).to_string();
     let detail = match refusal(past().take_while(|later| later.seq > event.seq), node.id) {
         Some(refusal) => headline(frame, lang, refusal),
         None if !reaches_majority(&frame.view, node) => lang.fill(Text::StoryAsksInVain, &[&needed]),
-        None if yes.is_empty() => lang.fill(Text::StoryAsks, &[&needed]),
-        None => lang.fill(Text::StoryYes, &[&yes, &needed]),
+        None if supporters.is_empty() => lang.fill(Text::StoryAsks, &[&needed]),
+        None => lang.fill(Text::StoryYes, &[&supporters, &needed]),
     };
-    StageCaption { text: said, detail }
+    StageCaption { text, detail }
 }
 
-/// Who voted for the node that this event made the leader, as people list them.
+/// Returns a formatted list of the nodes that voted for the leader elected in `event`.
 pub fn voters_for(frame: &Frame, lang: Lang, event: &Event) -> String {
-    let Site::Control(at) = event.site else { return String::new() };
+    let Site::Control(node) = event.site else { return String::new() };
     let trace = frame.trace();
-    format_names(frame, lang, &votes(trace.until(event.seq).rev().take(LOOK_BACK), at))
+    format_names(frame, lang, &votes(trace.until(event.seq).rev().take(LOOK_BACK), node))
 }
 
-/// The control node to which something happened that changes who leads.
+/// Returns the control node of `event` if the event may affect leadership: a crash, or a change to a role other than follower.
 fn leadership_node(event: &Event) -> Option<ReplicaId> {
-    let Site::Control(at) = event.site else { return None };
-    let turns = match &event.kind {
+    let Site::Control(node) = event.site else { return None };
+    let affects_leadership = match &event.kind {
         EventKind::ReplicaCrashed { .. } => true,
         other => matches!(other.milestone(), Some(Milestone::Became(role, _)) if role != Role::Follower),
     };
-    turns.then_some(at)
+    affects_leadership.then_some(node)
 }
 
-/// The last vote that was refused to a candidate. Its sentence gives the reason.
-fn refusal<'a>(mut past: impl Iterator<Item = &'a Event>, of: ReplicaId) -> Option<&'a Event> {
+/// Returns the latest event in which a vote was refused to `node`. The event's sentence includes the reason.
+fn refusal<'a>(mut past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<&'a Event> {
     past.find(|event| match &event.kind {
         EventKind::Consensus { note } => {
-            matches!(**note, Why::Voted { candidate, granted: false, .. } if candidate == of)
+            matches!(**note, Why::Voted { candidate, granted: false, .. } if candidate == node)
         }
         _ => false,
     })
 }
 
-/// The votes that a node has counted since it stood for election, in the order in which they came.
-fn votes<'a>(past: impl Iterator<Item = &'a Event>, of: ReplicaId) -> Vec<ReplicaId> {
+/// Returns the other nodes whose votes `node` has counted since it became a candidate, in order of arrival.
+fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<ReplicaId> {
     let mut voters = Vec::new();
-    for event in past.filter(|event| event.site == Site::Control(of)) {
+    for event in past.filter(|event| event.site == Site::Control(node)) {
         let EventKind::Consensus { note } = &event.kind else { continue };
         match **note {
-            Why::VoteCounted { from, granted: true, pre_vote: false, .. } if from != of => voters.push(from),
+            Why::VoteCounted { from, granted: true, pre_vote: false, .. } if from != node => voters.push(from),
             Why::BecameCandidate { .. } | Why::BecamePreCandidate { .. } => break,
             _ => {}
         }
@@ -255,25 +254,25 @@ fn votes<'a>(past: impl Iterator<Item = &'a Event>, of: ReplicaId) -> Vec<Replic
     voters
 }
 
-/// How long a node that stands for election had heard nothing from a leader when it first stood.
-fn silence<'a>(past: impl Iterator<Item = &'a Event>, at: ReplicaId) -> Option<Duration> {
+/// Returns the time from the last message that `node` received from a leader until it first became a candidate.
+fn silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<Duration> {
     const FROM_LEADERS: [MessageKind; 3] = [MessageKind::LeaderBeat, MessageKind::Append, MessageKind::Snapshot];
-    let mut stood = None;
-    for event in past.filter(|event| event.site == Site::Control(at)) {
+    let mut campaign_start = None;
+    for event in past.filter(|event| event.site == Site::Control(node)) {
         match (&event.kind, event.kind.milestone()) {
-            // A heartbeat that brings nothing new leaves no note, only its delivery.
-            (EventKind::MessageDelivered { what, .. }, _) if FROM_LEADERS.contains(what) => {
-                return stood.map(|stood: Time| stood.since(event.at));
+            // A heartbeat without new information produces no consensus note, only a delivery event.
+            (EventKind::MessageDelivered { what: message, .. }, _) if FROM_LEADERS.contains(message) => {
+                return campaign_start.map(|campaign_start: Time| campaign_start.since(event.at));
             }
             (EventKind::ReplicaRestarted, _) | (_, Some(Milestone::Became(Role::Leader, _))) => return None,
-            (_, Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _))) => stood = Some(event.at),
+            (_, Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _))) => campaign_start = Some(event.at),
             _ => {}
         }
     }
     None
 }
 
-/// Names as people list them.
+/// Formats the names of the replicas `ids` as a natural-language list.
 fn format_names(frame: &Frame, lang: Lang, ids: &[ReplicaId]) -> String {
     lang.list(&ids.iter().map(|id| frame.replica_name(*id)).collect::<Vec<_>>())
 }

@@ -8,95 +8,95 @@ use switchyard::scenario::ServiceKind;
 use switchyard::trace::{Displaced, EventKind, Exit, MessageKind, StopReason, Verdict};
 use switchyard::view::ContainerStatus;
 
-/// The sentence of an event about containers; `None` for all others.
+/// Describes an event about containers, services or drains. Returns `None` for other events.
 pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
-    let name = |id: ContainerId| frame.container_name(id);
-    let node = |id: NodeId| frame.node_name(id);
-    let service = |id: ServiceId| frame.service_name(id);
+    let container_name = |id: ContainerId| frame.container_name(id);
+    let node_name = |id: NodeId| frame.node_name(id);
+    let service_name = |id: ServiceId| frame.service_name(id);
     let fill = |text: Text, values: &[&str]| lang.fill(text, values);
     Some(match *kind {
-        EventKind::ContainerCreated { container: c, service: s, version, .. } => {
-            fill(Text::EvContainerCreated, &[&name(c), &service(s), &version.to_string()])
+        EventKind::ContainerCreated { container, service, version, .. } => {
+            fill(Text::EvContainerCreated, &[&container_name(container), &service_name(service), &version.to_string()])
         }
-        EventKind::ContainerPlaced { container: c, node: n, attempt, .. } => {
-            fill(Text::EvContainerPlaced, &[&name(c), &node(n), &attempt.to_string()])
+        EventKind::ContainerPlaced { container, node, attempt, .. } => {
+            fill(Text::EvContainerPlaced, &[&container_name(container), &node_name(node), &attempt.to_string()])
         }
-        EventKind::ContainerUnplaced { container: c, .. } => fill(Text::EvContainerUnplaced, &[&name(c)]),
-        EventKind::ContainerPulling { container: c, node: n, due } => {
-            fill(Text::EvContainerPulling, &[&node(n), &name(c), &format_time(due)])
+        EventKind::ContainerUnplaced { container, .. } => fill(Text::EvContainerUnplaced, &[&container_name(container)]),
+        EventKind::ContainerPulling { container, node, due } => {
+            fill(Text::EvContainerPulling, &[&node_name(node), &container_name(container), &format_time(due)])
         }
-        EventKind::ContainerStarted { container: c, node: n, restarts: 0 } => {
-            fill(Text::EvContainerStarted, &[&name(c), &node(n)])
+        EventKind::ContainerStarted { container, node, restarts: 0 } => {
+            fill(Text::EvContainerStarted, &[&container_name(container), &node_name(node)])
         }
-        EventKind::ContainerStarted { container: c, node: n, restarts } => {
-            fill(Text::EvContainerRestarted, &[&name(c), &node(n), &restarts.to_string()])
+        EventKind::ContainerStarted { container, node, restarts } => {
+            fill(Text::EvContainerRestarted, &[&container_name(container), &node_name(node), &restarts.to_string()])
         }
-        EventKind::ContainerHealthy { container: c, .. } => fill(Text::EvContainerHealthy, &[&name(c)]),
-        EventKind::HealthCheckFailed { container: c, failures: 0, .. } => fill(Text::EvCheckEarly, &[&name(c)]),
-        EventKind::HealthCheckFailed { container: c, failures, retries, .. } => {
-            fill(Text::EvCheckFailed, &[&name(c), &failures.to_string(), &retries.to_string()])
+        EventKind::ContainerHealthy { container, .. } => fill(Text::EvContainerHealthy, &[&container_name(container)]),
+        EventKind::HealthCheckFailed { container, failures: 0, .. } => fill(Text::EvCheckEarly, &[&container_name(container)]),
+        EventKind::HealthCheckFailed { container, failures, retries, .. } => {
+            fill(Text::EvCheckFailed, &[&container_name(container), &failures.to_string(), &retries.to_string()])
         }
-        EventKind::ContainerUnhealthy { container: c, node: n } => {
-            fill(Text::EvContainerUnhealthy, &[&name(c), &node(n)])
+        EventKind::ContainerUnhealthy { container, node } => {
+            fill(Text::EvContainerUnhealthy, &[&container_name(container), &node_name(node)])
         }
-        EventKind::ContainerUnready { container: c, node: n } => fill(Text::EvContainerUnready, &[&name(c), &node(n)]),
-        EventKind::ContainerExited { container: c, node: n, exit } => {
+        EventKind::ContainerUnready { container, node } => fill(Text::EvContainerUnready, &[&container_name(container), &node_name(node)]),
+        EventKind::ContainerExited { container, node, exit } => {
             let text = match exit {
                 Exit::Completed => Text::EvExitCompleted,
                 Exit::Error => Text::EvExitError,
                 Exit::Unhealthy => Text::EvExitUnhealthy,
                 Exit::Told => Text::EvExitTold,
             };
-            fill(text, &[&name(c), &node(n)])
+            fill(text, &[&container_name(container), &node_name(node)])
         }
-        EventKind::ContainerBackedOff { container: c, failures, delay, .. } => {
-            fill(Text::EvBackedOff, &[&name(c), &failures.to_string(), &format_duration(delay)])
+        EventKind::ContainerBackedOff { container, failures, delay, .. } => {
+            fill(Text::EvBackedOff, &[&container_name(container), &failures.to_string(), &format_duration(delay)])
         }
-        EventKind::ContainerGivenUp { container: c, restarts, .. } => {
-            fill(Text::EvGivenUp, &[&name(c), &restarts.to_string()])
+        EventKind::ContainerGivenUp { container, restarts, .. } => {
+            fill(Text::EvGivenUp, &[&container_name(container), &restarts.to_string()])
         }
-        EventKind::ContainerStopping { container: c, reason } => {
-            fill(Text::EvContainerStopping, &[&name(c), lang.translate(stop_text(reason))])
+        EventKind::ContainerStopping { container, reason } => {
+            fill(Text::EvContainerStopping, &[&container_name(container), lang.translate(stop_text(reason))])
         }
-        EventKind::ContainerRemoved { container: c } => fill(Text::EvContainerRemoved, &[&name(c)]),
-        EventKind::ContainerDisplaced { container: c, node: n, reason, .. } => {
+        EventKind::ContainerRemoved { container } => fill(Text::EvContainerRemoved, &[&container_name(container)]),
+        EventKind::ContainerDisplaced { container, node, reason, .. } => {
             let reason = match reason {
                 Displaced::NodeLost => Text::RequeueLost,
                 Displaced::NodeRemoved => Text::RequeueRemoved,
                 Displaced::NodeRestarted => Text::RequeueRestarted,
             };
-            fill(Text::EvContainerDisplaced, &[&name(c), &node(n), lang.translate(reason)])
+            fill(Text::EvContainerDisplaced, &[&container_name(container), &node_name(node), lang.translate(reason)])
         }
-        EventKind::ContainerOrderRefused { container: c, node: n, term, current, .. } => {
-            super::order_refused(frame, lang, n, MessageKind::Order, &name(c), [term, current])
+        EventKind::ContainerOrderRefused { container, node, term, current, .. } => {
+            super::order_refused(frame, lang, node, MessageKind::Order, &container_name(container), [term, current])
         }
-        EventKind::ServiceScaled { service: s, replicas } => {
-            fill(Text::EvServiceScaled, &[&service(s), &super::format_replicas(lang, replicas.into())])
+        EventKind::ServiceScaled { service, replicas } => {
+            fill(Text::EvServiceScaled, &[&service_name(service), &super::format_replicas(lang, replicas.into())])
         }
-        EventKind::ServiceUpdated { service: s, version } => {
-            fill(Text::EvServiceUpdated, &[&service(s), &version.to_string()])
+        EventKind::ServiceUpdated { service, version } => {
+            fill(Text::EvServiceUpdated, &[&service_name(service), &version.to_string()])
         }
-        EventKind::ServiceSettled { service: s, version } => {
-            let is_job = frame.service(s).is_some_and(|service| service.kind == ServiceKind::Job);
+        EventKind::ServiceSettled { service, version } => {
+            let is_job = frame.service(service).is_some_and(|service| service.kind == ServiceKind::Job);
             let text = if is_job { Text::EvServiceCompleted } else { Text::EvServiceSettled };
-            fill(text, &[&service(s), &version.to_string()])
+            fill(text, &[&service_name(service), &version.to_string()])
         }
-        EventKind::ServiceFailed { service: s, failures } => {
-            fill(Text::EvServiceFailed, &[&service(s), &failures.to_string()])
+        EventKind::ServiceFailed { service, failures } => {
+            fill(Text::EvServiceFailed, &[&service_name(service), &failures.to_string()])
         }
-        EventKind::NodeDraining { node: n } => fill(Text::EvDraining, &[&node(n)]),
-        EventKind::DrainBlocked { container: c, node: n, ready, must_stay } => {
-            fill(Text::EvDrainBlocked, &[&name(c), &node(n), &ready.to_string(), &must_stay.to_string()])
+        EventKind::NodeDraining { node } => fill(Text::EvDraining, &[&node_name(node)]),
+        EventKind::DrainBlocked { container, node, ready, must_stay } => {
+            fill(Text::EvDrainBlocked, &[&container_name(container), &node_name(node), &ready.to_string(), &must_stay.to_string()])
         }
-        EventKind::NodeDrained { node: n } => fill(Text::EvDrained, &[&node(n)]),
-        EventKind::NodeUncordoned { node: n } => fill(Text::EvUncordoned, &[&node(n)]),
+        EventKind::NodeDrained { node } => fill(Text::EvDrained, &[&node_name(node)]),
+        EventKind::NodeUncordoned { node } => fill(Text::EvUncordoned, &[&node_name(node)]),
         EventKind::ServicesSwitched { up: true } => lang.translate(Text::EvServicesUp).to_owned(),
         EventKind::ServicesSwitched { up: false } => lang.translate(Text::EvServicesDown).to_owned(),
         _ => return None,
     })
 }
 
-/// The reason for stopping a container.
+/// Returns the label for the reason why a container is stopped.
 pub fn stop_text(reason: StopReason) -> Text {
     match reason {
         StopReason::Scaled => Text::StopScaled,
@@ -108,7 +108,7 @@ pub fn stop_text(reason: StopReason) -> Text {
     }
 }
 
-/// A container's status.
+/// Returns the label for a container's status.
 pub fn status_text(status: ContainerStatus) -> Text {
     match status {
         ContainerStatus::Pending => Text::CsPending,
@@ -125,7 +125,7 @@ pub fn status_text(status: ContainerStatus) -> Text {
     }
 }
 
-/// The filters' verdict on a node.
+/// Returns the label for the placement filters' verdict on a node.
 pub fn verdict_text(verdict: Verdict) -> Text {
     match verdict {
         Verdict::Chosen | Verdict::Passed => Text::Chosen,
@@ -144,7 +144,7 @@ pub fn verdict_text(verdict: Verdict) -> Text {
     }
 }
 
-/// The service that an event is about.
+/// Returns the service that an event concerns, if any.
 pub fn service_of(kind: &EventKind) -> Option<ServiceId> {
     match *kind {
         EventKind::ServiceScaled { service, .. }

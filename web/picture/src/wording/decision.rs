@@ -1,4 +1,4 @@
-//! A decision in words: its rule, and the numbers that it compared.
+//! Describes a scheduling decision: its rule, and the scores that it compared.
 
 use super::sentence;
 use crate::frame::Frame;
@@ -13,42 +13,42 @@ use switchyard::queue::{Queue, level_of};
 use switchyard::script;
 use switchyard::trace::{CandidateId, DecisionReason, Event, EventKind, Rule, Verdict};
 
-/// The most candidates that are told in a line.
+/// The maximum number of candidates in a brief explanation.
 const BRIEF_CANDIDATES_MAX: usize = 4;
 
-/// The decision in an event, if it holds one.
+/// Returns the reason recorded in an event, if the event is a decision.
 pub fn decision_reason(kind: &EventKind) -> Option<DecisionReason> {
     match kind {
-        EventKind::TaskAssigned { why, .. }
-        | EventKind::TaskStarted { why, .. }
-        | EventKind::TaskPreempted { why, .. }
-        | EventKind::ContainerPlaced { why, .. }
-        | EventKind::ContainerUnplaced { why, .. } => Some(*why),
+        EventKind::TaskAssigned { why: reason, .. }
+        | EventKind::TaskStarted { why: reason, .. }
+        | EventKind::TaskPreempted { why: reason, .. }
+        | EventKind::ContainerPlaced { why: reason, .. }
+        | EventKind::ContainerUnplaced { why: reason, .. } => Some(*reason),
         _ => None,
     }
 }
 
-/// The decision of the event `seq` in two lines: what was decided, and the rule with what it compared.
+/// Explains the decision in event `seq` in two lines: the result, and the rule with the scores that it compared.
 pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String, String)> {
     let session = frame.session();
     let event = session.trace().get(seq)?;
-    let why = decision_reason(&event.kind)?;
-    let rule = RuleText::of(lang, why.rule);
-    let weighed = session.trace().candidates(seq).filter(|it| matches!(it.verdict, Verdict::Chosen | Verdict::Passed));
-    let compared = weighed.take(BRIEF_CANDIDATES_MAX).filter_map(|candidate| {
+    let reason = decision_reason(&event.kind)?;
+    let rule = RuleText::of(lang, reason.rule);
+    let eligible = session.trace().candidates(seq).filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
+    let compared = eligible.take(BRIEF_CANDIDATES_MAX).filter_map(|candidate| {
         let sign = if candidate.verdict == Verdict::Chosen { " ✓" } else { "" };
         let name = candidate_name(frame, lang, candidate.who);
         Some(format!("{name} {}{sign}", rule.score_kind?.format(candidate.score)))
     });
     let compared = compared.collect::<Vec<_>>().join(" · ");
-    let parts = [format!("{}{}", rule.name, among_text(lang, why.among)), compared];
-    let told = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ");
-    Some((title(frame, lang, event), told))
+    let parts = [format!("{}{}", rule.name, among_text(lang, reason.among)), compared];
+    let explanation = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ");
+    Some((title(frame, lang, event), explanation))
 }
 
-/// The name of a candidate.
-pub fn candidate_name(frame: &Frame, lang: Lang, who: CandidateId) -> String {
-    match who {
+/// Returns the display name of a candidate.
+pub fn candidate_name(frame: &Frame, lang: Lang, candidate: CandidateId) -> String {
+    match candidate {
         CandidateId::Task(task) => frame.task_name(task),
         CandidateId::Node(node) => frame.node_name(node),
         CandidateId::Container(container) => frame.container_name(container),
@@ -56,27 +56,27 @@ pub fn candidate_name(frame: &Frame, lang: Lang, who: CandidateId) -> String {
     }
 }
 
-/// A rule in the reader's words.
+/// The description of a decision rule in the user's language.
 pub struct RuleText {
-    /// Empty where an event has no rule.
+    /// The rule's name, which is empty if an event has no rule.
     pub name: &'static str,
-    /// The paper or book that has it.
+    /// The paper or book that describes the rule.
     pub source: &'static str,
-    /// `None` where it compares nothing.
+    /// The kind of score that the rule compares, or `None` if it compares nothing.
     pub score_kind: Option<ScoreKind>,
 }
 
-/// What the numbers of a decision are.
+/// The meaning of the scores in a decision.
 #[derive(Clone, Copy)]
 pub enum ScoreKind {
-    /// Those of a policy of the tables.
+    /// Scores of a built-in policy, in the given measure.
     Measured(Measure),
-    /// Plain numbers of a script, with their name.
+    /// Unitless scores from a user script, with their label.
     Scripted(Text),
 }
 
 impl ScoreKind {
-    /// One of them, with its unit.
+    /// Formats a score with its unit.
     pub fn format(self, number: i64) -> String {
         match self {
             Self::Measured(measure) => format_score(measure, number),
@@ -84,7 +84,7 @@ impl ScoreKind {
         }
     }
 
-    /// What they are called.
+    /// Returns the label for this kind of score.
     pub fn name(self) -> Text {
         match self {
             Self::Measured(measure) => measure_text(measure),
@@ -94,22 +94,22 @@ impl ScoreKind {
 }
 
 impl RuleText {
-    /// The policy at a place of its family; `numbers` is what a script of the family compares.
-    fn of_policy<F: Family>(lang: Lang, place: u8, numbers: Text) -> Option<Self> {
-        let entry = F::entry_at(place.into())?;
-        let scale =
-            if entry.key == script::KEY { ScoreKind::Scripted(numbers) } else { ScoreKind::Measured(entry.measure) };
-        Some(Self { name: policy_name::<F>(lang, entry), source: entry.source, score_kind: Some(scale) })
+    /// Describes the policy at `index` in family `F`. `script_label` names the scores if the policy is a script.
+    /*>>from_policy*/ fn of_policy<F: Family>(lang: Lang, index: u8, script_label: Text) -> Option<Self> {
+        let entry = F::entry_at(index.into())?;
+        let score_kind =
+            if entry.key == script::KEY { ScoreKind::Scripted(script_label) } else { ScoreKind::Measured(entry.measure) };
+        Some(Self { name: policy_name::<F>(lang, entry), source: entry.source, score_kind: Some(score_kind) })
     }
 
-    /// That of a rule.
-    pub fn of(lang: Lang, rule: Rule) -> Self {
+    /// Returns the description of `rule` in `lang`.
+    /*>>new*/ pub fn of(lang: Lang, rule: Rule) -> Self {
         let plain = |text: Text| Self { name: lang.translate(text), source: "", score_kind: None };
-        let known = |ruling: Option<Self>| ruling.unwrap_or(plain(Text::RuleOrder));
+        let or_default = |description: Option<Self>| description.unwrap_or(plain(Text::RuleOrder));
         match rule {
-            Rule::Queue(place) => known(Self::of_policy::<Queue>(lang, place, Text::ScriptKey)),
-            Rule::Balance(place) => known(Self::of_policy::<Balance>(lang, place, Text::ScriptActive)),
-            Rule::Place(place) => known(Self::of_policy::<Place>(lang, place, Text::ScriptScore)),
+            Rule::Queue(index) => or_default(Self::of_policy::<Queue>(lang, index, Text::ScriptKey)),
+            Rule::Balance(index) => or_default(Self::of_policy::<Balance>(lang, index, Text::ScriptActive)),
+            Rule::Place(index) => or_default(Self::of_policy::<Place>(lang, index, Text::ScriptScore)),
             Rule::Slice => plain(Text::RuleSlice),
             Rule::Order => plain(Text::RuleOrder),
             Rule::Inherited => plain(Text::RuleInherited),
@@ -123,7 +123,7 @@ impl RuleText {
     }
 }
 
-/// What was decided.
+/// Returns a title that states the result of the decision in `event`.
 pub fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
     let names = |task, node| [frame.task_name(task), frame.node_name(node)];
     match event.kind {
@@ -147,17 +147,17 @@ pub fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
     }
 }
 
-/// Among how many, to stand behind the name of a rule.
-pub fn among_text(lang: Lang, among: u32) -> String {
-    let said = match among {
+/// Returns a suffix for a rule's name that gives the number of candidates, or an empty string if there were none.
+pub fn among_text(lang: Lang, candidate_count: u32) -> String {
+    let text = match candidate_count {
         0 => return String::new(),
         1 => lang.translate(Text::OnlyChoice).to_owned(),
         count => lang.fill(Text::Among, &[&count.to_string()]),
     };
-    format!(" · {said}")
+    format!(" · {text}")
 }
 
-/// A compared number as its measure means it.
+/// Formats `score` according to its `measure`.
 pub fn format_score(measure: Measure, score: i64) -> String {
     match measure {
         Measure::Time => format_time(Time(score.max(0) as u64)),

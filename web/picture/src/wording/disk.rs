@@ -1,13 +1,13 @@
-//! The events of disks that corrupt what they hold, as sentences.
+//! Describes disk corruption events as sentences.
 
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::scenario::Checksums;
 use switchyard::trace::DiskEvent;
 
-/// What happened at the node called `here`.
-pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: DiskEvent) -> String {
-    let entry = |text, index: u64, more: &str| lang.fill(text, &[here, &index.to_string(), more]);
+/// Describes a disk `event` at the node named `site_name`.
+pub(super) fn sentence(frame: &Frame, lang: Lang, site_name: &str, event: DiskEvent) -> String {
+    let entry = |text, index: u64, detail: &str| lang.fill(text, &[site_name, &index.to_string(), detail]);
     let result = |text, node, task| lang.fill(text, &[&frame.node_name(node), &frame.task_name(task)]);
     match event {
         DiskEvent::EntryCorrupted { index } => entry(Text::EvEntryCorrupted, index, ""),

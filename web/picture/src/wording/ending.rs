@@ -1,7 +1,6 @@
-//! The result of a run that is over, with its numbers.
+//! The caption that summarises a finished run.
 //!
-//! What is rare goes first, since a scenario that has it is most likely about it: a violated safety property, stuck work,
-//! stale reads, remedies, containers, elections. What became of the tasks is always said.
+//! Rare findings come first, because they are most likely the point of the scenario: a safety violation, stuck work, stale reads, healing actions, containers, elections. The outcome of the tasks is always included.
 
 use super::StageCaption;
 use super::status::{leadership, violation};
@@ -13,44 +12,44 @@ use switchyard::clock::{Duration, Time};
 use switchyard::scenario::Input;
 use switchyard::view::View;
 
-/// The most findings that are told, besides the tasks.
+/// The maximum number of findings that are reported in addition to the outcome of the tasks.
 const FINDINGS_MAX: usize = 2;
 
-/// What stands below the stage at the end.
+/// Returns the caption for the end of a run.
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
-    // Other stages share the session and have views of their own, so its progress is not theirs.
+    // The session's progress describes only the shown branch. Other frames share the session but have their own views.
     let unfinished = (frame.side == StageSide::Shown).then(|| frame.session().world().progress().unfinished).flatten();
-    let (stuck, under_way) =
-        if unfinished.as_ref().is_some_and(|it| it.stuck > 0) { (unfinished, None) } else { (None, unfinished) };
-    let mut all = Vec::new();
+    let (stuck, in_progress) =
+        if unfinished.as_ref().is_some_and(|unfinished| unfinished.stuck > 0) { (unfinished, None) } else { (None, unfinished) };
+    let mut sentences = Vec::new();
     if let Some(violation) = violation(frame, lang) {
-        all.push(violation);
-        all.extend(broken_assumptions(frame, lang).into_iter().take(1));
+        sentences.push(violation);
+        sentences.extend(broken_assumptions(frame, lang).into_iter().take(1));
     }
     if let Some(stuck) = stuck {
-        all.push(unfinished_sentence(lang, &stuck));
-        all.extend(stuck.broken.then(|| lang.translate(Text::NoProgress).to_owned()));
+        sentences.push(unfinished_sentence(lang, &stuck));
+        sentences.extend(stuck.broken.then(|| lang.translate(Text::NoProgress).to_owned()));
     }
-    let room = FINDINGS_MAX.saturating_sub(all.len());
-    all.extend(findings(frame, lang).into_iter().take(room));
+    let remaining_slots = FINDINGS_MAX.saturating_sub(sentences.len());
+    sentences.extend(findings(frame, lang).into_iter().take(remaining_slots));
     let cancelled = if frame.side == StageSide::Shown { frame.session().world().cancelled() } else { 0 };
-    all.extend(tasks(&frame.view, cancelled, lang));
-    all.extend(under_way.map(|unfinished| unfinished_sentence(lang, &unfinished)));
-    match all.split_first() {
-        Some((said, more)) => StageCaption { text: said.clone(), detail: join_sentences(lang, more) },
+    sentences.extend(tasks(&frame.view, cancelled, lang));
+    sentences.extend(in_progress.map(|unfinished| unfinished_sentence(lang, &unfinished)));
+    match sentences.split_first() {
+        Some((text, rest)) => StageCaption { text: text.clone(), detail: join_sentences(lang, rest) },
         None => {
-            let said = lang.fill(Text::EndEmpty, &[&format_duration(frame.view.now.since(Time::ZERO))]);
-            StageCaption { text: said, detail: String::new() }
+            let text = lang.fill(Text::EndEmpty, &[&format_duration(frame.view.now.since(Time::ZERO))]);
+            StageCaption { text, detail: String::new() }
         }
     }
 }
 
-/// What sets this run apart, the rarest first.
+/// Returns sentences about the notable results of the run, rarest first.
 fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     let view = &frame.view;
     let control = &frame.view.control_tally;
     let disks = view.metrics.disks.unwrap_or_default();
-    let healing = view.metrics.resilience.as_ref().and_then(|it| it.healing).unwrap_or_default();
+    let healing = view.metrics.resilience.as_ref().and_then(|resilience| resilience.healing).unwrap_or_default();
     let counted = [
         (control.stale_reads, Text::EndStaleOne, Text::EndStale),
         (control.refused, Text::EndRefusedOne, Text::EndRefused),
@@ -66,10 +65,10 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     let was_read = frame.session().scenario().script.iter().any(|step| matches!(step.input, Input::Read(_)));
     let mut found = Vec::new();
     found.extend((was_read && control.stale_reads == 0).then(|| lang.fill(Text::EndStale, &["0"])));
-    found.extend(counted.iter().filter(|it| it.0 > 0).map(|&(count, one, many)| lang.count(count, one, many)));
+    found.extend(counted.iter().filter(|entry| entry.0 > 0).map(|&(count, singular, plural)| lang.count(count, singular, plural)));
     found.extend(incident::answers(frame, lang));
-    found.extend(view.metrics.availability().map(|figures| {
-        fill_text(lang, Text::EndAvailable, &[&format_decimal(figures.measured * 100.0, 3), &figures.outages])
+    found.extend(view.metrics.availability().map(|availability| {
+        fill_text(lang, Text::EndAvailable, &[&format_decimal(availability.measured * 100.0, 3), &availability.outages])
     }));
     found.extend(containers(view, lang));
     if view.control.len() > 1 {
@@ -78,43 +77,43 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     found
 }
 
-/// How many containers are ready; when all were stopped, how long their start had taken.
+/// Describes how many containers are ready or, if all were stopped, how long the slowest service took to become ready.
 fn containers(view: &View, lang: Lang) -> Option<String> {
     let tally = &view.container_tally;
     let ready = view.services.iter().filter_map(|service| Some((service.time_to_ready?, &service.name)));
-    match ready.max_by(|one, other| one.0.total_cmp(&other.0)) {
+    match ready.max_by(|left, right| left.0.total_cmp(&right.0)) {
         Some((after, name)) if tally.present == 0 => Some(lang.fill(Text::EndStopped, &[name, &format_seconds(after)])),
         _ if view.services.is_empty() => None,
         _ => Some(fill_text(lang, Text::NarrateContainers, &[&(tally.ready + tally.completed), &tally.desired])),
     }
 }
 
-/// The leader, the number of leaders elected, and the time without one.
+/// Describes the current leader, the number of leaders elected and the time without a leader.
 fn elections(frame: &Frame, lang: Lang) -> String {
     let tally = &frame.view.control_tally;
     let text = if tally.offices == 1 { Text::EndOfficesOne } else { Text::EndOffices };
-    let course = lang.fill(text, &[&tally.offices.to_string(), &format_duration(Duration(tally.leaderless_us))]);
-    join_sentences(lang, &[leadership(frame, lang), course])
+    let history = lang.fill(text, &[&tally.offices.to_string(), &format_duration(Duration(tally.leaderless_us))]);
+    join_sentences(lang, &[leadership(frame, lang), history])
 }
 
-/// What became of the tasks, where there were any. The tally counts the `cancelled` ones as rejected.
+/// Describes the outcome of the tasks, or returns `None` if none arrived. `cancelled` is subtracted because the tally counts those tasks as rejected.
 fn tasks(view: &View, cancelled: u64, lang: Lang) -> Option<String> {
     let tally = &view.tally;
     let metrics = &view.metrics;
     let span = format_seconds(metrics.makespan);
     let wait = format_seconds(metrics.all.wait.mean);
-    let mut all = vec![match tally.completed {
+    let mut sentences = vec![match tally.completed {
         _ if tally.arrived == 0 => return None,
         0 => fill_text(lang, Text::EndNoneDone, &[&tally.arrived]),
         done => fill_text(lang, Text::EndTasks, &[&done, &tally.arrived, &span, &wait]),
     }];
     let rejected = tally.rejected.saturating_sub(cancelled);
-    all.extend((rejected > 0).then(|| lang.count(rejected, Text::EndRejectedOne, Text::EndRejected)));
-    all.extend((tally.requeued > 0).then(|| lang.count(tally.requeued, Text::EndRequeuedOne, Text::EndRequeued)));
-    Some(join_sentences(lang, &all))
+    sentences.extend((rejected > 0).then(|| lang.count(rejected, Text::EndRejectedOne, Text::EndRejected)));
+    sentences.extend((tally.requeued > 0).then(|| lang.count(tally.requeued, Text::EndRequeuedOne, Text::EndRequeued)));
+    Some(join_sentences(lang, &sentences))
 }
 
-/// Sentences in a row. Chinese has no space after its full stop.
+/// Joins sentences with spaces, except in Chinese, which has no space after a full stop.
 fn join_sentences(lang: Lang, sentences: &[String]) -> String {
     sentences.join(if lang == Lang::Zh { "" } else { " " })
 }

@@ -2,7 +2,7 @@
 
 use crate::text::Text;
 
-/// What an input is called, by the name that scripts give it.
+/// Returns the label for the input that scenario scripts call `name`.
 pub fn label(name: &str) -> Option<Text> {
     Some(match name {
         "crash" => Text::Crash,

@@ -4,7 +4,7 @@ use crate::numbers::format_trimmed;
 use crate::text::{Lang, Text};
 use switchyard::kube::{Filter, Plugin, Reason};
 
-/// What a plugin is called.
+/// Returns the label for a score plugin.
 pub fn plugin_text(plugin: Plugin) -> Text {
     match plugin {
         Plugin::TaintToleration => Text::FilterTaints,
@@ -17,7 +17,7 @@ pub fn plugin_text(plugin: Plugin) -> Text {
     }
 }
 
-/// What a filter is called.
+/// Returns the label for a filter.
 pub fn filter_text(filter: Filter) -> Text {
     match filter {
         Filter::NodeUnschedulable => Text::FilterUnschedulable,
@@ -30,7 +30,7 @@ pub fn filter_text(filter: Filter) -> Text {
     }
 }
 
-/// What was compared, in words.
+/// Describes why a filter rejected a node, including the compared values.
 pub fn reason_text(lang: Lang, reason: &Reason) -> String {
     let amount = |thousandths: i64| format_trimmed(thousandths as f64 / 1_000.0, 3);
     match reason {
@@ -46,12 +46,12 @@ pub fn reason_text(lang: Lang, reason: &Reason) -> String {
         }
         Reason::NoTermMet => lang.translate(Text::ReasonNoTerm).to_owned(),
         Reason::TooManyPods { pods, max } => lang.fill(Text::ReasonPods, &[&pods.to_string(), &max.to_string()]),
-        Reason::Insufficient { resource, asked, free, allocatable } => {
-            lang.fill(Text::ReasonRoom, &[resource, &amount(*asked), &amount(*free), &amount(*allocatable)])
+        Reason::Insufficient { resource, asked: requested, free, allocatable } => {
+            lang.fill(Text::ReasonRoom, &[resource, &amount(*requested), &amount(*free), &amount(*allocatable)])
         }
         Reason::NoTopology { key } => lang.fill(Text::ReasonNoTopology, &[key]),
-        Reason::Skew { domain, count, own, least, max_skew, .. } => {
-            let numbers = [count + own, *least, i64::from(*max_skew)].map(|number| number.to_string());
+        Reason::Skew { domain, count, own: added, least: min_count, max_skew, .. } => {
+            let numbers = [count + added, *min_count, i64::from(*max_skew)].map(|number| number.to_string());
             lang.fill(Text::ReasonSkew, &[domain, &numbers[0], &numbers[1], &numbers[2]])
         }
         Reason::NotMet { key, domain } => lang.fill(Text::ReasonNotMet, &[key, domain]),

@@ -1,4 +1,4 @@
-//! Events about resilience as sentences, with the rule behind each and its mark on the timeline.
+//! Describes resilience events as sentences, and names the policy behind each.
 
 use super::{adjustment, fill_text, job, site_name};
 use crate::frame::Frame;
@@ -11,33 +11,33 @@ use switchyard::heal::{Heal, Remedy};
 use switchyard::policy::Family;
 use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
 
-/// What happened at a site.
-pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> String {
-    let here = site_name(frame, lang, at);
-    let why = |reason| lang.translate(failure_texts(reason)[1]);
-    let alarm_name = |place: u16| {
-        frame.session().scenario().alarms.get(usize::from(place)).map(|alarm| alarm.name.clone()).unwrap_or_default()
+/// Describes an `incident` that occurred at `site`.
+pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> String {
+    let location = site_name(frame, lang, site);
+    let explain = |reason| lang.translate(failure_texts(reason)[1]);
+    let alarm_name = |index: u16| {
+        frame.session().scenario().alarms.get(usize::from(index)).map(|alarm| alarm.name.clone()).unwrap_or_default()
     };
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     match incident {
-        Incident::RequestStarted { request, .. } => fill(Text::EvRequest, &[&request, &here]),
+        Incident::RequestStarted { request, .. } => fill(Text::EvRequest, &[&request, &location]),
         Incident::RequestHeld { request, .. } => fill(Text::EvRequestHeld, &[&request]),
         Incident::RequestRetried { request, attempt, hedged } => {
             fill(if hedged { Text::EvHedged } else { Text::EvRetried }, &[&request, &attempt])
         }
-        Incident::AttemptFailed { request, reason, .. } => fill(Text::EvAttemptFailed, &[&request, &why(reason)]),
+        Incident::AttemptFailed { request, reason, .. } => fill(Text::EvAttemptFailed, &[&request, &explain(reason)]),
         Incident::RequestAnswered { request, latency, .. } => {
             fill(Text::EvAnswered, &[&request, &format_duration(latency)])
         }
-        Incident::RequestFailed { request, reason, .. } => fill(Text::EvRequestFailed, &[&request, &why(reason)]),
+        Incident::RequestFailed { request, reason, .. } => fill(Text::EvRequestFailed, &[&request, &explain(reason)]),
         Incident::WorkWasted { task, work } => fill(Text::EvWasted, &[&frame.task_name(task), &format_duration(work)]),
         Incident::TaskDropped { task, reason, queue, .. } => {
-            fill(Text::EvTaskDropped, &[&frame.task_name(task), &queue, &why(reason)])
+            fill(Text::EvTaskDropped, &[&frame.task_name(task), &queue, &explain(reason)])
         }
-        Incident::CircuitChanged { state, .. } => fill(Text::EvCircuit, &[&here, &lang.translate(circuit_text(state))]),
-        Incident::NodeSuspected { node } => fill(Text::EvSuspected, &[&here, &frame.node_name(node)]),
-        Incident::SuspicionRefuted { incarnation } => fill(Text::EvRefuted, &[&here, &incarnation]),
-        Incident::FailurePredicted { after, .. } => fill(Text::EvPredicted, &[&here, &format_duration(after)]),
+        Incident::CircuitChanged { state, .. } => fill(Text::EvCircuit, &[&location, &lang.translate(circuit_text(state))]),
+        Incident::NodeSuspected { node } => fill(Text::EvSuspected, &[&location, &frame.node_name(node)]),
+        Incident::SuspicionRefuted { incarnation } => fill(Text::EvRefuted, &[&location, &incarnation]),
+        Incident::FailurePredicted { after, .. } => fill(Text::EvPredicted, &[&location, &format_duration(after)]),
         Incident::Healed { remedy, .. } => remedy_sentence(frame, lang, remedy),
         Incident::AlarmFired { alarm, value } => {
             fill(Text::EvAlarm, &[&alarm_name(alarm), &format_trimmed(f64::from(value) / 1e3, 3)])
@@ -45,26 +45,26 @@ pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> Stri
         Incident::AlarmResolved { alarm } => fill(Text::EvAlarmOver, &[&alarm_name(alarm)]),
         Incident::CommonFailure { units } => fill(Text::EvCommonFailure, &[&units]),
         Incident::TookOver { lost, .. } => {
-            fill(if lost.is_zero() { Text::EvTookOver } else { Text::EvTookOverLost }, &[&here, &format_duration(lost)])
+            fill(if lost.is_zero() { Text::EvTookOver } else { Text::EvTookOverLost }, &[&location, &format_duration(lost)])
         }
         Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
         Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&format_duration(span)]),
         Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.translate(part_text(part))]),
-        Incident::Batch(what) => job::sentence(frame, lang, &here, what),
-        Incident::Elastic(what) => adjustment::sentence(frame, lang, &here, what),
+        Incident::Batch(job_event) => job::sentence(frame, lang, &location, job_event),
+        Incident::Elastic(adjustment) => adjustment::sentence(frame, lang, &location, adjustment),
     }
 }
 
 fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
-    let about = |text, node, detail: &dyn ToString| fill_text(lang, text, &[&frame.node_name(node), detail]);
+    let describe = |text, node, detail: &dyn ToString| fill_text(lang, text, &[&frame.node_name(node), detail]);
     match remedy {
-        Remedy::Restart { node, after } => about(Text::EvHealRestart, node, &format_duration(after)),
-        Remedy::Replace { node } => about(Text::EvHealReplace, node, &""),
-        Remedy::Migrate { node, tasks } => about(Text::EvHealMigrate, node, &tasks),
-        Remedy::Eject { node, length: span } => about(Text::EvHealEject, node, &format_duration(span)),
-        Remedy::Return { node } | Remedy::Uncordon { node } => about(Text::EvHealReturn, node, &""),
-        Remedy::Drain { node } => about(Text::EvHealDrain, node, &""),
-        Remedy::Withheld { node } => about(Text::EvHealWithheld, node, &""),
+        Remedy::Restart { node, after } => describe(Text::EvHealRestart, node, &format_duration(after)),
+        Remedy::Replace { node } => describe(Text::EvHealReplace, node, &""),
+        Remedy::Migrate { node, tasks } => describe(Text::EvHealMigrate, node, &tasks),
+        Remedy::Eject { node, length: span } => describe(Text::EvHealEject, node, &format_duration(span)),
+        Remedy::Return { node } | Remedy::Uncordon { node } => describe(Text::EvHealReturn, node, &""),
+        Remedy::Drain { node } => describe(Text::EvHealDrain, node, &""),
+        Remedy::Withheld { node } => describe(Text::EvHealWithheld, node, &""),
         Remedy::Quarantine { task, times } => {
             fill_text(lang, Text::EvHealQuarantine, &[&frame.task_name(task), &times])
         }
@@ -78,22 +78,22 @@ fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
     }
 }
 
-/// The name and the source of the policy that decided it, if one did.
+/// Returns the name and literature source of the policy that caused `incident`, if any.
 pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
-    fn of<F: Family>(lang: Lang, place: u8) -> Option<[&'static str; 2]> {
-        F::entry_at(place.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
+    fn name_and_source<F: Family>(lang: Lang, index: u8) -> Option<[&'static str; 2]> {
+        F::entry_at(index.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
     }
     match incident {
         Incident::RequestHeld { guard, .. } | Incident::RequestFailed { guard: Some(guard), .. } => {
-            of::<Guard>(lang, guard)
+            name_and_source::<Guard>(lang, guard)
         }
-        Incident::TaskDropped { admit, .. } => of::<Admit>(lang, admit?),
-        Incident::Healed { heal, .. } => of::<Heal>(lang, heal),
+        Incident::TaskDropped { admit, .. } => name_and_source::<Admit>(lang, admit?),
+        Incident::Healed { heal, .. } => name_and_source::<Heal>(lang, heal),
         _ => None,
     }
 }
 
-/// A reason in a word or two, and in full.
+/// Returns the short label and the full explanation of a failure `reason`.
 pub fn failure_texts(reason: Failure) -> [Text; 2] {
     match reason {
         Failure::BreakerOpen => [Text::FailBreakerOpen, Text::WhyBreakerOpen],
@@ -112,7 +112,7 @@ pub fn failure_texts(reason: Failure) -> [Text; 2] {
     }
 }
 
-/// The state of a breaker.
+/// Returns the label for a circuit breaker's state.
 pub fn circuit_text(state: Circuit) -> Text {
     match state {
         Circuit::Closed => Text::CircuitClosed,
@@ -144,21 +144,21 @@ fn part_text(part: Part) -> Text {
     }
 }
 
-/// What the caption says of a run with clients or spares while there is no news.
+/// Returns the status caption of a run with clients or standby nodes, shown when there is no recent notable event.
 pub fn clients_caption(frame: &Frame, lang: Lang) -> Option<String> {
-    let Some(figures) = frame.view.metrics.clients() else {
+    let Some(metrics) = frame.view.metrics.clients() else {
         let up = frame.view.metrics.availability()?.up;
         return Some(lang.translate(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());
     };
-    if figures.abandoned.is_empty() {
+    if metrics.abandoned.is_empty() {
         answers(frame, lang)
     } else {
         Some(lang.translate(Text::ClientsStoryWasted).to_owned())
     }
 }
 
-/// What has become of the clients' requests, in a run with clients.
-pub(super) fn answers(frame: &Frame, lang: Lang) -> Option<String> {
-    let figures = frame.view.metrics.clients()?;
-    Some(fill_text(lang, Text::ClientsStory, &[&figures.answered, &figures.requests, &figures.failed]))
+/// Summarises the answered and failed requests, or returns `None` if the run has no clients.
+/*>>request_summary*/ pub(super) fn answers(frame: &Frame, lang: Lang) -> Option<String> {
+    let metrics = frame.view.metrics.clients()?;
+    Some(fill_text(lang, Text::ClientsStory, &[&metrics.answered, &metrics.requests, &metrics.failed]))
 }

@@ -6,7 +6,7 @@ use crate::text::{Lang, Text};
 use switchyard::trace::{Invariant, Violation};
 use switchyard::view::ControlView;
 
-/// What a promise is called.
+/// Returns the name of a safety property.
 pub fn invariant_text(invariant: Invariant) -> Text {
     match invariant {
         Invariant::ElectionSafety => Text::PromiseElection,
@@ -21,7 +21,7 @@ pub fn invariant_text(invariant: Invariant) -> Text {
     }
 }
 
-/// What happened that breaks a promise.
+/// Describes how a safety property was violated.
 pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> String {
     let text = match violation.invariant {
         Invariant::ElectionSafety => Text::BreachElection,
@@ -35,24 +35,24 @@ pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> S
         Invariant::OneLease => Text::BreachLease,
     };
     let name = frame.replica_name(violation.replica);
-    let words = Vocabulary::of(&frame.view, lang);
-    words.fill(text, &[&name, &words.term_label(violation.term), &violation.index.to_string()])
+    let vocabulary = Vocabulary::of(&frame.view, lang);
+    vocabulary.fill(text, &[&name, &vocabulary.term_label(violation.term), &violation.index.to_string()])
 }
 
-/// What the protocol relies on and did not get: disks that keep what they called durable, and return it.
+/// Returns a sentence for each way in which a disk broke the protocol's assumption that durable writes are kept and read back intact.
 pub fn broken_assumptions(frame: &Frame, lang: Lang) -> Vec<String> {
-    let forgot = frame.view.control.iter().filter(|node| node.disk_forgot > 0);
-    let say = |node: &ControlView| lang.fill(Text::BreachByDisk, &[&node.name, &node.disk_forgot.to_string()]);
-    let mut excuses: Vec<_> = forgot.map(say).collect();
+    let nodes_with_lost_writes = frame.view.control.iter().filter(|node| node.disk_forgot > 0);
+    let describe = |node: &ControlView| lang.fill(Text::BreachByDisk, &[&node.name, &node.disk_forgot.to_string()]);
+    let mut explanations: Vec<_> = nodes_with_lost_writes.map(describe).collect();
     for node in &frame.view.control {
         if node.disk_misread > 0 {
-            excuses.push(lang.fill(Text::BreachByMisread, &[&node.name]));
+            explanations.push(lang.fill(Text::BreachByMisread, &[&node.name]));
         }
         if node.disk_truncated > 0 {
-            excuses.push(lang.fill(Text::BreachByTruncation, &[&node.name]));
+            explanations.push(lang.fill(Text::BreachByTruncation, &[&node.name]));
         }
     }
-    excuses
+    explanations
 }
 
 #[cfg(test)]
@@ -66,14 +66,14 @@ mod tests {
     #[test]
     fn the_page_names_a_property_as_the_command_line_does() {
         use Invariant::*;
-        let of_raft = [ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness, StateMachineSafety];
-        for invariant in of_raft.into_iter().chain([ExactlyOnce, Fencing, PeriodOrder, OneLease]) {
+        let raft_invariants = [ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness, StateMachineSafety];
+        for invariant in raft_invariants.into_iter().chain([ExactlyOnce, Fencing, PeriodOrder, OneLease]) {
             assert_eq!(Lang::En.translate(invariant_text(invariant)), switchyard::export::invariant_name(invariant));
         }
     }
 
     #[test]
-    fn time_stops_at_a_breach_and_the_page_says_what_broke_and_why_it_could() {
+    fn playback_stops_at_a_violation_and_reports_it_with_its_cause() {
         let scenario = builtin::scenario("lying-disk").expect("it is in the table");
         let mut player = Player::new(scenario).expect("it is sound");
         while player.playing() {
@@ -82,15 +82,15 @@ mod tests {
         let frame = player.frame();
         let violation = frame.view.broken.expect("it stopped for that");
         assert_eq!(violation.invariant, Invariant::LeaderCompleteness);
-        let said = describe_violation(&frame, Lang::En, &violation);
+        let description = describe_violation(&frame, Lang::En, &violation);
         let name = frame.replica_name(violation.replica);
-        assert!(said.starts_with(&format!("{name} is elected in term 2 without entry ")), "{said}");
-        let excuses = broken_assumptions(&frame, Lang::En);
-        assert!(excuses.len() == 1, "{excuses:?}");
-        assert!(excuses[0].starts_with("The disk of n2 had lost 64 writes"), "{excuses:?}");
+        assert!(description.starts_with(&format!("{name} is elected in term 2 without entry ")), "{description}");
+        let explanations = broken_assumptions(&frame, Lang::En);
+        assert!(explanations.len() == 1, "{explanations:?}");
+        assert!(explanations[0].starts_with("The disk of n2 had lost 64 writes"), "{explanations:?}");
         let session = frame.session();
         let event = session.trace().get(frame.view.broken_at.expect("an event tells of it")).expect("it is kept");
-        let told = wording::sentence(&frame, Lang::En, event);
-        assert_eq!(told, format!("safety violated: leader completeness ({said})"));
+        let sentence = wording::sentence(&frame, Lang::En, event);
+        assert_eq!(sentence, format!("safety violated: leader completeness ({description})"));
     }
 }

@@ -1,4 +1,4 @@
-//! Events about batch jobs as sentences, and their marks on the timeline.
+//! Describes events about batch jobs as sentences.
 
 use super::fill_text;
 use crate::frame::Frame;
@@ -6,8 +6,8 @@ use crate::numbers::format_duration;
 use crate::text::{Lang, Text, class_name};
 use switchyard::trace::JobEvent;
 
-/// `here` is the name of the event's site.
-pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: JobEvent) -> String {
+/// Describes a batch job `event` that occurred at the site named `site_name`.
+pub(super) fn sentence(frame: &Frame, lang: Lang, site_name: &str, event: JobEvent) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let session = frame.session();
     let scenario = session.scenario();
@@ -34,7 +34,7 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: JobEvent) -
         }
         JobEvent::InputFetching { task, shuffle, time } => fill(
             if shuffle { Text::EvShuffle } else { Text::EvBlockFetch },
-            &[&task_name(task), &here, &format_duration(time)],
+            &[&task_name(task), &site_name, &format_duration(time)],
         ),
         JobEvent::CopyLaunched { task, progress } => fill(Text::EvCopyLaunched, &[&task_name(task), &progress]),
         JobEvent::TaskCancelled { task, winner: Some(winner) } => {

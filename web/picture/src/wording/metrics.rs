@@ -1,10 +1,10 @@
-//! The measures by which runs are compared: their labels by the core's keys, and their values.
+//! Labels and value formatting for the metrics by which runs are compared.
 
 use crate::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
 use crate::text::Text;
 use switchyard::race::Unit;
 
-/// The figures that are shown, by their keys in the core's table, and what they are called.
+/// The metrics shown by default, as pairs of a key in the core's metric table and a label.
 pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("completed", Text::DoneShort),
     (WAITING, Text::Waiting),
@@ -16,7 +16,7 @@ pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("missed", Text::MissedShort),
     ("cost_used", Text::CostUsed),
 ];
-/// What takes their place in runs with clients, a detector or redundancy.
+/// The metrics shown for runs with clients, a failure detector or redundancy.
 pub const RESILIENCE: [(&str, Text); 14] = [
     ("clients_goodput", Text::GoodputNow),
     ("clients_failed", Text::FailedShort),
@@ -33,7 +33,7 @@ pub const RESILIENCE: [(&str, Text); 14] = [
     ("availability_rpo", Text::Rpo),
     ("availability_price", Text::PriceHour),
 ];
-/// ... in runs with autoscalers or data,
+/// The metrics shown for runs with autoscalers or sharded data.
 pub const ELASTIC: [(&str, Text); 6] = [
     ("completed", Text::DoneShort),
     ("cost", Text::ScalingBill),
@@ -42,7 +42,7 @@ pub const ELASTIC: [(&str, Text); 6] = [
     ("elastic_moved", Text::ScalingMoved),
     ("elastic_imbalance", Text::ScalingImbalance),
 ];
-/// ... in runs with `disks`,
+/// The metrics shown for runs whose scenario has `disks`.
 pub const DISKS: [(&str, Text); 6] = [
     ("completed", Text::DoneShort),
     ("turnaround_p99", Text::P99),
@@ -51,7 +51,7 @@ pub const DISKS: [(&str, Text); 6] = [
     ("disks_truncated", Text::DisksTruncated),
     ("disks_wrong_results", Text::DisksWrongResults),
 ];
-/// ... and in runs with batch jobs.
+/// The metrics shown for runs with batch jobs.
 pub const BATCH: [(&str, Text); 7] = [
     ("batch_done", Text::BatchDone),
     ("batch_turnaround", Text::BatchTurnaround),
@@ -61,21 +61,21 @@ pub const BATCH: [(&str, Text); 7] = [
     ("batch_preempted", Text::BatchPreempted),
     ("batch_locality", Text::BatchLocal),
 ];
-/// What the verdict is about.
+/// The key of the mean turnaround time, on which a comparison's verdict is based.
 pub const TURNAROUND_MEAN_KEY: &str = "turnaround_mean";
-/// How many wait now: a figure of a moment, which the core's table of whole runs does not have.
+/// The key of the number of tasks now waiting. The core's table lacks it, because that table covers only whole runs.
 const WAITING: &str = "waiting";
 
-/// What a race calls the figure with this key, if it shows it.
+/// Returns the label of the metric with this `key`, or `None` if comparisons do not show it.
 pub fn metric_label(key: &str) -> Option<Text> {
     [&DEFAULT_METRICS[..], &RESILIENCE, &ELASTIC, &BATCH, &DISKS]
         .into_iter()
         .flatten()
-        .find(|(own, _)| *own == key)
-        .map(|line| line.1)
+        .find(|(candidate, _)| *candidate == key)
+        .map(|entry| entry.1)
 }
 
-/// A value with its unit.
+/// Formats `value` with its `unit`.
 pub fn format_value(unit: Unit, value: f64) -> String {
     match unit {
         Unit::Count => format_trimmed(value, 1),

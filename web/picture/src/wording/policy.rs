@@ -4,7 +4,7 @@ use crate::text::{Lang, Text, policy_name};
 use switchyard::policy::{Family, Policy};
 use switchyard::scenario::Input;
 
-/// What the policy is called that an input sets.
+/// Returns the display name of the policy, or list of policies, that `input` sets.
 pub fn name_of(lang: Lang, input: &Input) -> String {
     fn names<F: Family>(lang: Lang, policies: &[Policy<F>]) -> Vec<String> {
         policies.iter().map(|policy| policy_name::<F>(lang, policy.entry()).to_owned()).collect()

@@ -1,4 +1,4 @@
-//! Raft's reasons as sentences.
+//! Describes the decisions of Raft nodes as sentences.
 
 use super::fill_text;
 use crate::frame::Frame;
@@ -7,12 +7,12 @@ use switchyard::consensus::raft::{AppendRule, FollowReason, ReadRule, TransferSt
 use switchyard::consensus::{Membership, Refusal, ReplicaSet};
 use switchyard::ids::ReplicaId;
 
-/// What a control node decided, and why, without the full stop.
-pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
+/// Describes the `decision` of the control node `node` and its reason, without a full stop.
+pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
     let fill =
-        |text, values: &[&dyn ToString]| fill_text(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
-    match *why {
+        |text, values: &[&dyn ToString]| fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat());
+    match *decision {
         Why::BecameFollower { term, leader, reason } => {
             let leader = leader.map_or_else(String::new, name);
             fill(follow_text(reason, leader.is_empty()), &[&term, &leader])
@@ -30,8 +30,8 @@ pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
                 VoteRule::StaleTerm => lang.fill(Text::VoteStale, &[&own_term.to_string()]),
                 VoteRule::AlreadyVoted => lang.fill(Text::VoteTaken, &[&voted_for.map_or_else(String::new, name)]),
                 VoteRule::LogBehind => {
-                    let ends = [candidate_last.term.0, candidate_last.index.0, own_last.term.0, own_last.index.0];
-                    lang.fill(Text::VoteBehind, &ends.map(|end| end.to_string()).each_ref().map(String::as_str))
+                    let last_entries = [candidate_last.term.0, candidate_last.index.0, own_last.term.0, own_last.index.0];
+                    lang.fill(Text::VoteBehind, &last_entries.map(|end| end.to_string()).each_ref().map(String::as_str))
                 }
             };
             let text = if granted { Text::WhyVoteGranted } else { Text::WhyVoteRefused };
@@ -46,8 +46,8 @@ pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
             AppendRule::StaleTerm => fill(Text::WhyAppendStale, &[&name(leader), &term]),
             AppendRule::LogTooShort => fill(Text::WhyAppendShort, &[&name(leader), &prev_log_index]),
             AppendRule::TermDiffers => {
-                let own = own_term.map_or_else(String::new, |term| term.to_string());
-                fill(Text::WhyAppendDiffers, &[&name(leader), &prev_log_index, &own, &prev_log_term])
+                let local_term = own_term.map_or_else(String::new, |term| term.to_string());
+                fill(Text::WhyAppendDiffers, &[&name(leader), &prev_log_index, &local_term, &prev_log_term])
             }
         },
         Why::SteppedBack { peer, from, to } => fill(Text::WhySteppedBack, &[&name(peer), &to, &from]),
@@ -56,16 +56,16 @@ pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
             fill(Text::WhyHeldBack, &[&quorum_index, &entry_term, &term])
         }
         Why::CommitLearned { to, .. } => fill(Text::WhyLearned, &[&to]),
-        ref other => secondary_sentence(frame, lang, at, other),
+        ref other => secondary_sentence(frame, lang, node, other),
     }
 }
 
-/// The part of [`sentence`] about snapshots, reads, transfers and members.
-fn secondary_sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
+/// Implements [`sentence`] for snapshots, reads, leadership transfers and membership changes.
+fn secondary_sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
     let fill =
-        |text, values: &[&dyn ToString]| fill_text(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
-    match *why {
+        |text, values: &[&dyn ToString]| fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat());
+    match *decision {
         Why::LogCompacted { base, .. } => fill(Text::WhyCompacted, &[&base]),
         Why::SnapshotSent { peer, last_included_index, .. } => {
             fill(Text::WhySnapshotSent, &[&name(peer), &last_included_index])
@@ -131,7 +131,7 @@ fn follow_text(reason: FollowReason, no_leader: bool) -> Text {
     }
 }
 
-/// The members by name; a joint configuration as both its sides.
+/// Formats the voters' names. A joint configuration is shown as `old → new`.
 fn members(frame: &Frame, membership: &Membership) -> String {
     let names = |set: ReplicaSet| set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>().join(" ");
     match membership.outgoing {
@@ -140,9 +140,9 @@ fn members(frame: &Frame, membership: &Membership) -> String {
     }
 }
 
-/// Where the rule behind a decision stands in the literature.
-pub fn citation(why: &Why) -> &'static str {
-    match why {
+/// Returns the literature reference for the rule behind `decision`, or an empty string if there is none.
+pub fn citation(decision: &Why) -> &'static str {
+    match decision {
         Why::BecameFollower { reason: FollowReason::QuorumSilent, .. } | Why::QuorumChecked { .. } => {
             "Ongaro, dissertation, section 6.2"
         }

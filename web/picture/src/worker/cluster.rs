@@ -1,52 +1,52 @@
 //! Questions about a Kubernetes cluster, and their answers.
 //!
-//! Unlike other jobs these leave something in the worker: the cluster that was read. The page asks one question at a time.
+//! Unlike other jobs, these leave state in the worker: the loaded cluster. The page asks one question at a time.
 
 use serde::{Deserialize, Serialize};
 use switchyard::cluster::{Change, Explanation, Fits, Names, Overview, Refusal, Repack, WhatIf};
 
-/// What is asked.
+/// A request about a Kubernetes cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Question {
-    /// Read the example.
+    /// Loads the example cluster.
     ReadExample,
-    /// Read the cluster of this link.
+    /// Loads the cluster encoded in the given link.
     ReadLink(String),
-    /// Read the files that come with the question.
+    /// Loads the cluster from the files sent with the request.
     ReadFiles,
-    /// Why this pod is pending.
+    /// Asks why the named pod is pending.
     Why(String),
-    /// What follows from this.
+    /// Asks for the consequences of a change.
     WhatIf(Change),
-    /// How many more of this workload fit.
+    /// Asks how many more pods of the named workload fit.
     FitsLike(String),
-    /// How many fit of the pod in this manifest.
+    /// Asks how many copies of the pod in the given manifest fit.
     Fits(String),
-    /// Which nodes can be emptied.
+    /// Asks which nodes can be emptied.
     Repack,
-    /// The fragment of a link to the cluster.
+    /// Asks for the URL fragment of a link to the cluster.
     Link(Names),
-    /// The same as the text of a file.
+    /// Asks for the cluster as the text of a file.
     List(Names),
 }
 
-/// What is answered.
+/// The worker's answer to a [`Question`].
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Answer {
-    /// The cluster was read.
+    /// An overview of the cluster that was loaded.
     Read(Overview),
-    /// Why a pod is pending.
+    /// The explanation of why a pod is pending.
     Why(Box<Explanation>),
-    /// What follows from a change.
+    /// The consequences of a change.
     WhatIf(WhatIf),
-    /// How many more fit.
+    /// The number of additional pods that fit.
     Fits(Fits),
-    /// Which nodes can be emptied.
+    /// The nodes that can be emptied.
     Repack(Repack),
-    /// The fragment; `None` for a cluster that is too large for a link.
+    /// The URL fragment, or `None` if the cluster is too large for a link.
     Link(Option<String>),
-    /// The text of a file.
+    /// The cluster as the text of a file.
     List(String),
-    /// Why there is no answer.
+    /// The reason why the question could not be answered.
     Refused(Refusal),
 }

@@ -1,7 +1,6 @@
-//! A file that the worker has read, on its way to the page.
+//! The encoding in which the background worker sends a parsed file to the page.
 //!
-//! The page has the core's reader of scenarios anyway, but that one is for texts of up to 10 MB. So listed tasks, of which a log
-//! has millions, travel beside the scenario.
+//! The page already includes the core's scenario parser, but that accepts at most 10 MB. Explicitly listed tasks, of which a log may have millions, are therefore sent separately from the scenario.
 
 use crate::library::{Contents, OpenError, OpenResult};
 use serde::{Deserialize, Serialize};
@@ -9,15 +8,15 @@ use switchyard::scenario::{Additions, RunConfig, Scenario, TaskSpec, from_text};
 
 #[derive(Serialize, Deserialize)]
 struct Parts {
-    /// In JSON, without its listed tasks.
+    /// The scenario as JSON, without its listed tasks.
     scenario: String,
-    /// Those of each source.
+    /// The listed tasks of each workload source.
     tasks: Vec<Vec<TaskSpec>>,
     additions: Additions,
     ignored: Vec<String>,
 }
 
-/// The worker's answer.
+/// Serialises the result of opening a file, to be sent to the page.
 pub fn encode(opened: OpenResult) -> String {
     const KEYS_ARE_STRINGS: &str = "the keys of a scenario are texts";
     let parts = opened.map(|Contents { config: RunConfig { mut scenario, additions, .. }, ignored }| {
@@ -27,10 +26,10 @@ pub fn encode(opened: OpenResult) -> String {
     serde_json::to_string(&parts).expect(KEYS_ARE_STRINGS)
 }
 
-/// What the worker has read.
+/// Deserialises an `answer` produced by [`encode`].
 ///
 /// # Errors
-/// Its refusal, or what is wrong with the answer.
+/// Returns an error if the worker could not open the file, or if `answer` is malformed.
 pub fn decode(answer: &str) -> OpenResult {
     let parts: Result<Parts, OpenError> = serde_json::from_str(answer).map_err(|error| error.to_string())?;
     let Parts { scenario, tasks, additions, ignored } = parts?;
@@ -46,7 +45,7 @@ mod tests {
     use switchyard::scenario::TEXT_LIMIT;
 
     #[test]
-    fn a_file_of_each_format_arrives_as_it_was_read() {
+    fn encoding_round_trips_every_file_format() {
         let files = [
             ("jobs.csv", "name,arrival,length,cpu,deadline,after\na,0,1.5,0.1,9,\nb,1ms,2,3,,a\n"),
             ("log.swf", "1 0 0 10 1 -1 -1 1 20 -1 1 1 1 1 1 1 -1 -1\n"),
@@ -64,7 +63,7 @@ mod tests {
     }
 
     #[test]
-    fn more_tasks_arrive_than_a_scenario_file_holds() {
+    fn encoding_round_trips_tasks_beyond_the_scenario_size_limit() {
         let text = "{version: 1, context_switch: 1, nodes: [{}], workload: [{tasks: [{work: 1}]}]}";
         let mut config = library::parse(text).unwrap();
         let scenario = &mut config.scenario;

@@ -1,6 +1,6 @@
-//! A bar for each class, job, tenant or team: its wait, or its share against the one that it is due.
+//! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a share of the cluster compared with the fair or guaranteed share.
 
-use super::model::{EPSILON, Model, Topic, job_colour, tenant_colour};
+use super::model::{CPU, MEMORY, EPSILON, Model, Topic, job_colour, tenant_colour};
 use crate::numbers::{format_percent, format_seconds, format_trimmed};
 use crate::parts::{card, heading_style, headline_metric, label, small_style, text_width};
 use crate::subject::canvas::keyed_group;
@@ -10,10 +10,10 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 pub struct Bars {
     pub title: &'static str,
-    /// What the marks mean.
+    /// The explanation of the marks on the bars.
     legend: &'static str,
     pub rows: Vec<Row>,
-    /// The utilisation of all processors, which stands where the rows leave room.
+    /// The utilisation of all processors, shown below the rows if there is space.
     utilisation: f64,
     lang: Lang,
 }
@@ -23,36 +23,37 @@ pub struct Row {
     pub value: String,
     note: String,
     colour: Colour,
-    /// The length of its bar and the place of its mark, from 0 to 1.
+    /// The length of the bar, from 0 to 1.
     pub fraction: f64,
+    /// The position of the mark for the fair or guaranteed share, from 0 to 1.
     pub mark: Option<f64>,
 }
 
-/// More rows are not read.
+/// The maximum number of rows to build.
 const ROWS_MAX: usize = 64;
 
-pub fn of(model: &Model) -> Bars {
+/*>>build*/ pub fn of(model: &Model) -> Bars {
     let lang = model.lang;
-    let (title, key, mut rows) = match model.topic {
+    let (title, legend, mut rows) = match model.topic {
         Topic::Placement | Topic::Backfilling => (Text::PackingWaits, None, classes(model)),
         Topic::Gangs | Topic::Holding => (Text::PackingJobWaits, None, jobs(model)),
         Topic::Tenants => (Text::PackingShares, Some(Text::PackingEqualMark), tenants(model)),
         Topic::Teams => (Text::PackingShares, Some(Text::PackingGuaranteeMark), teams(model)),
     };
-    if key.is_none() {
+    if legend.is_none() {
         let longest = rows.iter().map(|row| row.fraction).fold(1.0, f64::max);
         rows.iter_mut().for_each(|row| row.fraction /= longest);
     }
     Bars {
         title: lang.translate(title),
-        legend: key.map_or("", |key| lang.translate(key)),
+        legend: legend.map_or("", |legend| lang.translate(legend)),
         rows,
         utilisation: model.frame.view.metrics.utilisation,
         lang,
     }
 }
 
-fn classes(model: &Model) -> Vec<Row> {
+/*>>class_rows*/ fn classes(model: &Model) -> Vec<Row> {
     let lang = model.lang;
     let sources = &model.session.scenario().workload;
     let row = |class: &ClassView| {
@@ -70,7 +71,7 @@ fn classes(model: &Model) -> Vec<Row> {
     model.frame.view.classes.iter().take(ROWS_MAX).map(row).collect()
 }
 
-/// Of a class that has no task done: the mean over those that wait or run.
+/// Returns the mean wait in seconds of the waiting and running tasks of `class`. Used while the class has no completed task.
 fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
     let view = &model.frame.view;
     let waiting = view.central.tasks.iter().map(|task| (task, view.now));
@@ -80,12 +81,12 @@ fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
     (count > 0.0).then(|| sum / count)
 }
 
-fn jobs(model: &Model) -> Vec<Row> {
-    let row = |(place, job): (usize, &BatchJobView)| Row {
-        name: model.job_name(place),
+/*>>job_rows*/ fn jobs(model: &Model) -> Vec<Row> {
+    let row = |(index, job): (usize, &BatchJobView)| Row {
+        name: model.job_name(index),
         value: if job.status == BatchStatus::Expected { "–".to_owned() } else { format_seconds(job.wait) },
         note: status(model.lang, job),
-        colour: job_colour(place),
+        colour: job_colour(index),
         fraction: job.wait,
         mark: None,
     };
@@ -103,31 +104,31 @@ pub fn status(lang: Lang, job: &BatchJobView) -> String {
     lang.fill(text, &[&format_seconds(job.turnaround.unwrap_or_default())])
 }
 
-/// The bar is the largest of a tenant's shares, whatever the discipline counts: that shows what it overlooks.
-fn tenants(model: &Model) -> Vec<Row> {
+/// Returns a row for each tenant. The bar is always the tenant's dominant (largest) share, which reveals resources that the queue discipline ignores.
+/*>>tenant_rows*/ fn tenants(model: &Model) -> Vec<Row> {
     let lang = model.lang;
-    let all = model.world.tenant_holdings();
-    let named = all.len().saturating_sub(1);
-    let total = [0, 1, 2].map(|it| model.capacity(it).max(EPSILON));
-    let row = |(place, (name, held)): (usize, &(&str, [f64; 3]))| {
+    let holdings = model.world.tenant_holdings();
+    let named_tenants = holdings.len().saturating_sub(1);
+    let total = [0, 1, 2].map(|resource| model.capacity(resource).max(EPSILON));
+    let row = |(index, (name, held)): (usize, &(&str, [f64; 3]))| {
         let shares = [0, 1, 2].map(|resource| held[resource] / total[resource]);
         let fraction = shares.into_iter().fold(0.0, f64::max);
         let note = if model.has_memory {
-            lang.fill(Text::PackingBoth, &[&format_percent(shares[0]), &format_percent(shares[1])])
+            lang.fill(Text::PackingBoth, &[&format_percent(shares[CPU]), &format_percent(shares[MEMORY])])
         } else {
-            super::model::format_processors(lang, held[0])
+            super::model::format_processors(lang, held[CPU])
         };
         let name =
-            if place == 0 { lang.translate(Text::PackingNoTenant).to_owned() } else { model.translate_name(name) };
+            if index == 0 { lang.translate(Text::PackingNoTenant).to_owned() } else { model.translate_name(name) };
         let value = lang.fill(Text::PackingPercent, &[&format_percent(fraction)]);
-        Row { name, value, note, colour: tenant_colour(place), fraction, mark: Some(1.0 / named.max(1) as f64) }
+        Row { name, value, note, colour: tenant_colour(index), fraction, mark: Some(1.0 / named_tenants.max(1) as f64) }
     };
-    let is_shown = |(place, (_, held)): &(usize, &(&str, [f64; 3]))| *place > 0 || named == 0 || held[0] > 0.0;
-    all.iter().enumerate().filter(is_shown).take(ROWS_MAX).map(row).collect()
+    let is_shown = |(index, (_, held)): &(usize, &(&str, [f64; 3]))| *index > 0 || named_tenants == 0 || held[CPU] > 0.0;
+    holdings.iter().enumerate().filter(is_shown).take(ROWS_MAX).map(row).collect()
 }
 
-/// A team has the colour of its first job.
-fn teams(model: &Model) -> Vec<Row> {
+/// Returns a row for each team, in the colour of the team's first job.
+/*>>team_rows*/ fn teams(model: &Model) -> Vec<Row> {
     let lang = model.lang;
     let specs = model.session.scenario().batch.as_ref().map_or(&[][..], |batch| &batch.jobs);
     let row = |queue: &BatchQueueView| Row {
@@ -141,65 +142,65 @@ fn teams(model: &Model) -> Vec<Row> {
     model.frame.view.metrics.batch.iter().flat_map(|batch| &batch.queues).take(ROWS_MAX).map(row).collect()
 }
 
-pub fn draw(pen: &mut SvgBuilder, bars: &Bars, area: Area) {
-    let (head, body) = card(pen, area).inset(0.0, -4.0).split_top(18.0, 2.0);
-    let shown = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
-    let more = bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown).to_string()]);
-    let key = if shown < bars.rows.len() { &more } else { bars.legend };
-    label(pen, (head.x, head.y + 12.0), heading_style(), head.width, bars.title);
-    if text_width(heading_style(), bars.title) + text_width(small_style(), key) + 6.0 <= head.width {
-        pen.text(head.right(), head.y + 12.0, small_style().end(), key);
+pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
+    let (head, body) = card(svg, area).inset(0.0, -4.0).split_top(18.0, 2.0);
+    let shown_count = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
+    let overflow_note = bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown_count).to_string()]);
+    let legend = if shown_count < bars.rows.len() { &overflow_note } else { bars.legend };
+    label(svg, (head.x, head.y + 12.0), heading_style(), head.width, bars.title);
+    if text_width(heading_style(), bars.title) + text_width(small_style(), legend) + 6.0 <= head.width {
+        svg.text(head.right(), head.y + 12.0, small_style().end(), legend);
     }
-    let each = (body.height / shown.max(1) as f64).min(90.0);
-    let rest = body.split_top(each * shown as f64, 8.0).1;
+    let row_height = (body.height / shown_count.max(1) as f64).min(90.0);
+    let rest = body.split_top(row_height * shown_count as f64, 8.0).1;
     if rest.height >= 56.0 {
         let busy = bars.lang.fill(Text::PackingPercent, &[&format_percent(bars.utilisation)]);
         headline_metric(
-            pen,
+            svg,
             Area { y: rest.bottom() - 56.0, ..rest },
             Colour::Text,
             [bars.lang.translate(Text::PackingUtilisation), &busy, ""],
         );
     }
-    for (place, row) in bars.rows[..shown].iter().enumerate() {
-        let cell = Area::new(0.0, 0.0, body.width, each);
-        keyed_group(pen, &format!("bar-{place}"), (body.x, body.y + each * place as f64), |pen| {
-            if each < 36.0 { draw_line(pen, row, cell) } else { draw_row(pen, row, cell) }
+    for (index, row) in bars.rows[..shown_count].iter().enumerate() {
+        let cell = Area::new(0.0, 0.0, body.width, row_height);
+        keyed_group(svg, &format!("bar-{index}"), (body.x, body.y + row_height * index as f64), |svg| {
+            if row_height < 36.0 { draw_line(svg, row, cell) } else { draw_row(svg, row, cell) }
         });
     }
 }
 
-/// Name, bar and value side by side.
-fn draw_line(pen: &mut SvgBuilder, row: &Row, cell: Area) {
+/// Draws a row's name, bar and value side by side.
+/*>>draw_compact_row*/ fn draw_line(svg: &mut SvgBuilder, row: &Row, cell: Area) {
     let y = cell.height / 2.0;
-    let kind = TextStyle::new(12.0, Colour::Text);
-    let name = (0.36 * cell.width).min(110.0);
-    label(pen, (0.0, y + 4.0), kind, name - 4.0, &row.name);
-    let value = if row.mark.is_some() { 46.0 } else { 72.0 };
-    draw_bar(pen, row, Area::new(name, y - 5.0, cell.width - name - value, 10.0));
-    label(pen, (cell.width, y + 4.0), kind.bold().end(), value - 2.0, &row.value);
+    let style = TextStyle::new(12.0, Colour::Text);
+    let name_width = (0.36 * cell.width).min(110.0);
+    label(svg, (0.0, y + 4.0), style, name_width - 4.0, &row.name);
+    let value_width = if row.mark.is_some() { 46.0 } else { 72.0 };
+    draw_bar(svg, row, Area::new(name_width, y - 5.0, cell.width - name_width - value_width, 10.0));
+    label(svg, (cell.width, y + 4.0), style.bold().end(), value_width - 2.0, &row.value);
 }
 
-/// Name and value above the bar, and the note below it if there is room.
-fn draw_row(pen: &mut SvgBuilder, row: &Row, cell: Area) {
-    let (size, thick) = if cell.height >= 74.0 { (22.0, 16.0) } else { (14.0, 9.0) };
-    let value = TextStyle::new(size, Colour::Text).bold().end();
+/// Draws a row's name and value above its bar, and its note below if there is space.
+fn draw_row(svg: &mut SvgBuilder, row: &Row, cell: Area) {
+    let (size, thickness) = if cell.height >= 74.0 { (22.0, 16.0) } else { (14.0, 9.0) };
+    let value_style = TextStyle::new(size, Colour::Text).bold().end();
     let y = size + 3.0;
-    label(pen, (cell.width, y), value, 0.6 * cell.width, &row.value);
-    let room = cell.width - text_width(value, &row.value).min(0.6 * cell.width) - 6.0;
-    label(pen, (0.0, y), TextStyle::new(14.0, Colour::Text).bold(), room, &row.name);
-    draw_bar(pen, row, Area::new(0.0, y + 7.0, cell.width, thick));
+    label(svg, (cell.width, y), value_style, 0.6 * cell.width, &row.value);
+    let name_width = cell.width - text_width(value_style, &row.value).min(0.6 * cell.width) - 6.0;
+    label(svg, (0.0, y), TextStyle::new(14.0, Colour::Text).bold(), name_width, &row.name);
+    draw_bar(svg, row, Area::new(0.0, y + 7.0, cell.width, thickness));
     if cell.height >= 52.0 {
-        label(pen, (0.0, y + thick + 23.0), small_style(), cell.width, &row.note);
+        label(svg, (0.0, y + thickness + 23.0), small_style(), cell.width, &row.note);
     }
 }
 
-fn draw_bar(pen: &mut SvgBuilder, row: &Row, area: Area) {
-    pen.rect(area, 3.0, Style::fill(Colour::Line));
-    // A stub is left of an empty bar: the rows are the legend of the colours.
-    pen.rect(Area { width: (area.width * row.fraction.min(1.0)).max(5.0), ..area }, 3.0, Style::fill(row.colour));
+fn draw_bar(svg: &mut SvgBuilder, row: &Row, area: Area) {
+    svg.rect(area, 3.0, Style::fill(Colour::Line));
+    // An empty bar keeps a stub, because the rows also serve as the colour legend.
+    svg.rect(Area { width: (area.width * row.fraction.min(1.0)).max(5.0), ..area }, 3.0, Style::fill(row.colour));
     if let Some(mark) = row.mark {
         let mark = Area::around((area.x + area.width * mark, area.middle().1), 4.0, area.height + 7.0);
-        pen.rect(mark, 1.0, Style::fill(Colour::Text).edge(Colour::Panel, 1.0));
+        svg.rect(mark, 1.0, Style::fill(Colour::Text).edge(Colour::Panel, 1.0));
     }
 }

@@ -1,9 +1,8 @@
-//! Nodes as bins, and the queue in front of them. Height is processors.
+//! Draws nodes as bins, with the queue in front of them. Height represents processors.
 //!
-//! Where tasks ask for memory, each block begins at the upper right corner of the one before. What is free is then one
-//! rectangle in the bin's corner, and a task fits exactly when its block fits there.
+//! If tasks request memory, each block begins at the upper right corner of the previous one. The free capacity is then one rectangle in the bin's corner, and a task fits exactly when its block fits into that rectangle.
 
-use super::model::{EPSILON, Model, fits, job_colour};
+use super::model::{CPU, MEMORY, EPSILON, Model, fits, job_colour};
 use crate::numbers::{format_percent, format_trimmed};
 use crate::parts::{centred_label, heading_style, label, pending_style, small_style, text_width};
 use crate::subject::canvas::{ClickAction, button, keyed_group};
@@ -11,79 +10,79 @@ use crate::text::Text;
 use switchyard::view::{Health, TaskView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The most blocks in all bins; what a bin has beyond its part of them is drawn as one.
+/// The maximum number of blocks over all bins. Tasks beyond a bin's share of this limit are merged into one block.
 const BLOCKS_MAX: usize = 200;
 const BINS_MAX: usize = 20;
-/// The least width of a bin with its gap.
+/// The minimum width of a bin, including its gap.
 const SLOT_WIDTH_MIN: f64 = 19.0;
 
-/// Where the blocks of an area stand: below the heading and the room in which a misfit sticks out, above the names.
+/// Returns the part of `area` in which blocks are drawn. Space is left above for the heading and for a task that overflows its bin, and below for the node names.
 pub fn blocks_area(area: Area) -> Area {
     let (above, below) = if area.height < 200.0 { (22.0, 18.0) } else { (46.0, 36.0) };
     Area::new(area.x, area.y + above, area.width, (area.height - above - below).max(1.0))
 }
 
-pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let (axis, room) = blocks_area(area)
-        .split_left(text_width(small_style(), &format_trimmed(model.largest_capacity(0), 1)).min(50.0) + 10.0, 0.0);
-    let shown = &model.nodes[..model.nodes.len().min(BINS_MAX).min((room.width / SLOT_WIDTH_MIN) as usize)];
-    draw_heading(pen, model, area, model.nodes.len() - shown.len());
-    draw_axis(pen, model.largest_capacity(0), axis);
-    let memory = |node: &WorkerView| if model.has_memory { node.capacity[1] / model.largest_capacity(1) } else { 1.0 };
-    // A small node needs room for its name too.
-    let least = if room.width < 400.0 { 0.8 } else { 0.4 };
-    let whole = room.width / shown.iter().map(|node| memory(node).max(least)).sum::<f64>().max(1.0);
-    let gap = (0.14 * whole).min(28.0);
-    let misfit = model.blocked_task();
-    let mut x = room.x;
+pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
+    let (axis, bins_area) = blocks_area(area)
+        .split_left(text_width(small_style(), &format_trimmed(model.largest_capacity(CPU), 1)).min(50.0) + 10.0, 0.0);
+    let shown = &model.nodes[..model.nodes.len().min(BINS_MAX).min((bins_area.width / SLOT_WIDTH_MIN) as usize)];
+    draw_heading(svg, model, area, model.nodes.len() - shown.len());
+    draw_axis(svg, model.largest_capacity(CPU), axis);
+    let relative_width = |node: &WorkerView| if model.has_memory { node.capacity[MEMORY] / model.largest_capacity(MEMORY) } else { 1.0 };
+    // Even a small node needs enough width for its name.
+    let min_relative_width = if bins_area.width < 400.0 { 0.8 } else { 0.4 };
+    let full_slot_width = bins_area.width / shown.iter().map(|node| relative_width(node).max(min_relative_width)).sum::<f64>().max(1.0);
+    let gap = (0.14 * full_slot_width).min(28.0);
+    let blocked_task = model.blocked_task();
+    let mut x = bins_area.x;
     let mut bins = Vec::new();
     for node in shown {
-        let slot = whole * memory(node).max(least);
-        let height = room.height * node.capacity[0] / model.largest_capacity(0);
-        let across = ((whole - gap) * memory(node)).min(slot - 4.0).max(4.0);
-        let inner = Area::new(x + (slot - across) / 2.0, room.bottom() - height, across, height);
+        let slot = full_slot_width * relative_width(node).max(min_relative_width);
+        let height = bins_area.height * node.capacity[CPU] / model.largest_capacity(CPU);
+        let bin_width = ((full_slot_width - gap) * relative_width(node)).min(slot - 4.0).max(4.0);
+        let inner = Area::new(x + (slot - bin_width) / 2.0, bins_area.bottom() - height, bin_width, height);
         let bin = Bin { model, node, area: inner };
-        button(pen, ClickAction::Worker(node.id), &node.name, |pen| {
-            bin.draw_walls(pen);
-            bin.draw_name(pen, Area::new(x, room.bottom() + 3.0, slot, area.bottom() - room.bottom() - 3.0));
+        button(svg, ClickAction::Worker(node.id), &node.name, |svg| {
+            bin.draw_walls(svg);
+            bin.draw_name(svg, Area::new(x, bins_area.bottom() + 3.0, slot, area.bottom() - bins_area.bottom() - 3.0));
         });
-        bin.draw_blocks(pen, BLOCKS_MAX / shown.len());
+        bin.draw_blocks(svg, BLOCKS_MAX / shown.len());
         bins.push(bin);
         x += slot;
     }
-    let Some(misfit) = misfit else { return };
-    let tried = bins.iter().filter(|bin| fits(misfit.demand, bin.node.capacity) && bin.free()[0] > EPSILON);
-    let nearest =
-        tried.reduce(|best, bin| if bin.fitting_share(misfit) > best.fitting_share(misfit) { bin } else { best });
+    let Some(blocked_task) = blocked_task else { return };
+    let candidates = bins.iter().filter(|bin| fits(blocked_task.demand, bin.node.capacity) && bin.free()[CPU] > EPSILON);
+    let closest_fit =
+        candidates.reduce(|best, bin| if bin.fitting_share(blocked_task) > best.fitting_share(blocked_task) { bin } else { best });
     for bin in &bins {
-        if nearest.is_some_and(|nearest| nearest.node.id == bin.node.id) {
-            bin.draw_overflow(pen, misfit, Area { y: area.y + 19.0, ..room }, gap)
+        if closest_fit.is_some_and(|closest_fit| closest_fit.node.id == bin.node.id) {
+            bin.draw_overflow(svg, blocked_task, Area { y: area.y + 19.0, ..bins_area }, gap)
         } else {
-            bin.draw_stranded(pen)
+            bin.draw_stranded(svg)
         }
     }
 }
 
-fn draw_heading(pen: &mut SvgBuilder, model: &Model, area: Area, left_out: usize) {
-    let more = if left_out > 0 { model.lang.fill(Text::PictureMore, &[&left_out.to_string()]) } else { String::new() };
-    pen.text(area.right(), area.y + 12.0, small_style().end(), &more);
-    let room = area.width - text_width(small_style(), &more) - 4.0;
+fn draw_heading(svg: &mut SvgBuilder, model: &Model, area: Area, omitted: usize) {
+    let overflow_note = if omitted > 0 { model.lang.fill(Text::PictureMore, &[&omitted.to_string()]) } else { String::new() };
+    svg.text(area.right(), area.y + 12.0, small_style().end(), &overflow_note);
+    let max_width = area.width - text_width(small_style(), &overflow_note) - 4.0;
     let axes = model.lang.translate(Text::PackingAxes);
-    let axes = if text_width(heading_style(), axes) <= room { axes } else { model.lang.translate(Text::PackingWidth) };
+    let axes = if text_width(heading_style(), axes) <= max_width { axes } else { model.lang.translate(Text::PackingWidth) };
 
     let title = if model.has_memory { axes } else { model.lang.translate(Text::PackingProcessors) };
-    label(pen, (area.x, area.y + 12.0), heading_style(), room, title);
+    label(svg, (area.x, area.y + 12.0), heading_style(), max_width, title);
 }
 
-fn draw_axis(pen: &mut SvgBuilder, top: f64, area: Area) {
-    let is_countable = top <= 16.0 && top == top.floor() && area.height / top >= 16.0;
-    let steps = if is_countable { top as usize } else { 1 };
+fn draw_axis(svg: &mut SvgBuilder, max_processors: f64, area: Area) {
+    let has_tick_per_processor = max_processors <= 16.0 && max_processors == max_processors.floor() && area.height / max_processors >= 16.0;
+    let steps = if has_tick_per_processor { max_processors as usize } else { 1 };
     for step in 0..=steps {
-        let part = step as f64 / steps as f64;
+        let fraction = step as f64 / steps as f64;
         let right = area.right();
-        let y = area.bottom() - area.height * part;
-        pen.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
-        label(pen, (right - 8.0, y + 3.0), small_style().end(), area.width - 8.0, &format_trimmed(top * part, 1));
+        let y = area.bottom() - area.height * fraction;
+        svg.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
+        label(svg, (right - 8.0, y + 3.0), small_style().end(), area.width - 8.0, &format_trimmed(max_processors * fraction, 1));
     }
 }
 
@@ -98,69 +97,69 @@ impl Bin<'_> {
         self.model.free(self.node)
     }
 
-    /// How much of a task would fit, by the resource that it lacks most.
+    /// Returns the fraction of `task` that would fit, limited by the scarcest resource.
     fn fitting_share(&self, task: &TaskView) -> f64 {
         (0..3).map(|resource| (self.free()[resource] + EPSILON) / (task.demand[resource] + EPSILON)).fold(1.0, f64::min)
     }
 
-    /// The place of an amount on top of another.
+    /// Returns the rectangle for the resources `amount` when stacked on top of the resources `below`.
     fn block_area(&self, below: [f64; 3], amount: [f64; 3]) -> Area {
-        let part = |of: [f64; 3], resource: usize| of[resource] / self.node.capacity[resource].max(EPSILON);
+        let fraction = |resources: [f64; 3], resource: usize| resources[resource] / self.node.capacity[resource].max(EPSILON);
         let Area { x, width, height, .. } = self.area;
-        let y = self.area.bottom() - height * (part(below, 0) + part(amount, 0));
-        let (left, across) = if self.model.has_memory { (part(below, 1), part(amount, 1)) } else { (0.0, 1.0) };
-        Area::new(x + width * left, y, width * across, height * part(amount, 0))
+        let y = self.area.bottom() - height * (fraction(below, CPU) + fraction(amount, CPU));
+        let (left, width_fraction) = if self.model.has_memory { (fraction(below, MEMORY), fraction(amount, MEMORY)) } else { (0.0, 1.0) };
+        Area::new(x + width * left, y, width * width_fraction, height * fraction(amount, CPU))
     }
 
     fn allocated(&self) -> [f64; 3] {
         [0, 1, 2].map(|resource| self.node.capacity[resource] - self.free()[resource])
     }
 
-    fn draw_walls(&self, pen: &mut SvgBuilder) {
+    fn draw_walls(&self, svg: &mut SvgBuilder) {
         let walls = self.area.inset(-1.5, -0.5);
         let is_down = self.node.health == Health::Crashed;
-        pen.rect(walls, 0.0, Style::fill(if is_down { Colour::BadWash } else { Colour::Panel }));
+        svg.rect(walls, 0.0, Style::fill(if is_down { Colour::BadWash } else { Colour::Panel }));
         let left = walls.x;
         let right = walls.right();
         let bottom = walls.bottom() + 1.0;
-        let look = if is_down { Style::line(Colour::Bad, 1.5).dash("4 3") } else { Style::line(Colour::Text, 1.5) };
-        pen.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], look);
+        let style = if is_down { Style::line(Colour::Bad, 1.5).dash("4 3") } else { Style::line(Colour::Text, 1.5) };
+        svg.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], style);
     }
 
-    /// Its name, and below it what sets it apart from the other nodes.
-    fn draw_name(&self, pen: &mut SvgBuilder, area: Area) {
+    /// Draws the node's name and, below it, the node's utilisation and any distinguishing health, speed or price.
+    fn draw_name(&self, svg: &mut SvgBuilder, area: Area) {
         let lang = self.model.lang;
         let node = self.node;
         let nodes = &self.model.nodes;
         let (first, second) = area.split_top(15.0, 1.0);
-        let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&format_trimmed(self.free()[0], 1)]));
-        let kind = TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
-        if text_width(kind, &free) + 8.0 <= area.width {
-            centred_label(pen, first, kind, &[&free])
+        let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&format_trimmed(self.free()[CPU], 1)]));
+        let style = TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
+        if text_width(style, &free) + 8.0 <= area.width {
+            centred_label(svg, first, style, &[&free])
         } else {
-            label(pen, (first.middle().0, first.y + 12.0), kind.middle(), area.width, &node.name)
+            label(svg, (first.middle().0, first.y + 12.0), style.middle(), area.width, &node.name)
         }
         let is_priced = self.model.session.scenario().nodes.iter().any(|spec| spec.price.is_some());
-        let own = match node.health {
+        let detail = match node.health {
             Health::Crashed => lang.translate(Text::Crashed).to_owned(),
             Health::Paused => lang.translate(Text::Paused).to_owned(),
-            _ if nodes.iter().any(|it| it.speed != node.speed) => {
+            _ if nodes.iter().any(|other| other.speed != node.speed) => {
                 lang.fill(Text::PackingSpeed, &[&format_trimmed(node.speed, 2)])
             }
             _ if is_priced => lang.fill(Text::PackingPrice, &[&format_trimmed(node.price, 2)]),
             _ => String::new(),
         };
-        let [busy, bare] =
-            [Text::PackingBusy, Text::PackingPercent].map(|it| lang.fill(it, &[&format_percent(node.utilisation)]));
-        if own.is_empty() {
-            centred_label(pen, second, small_style(), &[&busy, &bare])
+        let [busy, percent_only] =
+            [Text::PackingBusy, Text::PackingPercent].map(|template| lang.fill(template, &[&format_percent(node.utilisation)]));
+        if detail.is_empty() {
+            centred_label(svg, second, small_style(), &[&busy, &percent_only])
         } else {
-            centred_label(pen, second, small_style(), &[&format!("{own} · {busy}"), &own])
+            centred_label(svg, second, small_style(), &[&format!("{detail} · {busy}"), &detail])
         }
     }
 
-    /// Held room lies at the bottom: it stays while tasks come and go.
-    fn draw_blocks(&self, pen: &mut SvgBuilder, most: usize) {
+    /// Draws up to `max_blocks` blocks and merges the rest. Capacity held by gangs goes at the bottom, because it stays while tasks come and go.
+    fn draw_blocks(&self, svg: &mut SvgBuilder, max_blocks: usize) {
         let model = self.model;
         let mut below = [0.0; 3];
         let held = model.gangs.iter().flat_map(|gang| {
@@ -171,130 +170,131 @@ impl Bin<'_> {
             })
         });
         let running = self.node.running.iter().map(|task| {
-            let again = if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
-            (format!("task-{}{again}", task.id.0), task.name.clone(), model.colour(task.id, task.class), task.demand)
+            let attempt_suffix = if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
+            (format!("task-{}{attempt_suffix}", task.id.0), task.name.clone(), model.colour(task.id, task.class), task.demand)
         });
-        for (key, name, colour, demand) in held.chain(running).take(most) {
-            let place = self.block_area(below, demand);
-            if place.y < self.area.y - 0.5 {
+        for (key, name, colour, demand) in held.chain(running).take(max_blocks) {
+            let rect = self.block_area(below, demand);
+            if rect.y < self.area.y - 0.5 {
                 break;
             }
-            keyed_group(pen, &key, (self.area.x, place.y), |pen| {
-                let block = Area { x: place.x - self.area.x, y: 0.0, ..place };
+            keyed_group(svg, &key, (self.area.x, rect.y), |svg| {
+                let block = Area { x: rect.x - self.area.x, y: 0.0, ..rect };
                 if key.starts_with("held") {
-                    self.draw_held(pen, block, colour, &name)
+                    self.draw_held(svg, block, colour, &name)
                 } else {
-                    self.draw_task(pen, block, colour, &name)
+                    self.draw_task(svg, block, colour, &name)
                 }
             });
             below = [0, 1, 2].map(|resource| below[resource] + demand[resource]);
         }
         let rest = [0, 1, 2].map(|resource| self.allocated()[resource] - below[resource]);
-        if rest[0] > EPSILON && self.node.health != Health::Crashed {
-            pen.rect(self.block_area(below, rest), 0.0, Style::fill(Colour::Strong).fill_opacity(0.6));
+        if rest[CPU] > EPSILON && self.node.health != Health::Crashed {
+            svg.rect(self.block_area(below, rest), 0.0, Style::fill(Colour::Strong).fill_opacity(0.6));
         }
     }
 
-    fn draw_task(&self, pen: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
+    fn draw_task(&self, svg: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
         let margin = (block.height / 8.0).min(1.0);
         if self.model.has_memory {
-            pen.rect(
+            svg.rect(
                 Area { x: 0.0, width: self.area.width, ..block }.inset(1.0, margin),
                 2.0,
                 Style::fill(colour).fill_opacity(0.2),
             );
         }
-        pen.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
+        svg.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
         let large = TextStyle::new(14.0, Colour::OnClass).bold();
         let is_large = block.height >= 40.0 && text_width(large, name) + 16.0 <= block.width;
-        centred_label(pen, block, if is_large { large } else { TextStyle { size: 11.0, ..large } }, &[name]);
+        centred_label(svg, block, if is_large { large } else { TextStyle { size: 11.0, ..large } }, &[name]);
     }
 
-    fn draw_held(&self, pen: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
-        pen.rect(block.inset(2.0, 2.0), 5.0, Style::fill(colour).fill_opacity(0.18).edge(colour, 2.0));
-        two_lines(pen, block, colour, [name, self.model.lang.translate(Text::PackingHeld)]);
+    fn draw_held(&self, svg: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
+        svg.rect(block.inset(2.0, 2.0), 5.0, Style::fill(colour).fill_opacity(0.18).edge(colour, 2.0));
+        two_lines(svg, block, colour, [name, self.model.lang.translate(Text::PackingHeld)]);
     }
 
-    fn draw_hatching(&self, pen: &mut SvgBuilder) -> Area {
+    fn draw_hatching(&self, svg: &mut SvgBuilder) -> Area {
         let free = Area { x: self.area.x, width: self.area.width, ..self.block_area(self.allocated(), self.free()) };
-        pen.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::Strong, 1.0).opacity(0.6));
+        svg.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::Strong, 1.0).opacity(0.6));
         free
     }
 
-    fn draw_stranded(&self, pen: &mut SvgBuilder) {
-        if self.free()[0] <= EPSILON {
+    /// Hatches and labels the node's free processors, which the blocked task cannot use.
+    fn draw_stranded(&self, svg: &mut SvgBuilder) {
+        if self.free()[CPU] <= EPSILON {
             return;
         }
-        let free = self.draw_hatching(pen);
-        let amount = format_trimmed(self.free()[0], 1);
-        let kind = TextStyle::new(12.0, Colour::Text).bold();
+        let free = self.draw_hatching(svg);
+        let amount = format_trimmed(self.free()[CPU], 1);
+        let style = TextStyle::new(12.0, Colour::Text).bold();
         let texts = [self.model.lang.fill(Text::PackingStranded, &[&amount]), amount];
-        if let Some(text) = texts.iter().find(|text| text_width(kind, text) + 8.0 <= free.width && free.height >= 15.0)
+        if let Some(text) = texts.iter().find(|text| text_width(style, text) + 8.0 <= free.width && free.height >= 15.0)
         {
-            pen.rect(Area::around(free.middle(), text_width(kind, text) + 8.0, 15.0), 3.0, Style::fill(Colour::Panel));
-            centred_label(pen, free, kind, &[text]);
+            svg.rect(Area::around(free.middle(), text_width(style, text) + 8.0, 15.0), 3.0, Style::fill(Colour::Panel));
+            centred_label(svg, free, style, &[text]);
         }
     }
 
-    /// The task where it would stand. It is cut off at the top of `room`, and at the next bin.
-    fn draw_overflow(&self, pen: &mut SvgBuilder, task: &TaskView, room: Area, gap: f64) {
-        self.draw_hatching(pen);
-        let whole = self.block_area(self.allocated(), task.demand);
-        let top = whole.y.max(room.y);
-        let right = whole.right().min(self.area.right() + gap / 2.0);
-        let block = Area::new(0.0, 0.0, right - whole.x, whole.bottom() - top);
+    /// Draws `task`, which does not fit, where it would be stacked. The block is clipped at the top of `bounds` and at the next bin.
+    fn draw_overflow(&self, svg: &mut SvgBuilder, task: &TaskView, bounds: Area, gap: f64) {
+        self.draw_hatching(svg);
+        let unclipped = self.block_area(self.allocated(), task.demand);
+        let top = unclipped.y.max(bounds.y);
+        let right = unclipped.right().min(self.area.right() + gap / 2.0);
+        let block = Area::new(0.0, 0.0, right - unclipped.x, unclipped.bottom() - top);
         let lang = self.model.lang;
-        keyed_group(pen, &format!("misfit-{}", task.id.0), (whole.x, top), |pen| {
-            button(pen, ClickAction::Task(task.id), &task.name, |pen| {
-                pen.rect(
+        keyed_group(svg, &format!("misfit-{}", task.id.0), (unclipped.x, top), |svg| {
+            button(svg, ClickAction::Task(task.id), &task.name, |svg| {
+                svg.rect(
                     block.inset(1.0, 1.0),
                     4.0,
                     Style::fill(Colour::BadWash).fill_opacity(0.8).edge(Colour::Bad, 2.0).dash("5 3"),
                 );
                 let texts =
                     [&lang.fill(Text::PackingMisfit, &[&task.name]), lang.translate(Text::PackingMisfitShort), "×"];
-                centred_label(pen, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
+                centred_label(svg, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
             });
         });
     }
 }
 
-/// A name, and a note below it where both fit.
-pub fn two_lines(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, note]: [&str; 2]) {
+/// Draws a name, with a note below it if both fit.
+/*>>draw_name_and_note*/ pub fn two_lines(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, note]: [&str; 2]) {
     let large = TextStyle::new(18.0, colour).bold();
     let is_large = area.height >= 60.0 && text_width(large, name) + 32.0 <= area.width;
-    let kind = if is_large { large } else { TextStyle { size: 11.0, ..large } };
+    let style = if is_large { large } else { TextStyle { size: 11.0, ..large } };
     if area.height < 44.0 || text_width(small_style(), note) + 4.0 > area.width {
-        return centred_label(pen, area, kind, &[name]);
+        return centred_label(svg, area, style, &[name]);
     }
     let (x, y) = area.middle();
-    label(pen, (x, y - 2.0), kind.middle(), area.width - 4.0, name);
-    pen.text(x, y + 14.0, TextStyle::new(12.0, Colour::Text).middle(), note);
+    label(svg, (x, y - 2.0), style.middle(), area.width - 4.0, name);
+    svg.text(x, y + 14.0, TextStyle::new(12.0, Colour::Text).middle(), note);
 }
 
-/// The waiting tasks in columns, as high as they would be in a bin. The first in line is at the bottom, next to the bins.
-pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
+/// Draws the waiting tasks in columns, each as tall as it would be in a bin. The head of the queue is at the bottom, next to the bins.
+pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let queue = &model.frame.view.central;
-    let room = blocks_area(area);
+    let queue_area = blocks_area(area);
     let title = model.lang.fill(Text::PackingWaiting, &[&queue.length.to_string()]);
-    let kind = if text_width(heading_style(), &title) <= area.width {
+    let style = if text_width(heading_style(), &title) <= area.width {
         heading_style()
     } else {
         TextStyle::new(11.0, Colour::Soft)
     };
-    label(pen, (area.x, area.y + 12.0), kind, area.width, &title);
-    pen.line([room.x, room.bottom() + 1.5, room.right() - 6.0, room.bottom() + 1.5], Style::line(Colour::Strong, 1.5));
+    label(svg, (area.x, area.y + 12.0), style, area.width, &title);
+    svg.line([queue_area.x, queue_area.bottom() + 1.5, queue_area.right() - 6.0, queue_area.bottom() + 1.5], Style::line(Colour::Strong, 1.5));
     if queue.length == 0 {
-        pen.rect(Area { width: room.width - 6.0, ..room }.inset(0.5, 2.0), 6.0, pending_style().opacity(0.5));
-        return centred_label(pen, room, small_style(), &[model.lang.translate(Text::PackingNobody)]);
+        svg.rect(Area { width: queue_area.width - 6.0, ..queue_area }.inset(0.5, 2.0), 6.0, pending_style().opacity(0.5));
+        return centred_label(svg, queue_area, small_style(), &[model.lang.translate(Text::PackingNobody)]);
     }
-    let columns = ((room.width / 70.0) as usize).clamp(1, 6);
+    let columns = ((queue_area.width / 70.0) as usize).clamp(1, 6);
     let mut column = 0;
     let mut used = 0.0;
     let mut drawn = 0;
     for task in &queue.tasks {
-        let height = (room.height * task.demand[0] / model.largest_capacity(0)).clamp(1.0, room.height);
-        if used + height > room.height + 0.5 {
+        let height = (queue_area.height * task.demand[CPU] / model.largest_capacity(CPU)).clamp(1.0, queue_area.height);
+        if used + height > queue_area.height + 0.5 {
             column += 1;
             used = 0.0;
         }
@@ -303,21 +303,21 @@ pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
         }
         used += height;
         drawn += 1;
-        let cell = Area { width: room.width - 6.0, ..room }.cell(columns - 1 - column, [columns, 1], 4.0);
+        let cell = Area { width: queue_area.width - 6.0, ..queue_area }.cell(columns - 1 - column, [columns, 1], 4.0);
         let colour = model.colour(task.id, task.class);
         let block = Area::new(0.0, 0.0, cell.width, height);
-        keyed_group(pen, &format!("waiting-{}", task.id.0), (cell.x, room.bottom() - used), |pen| {
-            pen.rect(
+        keyed_group(svg, &format!("waiting-{}", task.id.0), (cell.x, queue_area.bottom() - used), |svg| {
+            svg.rect(
                 block.inset(1.0, (height / 8.0).min(1.5)),
                 3.0,
                 Style::fill(colour).fill_opacity(0.1).edge(colour, 1.5).dash("4 3"),
             );
-            let needs = model.lang.fill(Text::PackingNeeds, &[&format_trimmed(task.demand[0], 1)]);
-            two_lines(pen, block, colour, [&task.name, &needs]);
+            let needs = model.lang.fill(Text::PackingNeeds, &[&format_trimmed(task.demand[CPU], 1)]);
+            two_lines(svg, block, colour, [&task.name, &needs]);
         });
     }
     if drawn < queue.length {
-        let more = model.lang.fill(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
-        label(pen, (area.x, room.bottom() + 15.0), small_style(), area.width, &more);
+        let overflow_note = model.lang.fill(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
+        label(svg, (area.x, queue_area.bottom() + 15.0), small_style(), area.width, &overflow_note);
     }
 }

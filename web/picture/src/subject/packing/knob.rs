@@ -1,4 +1,4 @@
-//! The knob: the rule that divides the room.
+//! The packing picture's knob, a control that lets the user choose the policy that allocates capacity.
 
 use crate::subject::{Choice, Knob};
 use crate::text::{Lang, Text, name_of_key};
@@ -6,36 +6,36 @@ use switchyard::place::Place;
 use switchyard::queue::{Queue, QueuePolicy};
 use switchyard::scenario::{Batch, GangAdmission, Scenario, Source};
 
-const GANGS: [(&str, GangAdmission, Text); 4] = [
+/*>>GANG_ADMISSION_CHOICES*/ const GANGS: [(&str, GangAdmission, Text); 4] = [
     ("one_by_one", GangAdmission::OneByOne, Text::PackingOneByOne),
     ("strict", GangAdmission::Strict, Text::PackingStrict),
     ("backfill", GangAdmission::Backfill, Text::PackingBackfill),
     ("skip", GangAdmission::Skip, Text::PackingSkip),
 ];
 
-pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+/*>>for_scenario*/ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let policies = &scenario.policies;
     Some(match (&scenario.batch, policies.queue.key()) {
         (Some(batch), _) => of_batch(batch, lang),
         (None, "drf" | "max_min") => of_tenants(&policies.queue, lang),
         (None, "easy" | "conservative") if policies.predict.key() == "percentile" => {
-            let own = policies.predict.values().integer(0) as f64;
-            let usual = [10.0, 50.0, 75.0, 90.0, 100.0];
-            Knob::numeric(lang.translate(Text::PackingKnobPercentile), own, &usual, |percent| {
+            let current = policies.predict.values().integer(0) as f64;
+            let presets = [10.0, 50.0, 75.0, 90.0, 100.0];
+            Knob::numeric(lang.translate(Text::PackingKnobPercentile), current, &presets, |percent| {
                 let percent = (percent as u32).to_string();
                 Choice::new(percent.clone(), "policies.predict.percentile.percent", percent)
             })
         }
-        (None, own @ ("easy" | "conservative")) => {
-            // Without sizes, first come, first served would be another subject.
-            let is_sized = |source: &Source| source.cpu.or(source.tasks.first().and_then(|it| it.cpu)).is_some();
-            let usual = &["fcfs", "easy", "conservative"][usize::from(!scenario.workload.iter().any(is_sized))..];
+        (None, current @ ("easy" | "conservative")) => {
+            // Offer FCFS only if tasks have CPU demands. Otherwise choosing it would switch to another picture.
+            let has_cpu_demand = |source: &Source| source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some();
+            let presets = &["fcfs", "easy", "conservative"][usize::from(!scenario.workload.iter().any(has_cpu_demand))..];
             let choice = |key: &str| Choice::new(name_of_key::<Queue>(lang, key), "policies.queue", key);
-            Knob::categorical(lang.translate(Text::QueueDiscipline), own, usual, choice)
+            Knob::categorical(lang.translate(Text::QueueDiscipline), current, presets, choice)
         }
         (None, _) => {
-            let usual = ["first_fit", "next_fit", "best_fit", "worst_fit"];
-            Knob::categorical(lang.translate(Text::PlacementRule), policies.place.key(), &usual, |key| {
+            let presets = ["first_fit", "next_fit", "best_fit", "worst_fit"];
+            Knob::categorical(lang.translate(Text::PlacementRule), policies.place.key(), &presets, |key| {
                 let name = name_of_key::<Place>(lang, key);
                 Choice::new(name, "policies.place", key)
             })
@@ -43,10 +43,10 @@ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     })
 }
 
-fn of_batch(batch: &Batch, lang: Lang) -> Knob {
+/*>>batch_knob*/ fn of_batch(batch: &Batch, lang: Lang) -> Knob {
     if !batch.queues.is_empty() {
-        let own = if batch.reclaim { "true" } else { "false" };
-        return Knob::categorical(lang.translate(Text::PackingKnobReclaim), own, &["false", "true"], |key| {
+        let current = if batch.reclaim { "true" } else { "false" };
+        return Knob::categorical(lang.translate(Text::PackingKnobReclaim), current, &["false", "true"], |key| {
             Choice::new(
                 lang.translate(if key == "true" { Text::PackingReclaimed } else { Text::PackingKept }),
                 "batch.reclaim",
@@ -54,20 +54,20 @@ fn of_batch(batch: &Batch, lang: Lang) -> Knob {
             )
         });
     }
-    let own = GANGS.iter().find(|(_, rule, _)| *rule == batch.gangs).map_or("", |(key, ..)| key);
-    Knob::categorical(lang.translate(Text::PackingKnobGangs), own, &GANGS.map(|(key, ..)| key), |key| {
+    let current = GANGS.iter().find(|(_, rule, _)| *rule == batch.gangs).map_or("", |(key, ..)| key);
+    Knob::categorical(lang.translate(Text::PackingKnobGangs), current, &GANGS.map(|(key, ..)| key), |key| {
         let name = GANGS.iter().find(|(other, ..)| *other == key).map_or("", |(.., text)| lang.translate(*text));
         Choice::new(name, "batch.gangs", key)
     })
 }
 
-/// A key that ends in `+` stands for the discipline with `reclaim`.
-fn of_tenants(queue: &QueuePolicy, lang: Lang) -> Knob {
-    let own = format!("{}{}", queue.key(), if queue.values().flag(1) { "+" } else { "" });
+/// Returns the knob for fair sharing among tenants. A key that ends in `+` denotes the discipline with `reclaim` enabled.
+/*>>tenant_knob*/ fn of_tenants(queue: &QueuePolicy, lang: Lang) -> Knob {
+    let current = format!("{}{}", queue.key(), if queue.values().flag(1) { "+" } else { "" });
     let weighted = queue.values().flag(0);
-    Knob::categorical(lang.translate(Text::QueueDiscipline), &own, &["max_min", "drf", "max_min+", "drf+"], |spelt| {
-        let key = spelt.trim_end_matches('+');
-        let reclaim = spelt.ends_with('+');
+    Knob::categorical(lang.translate(Text::QueueDiscipline), &current, &["max_min", "drf", "max_min+", "drf+"], |choice_key| {
+        let key = choice_key.trim_end_matches('+');
+        let reclaim = choice_key.ends_with('+');
         let name = name_of_key::<Queue>(lang, key);
         let name = if reclaim { lang.fill(Text::PackingWithReclaim, &[name]) } else { name.to_owned() };
         Choice::new(name, "policies.queue", format!("{{{key}: {{weighted: {weighted}, reclaim: {reclaim}}}}}"))

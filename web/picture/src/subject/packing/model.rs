@@ -11,19 +11,24 @@ use switchyard::view::{BatchJobView, GangView, Health, SHOWN, TaskView, WorkerVi
 use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
-/// Amounts are whole thousandths, so a smaller difference is one of rounding.
+/// The tolerance for comparing resource amounts. Amounts are multiples of 0.001, so a smaller difference is a rounding error.
 pub const EPSILON: f64 = 1e-4;
 
-/// What a scenario about packing is about.
+/// The index of processors in an array of resource amounts.
+pub const CPU: usize = 0;
+/// The index of memory in an array of resource amounts.
+pub const MEMORY: usize = 1;
+
+/// The aspect of packing that a scenario demonstrates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     Placement,
     Backfilling,
     Tenants,
     Teams,
-    /// Gangs that are admitted all or none.
+    /// Gangs whose members are admitted all at once or not at all.
     Gangs,
-    /// Gangs that hold room member by member.
+    /// Gangs that acquire and hold capacity one member at a time.
     Holding,
 }
 
@@ -33,19 +38,19 @@ pub struct Model<'a> {
     pub world: &'a World,
     pub lang: Lang,
     pub topic: Topic,
-    /// Those in service.
+    /// The workers that have not been removed.
     pub nodes: Vec<&'a WorkerView>,
     pub gangs: Vec<GangView>,
-    /// True when tasks ask for memory.
+    /// Whether any task requests memory.
     pub has_memory: bool,
-    /// By node: what is neither used nor held.
+    /// The resources that are neither used by tasks nor held for gangs, indexed by node.
     free: Vec<[f64; 3]>,
 }
 
-/// Room that is set aside for a task or a gang.
+/// Capacity that is reserved for a task or a gang from a given time.
 pub struct Reservation<'a> {
     pub name: String,
-    /// The task, or the first of the gang.
+    /// The task, or the gang's first task.
     pub task: &'a TaskView,
     pub processors: f64,
     pub start: Time,
@@ -68,7 +73,7 @@ impl<'a> Model<'a> {
         Self { frame, session, world, lang, topic, nodes, gangs, has_memory, free }
     }
 
-    /// True where the schedule says more than the bins.
+    /// Returns whether the schedule is more informative than the bins for this topic.
     pub fn prefers_schedule(&self) -> bool {
         matches!(self.topic, Topic::Backfilling | Topic::Gangs)
     }
@@ -77,7 +82,7 @@ impl<'a> Model<'a> {
         matches!(self.topic, Topic::Tenants | Topic::Teams)
     }
 
-    /// Nothing is free on a node that is down.
+    /// Returns the free resources of `node`, which are zero if it has crashed.
     pub fn free(&self, node: &WorkerView) -> [f64; 3] {
         if node.health == Health::Crashed { [0.0; 3] } else { self.free[node.id.index()] }
     }
@@ -86,7 +91,7 @@ impl<'a> Model<'a> {
         self.nodes.iter().map(|node| node.capacity[resource]).sum()
     }
 
-    /// The most of a resource that one node has; above 0.
+    /// Returns the largest capacity for `resource` on any one node. The result is always positive.
     pub fn largest_capacity(&self, resource: usize) -> f64 {
         self.nodes.iter().map(|node| node.capacity[resource]).fold(EPSILON, f64::max)
     }
@@ -99,12 +104,12 @@ impl<'a> Model<'a> {
         self.jobs().get(job).map_or_else(String::new, |job| self.translate_name(&job.name))
     }
 
-    /// What the scenario calls something, in the reader's language.
+    /// Translates a name from the scenario into the user's language.
     pub fn translate_name(&self, name: &str) -> String {
         class_name(self.lang, &self.session.scenario().title, name).to_owned()
     }
 
-    /// A task has the colour of its job, else of its tenant where tenants matter, else of its class.
+    /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else of its class. In a scenario with jobs, tasks outside any job get a neutral colour.
     pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
         let tenant = || self.world.width_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
         match self.world.job_task(task).map(|task| task.place()[0]) {
@@ -114,27 +119,27 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// The first in line, when it fits on no node.
+    /// Returns the task at the head of the queue if it fits on no node.
     pub fn blocked_task(&self) -> Option<&'a TaskView> {
         let first = self.frame.view.central.tasks.first()?;
         (!self.nodes.iter().any(|node| fits(first.demand, self.free(node)))).then_some(first)
     }
 
-    /// The earliest first. Those of teams are left out: their guarantees are the point.
+    /// Returns the reservations, earliest first. Teams' reservations are omitted, because that picture focuses on their guarantees.
     pub fn reservations(&self) -> Vec<Reservation<'a>> {
         let waiting = || self.frame.view.central.tasks.iter();
-        let of_task = |(id, start)| {
+        let task_reservation = |(id, start)| {
             let task = waiting().find(|task| task.id == id)?;
-            Some(Reservation { name: task.name.clone(), task, processors: task.demand[0], start })
+            Some(Reservation { name: task.name.clone(), task, processors: task.demand[CPU], start })
         };
-        let of_gang = |gang: &GangView| {
+        let gang_reservation = |gang: &GangView| {
             let start = gang.reservation().filter(|_| self.prefers_schedule())?;
             let task =
                 waiting().find(|task| self.world.job_task(task.id).map(|task| task.place()[0]) == Some(gang.job()))?;
-            let processors = gang.members() as f64 * gang.demand()[0];
+            let processors = gang.members() as f64 * gang.demand()[CPU];
             Some(Reservation { name: self.job_name(gang.job()), task, processors, start })
         };
-        self.world.reservations().into_iter().filter_map(of_task).chain(self.gangs.iter().filter_map(of_gang)).collect()
+        self.world.reservations().into_iter().filter_map(task_reservation).chain(self.gangs.iter().filter_map(gang_reservation)).collect()
     }
 
     pub fn running(&self) -> impl Iterator<Item = (&'a WorkerView, &'a TaskView)> {
@@ -147,15 +152,15 @@ pub fn job_colour(job: usize) -> Colour {
 }
 
 pub fn tenant_colour(tenant: usize) -> Colour {
-    tenant.checked_sub(1).map_or(Colour::Strong, |named| Colour::class(named as u16))
+    tenant.checked_sub(1).map_or(Colour::Strong, |index| Colour::class(index as u16))
 }
 
-pub fn fits(demand: [f64; 3], room: [f64; 3]) -> bool {
-    demand.iter().zip(room).all(|(demand, room)| *demand <= room + EPSILON)
+pub fn fits(demand: [f64; 3], capacity: [f64; 3]) -> bool {
+    demand.iter().zip(capacity).all(|(demand, capacity)| *demand <= capacity + EPSILON)
 }
 
-fn subtract(room: [f64; 3], taken: [f64; 3]) -> [f64; 3] {
-    [0, 1, 2].map(|resource| (room[resource] - taken[resource]).max(0.0))
+fn subtract(capacity: [f64; 3], taken: [f64; 3]) -> [f64; 3] {
+    [0, 1, 2].map(|resource| (capacity[resource] - taken[resource]).max(0.0))
 }
 
 fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
@@ -169,12 +174,12 @@ fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
     }
 }
 
-/// Read from the scenario, so that bins keep their shape while tasks come and go.
+/// Returns whether any task requests memory. This reads the scenario, not the current tasks, so that bins keep their shape during a run.
 fn asks_for_memory(scenario: &Scenario) -> bool {
     let listed = scenario.workload.iter().flat_map(|source| source.tasks.iter().take(SHOWN)).map(|task| task.memory);
     let stages = scenario.batch.iter().flat_map(|batch| &batch.jobs).flat_map(|job| &job.stages);
-    let asked = scenario.workload.iter().map(|source| source.memory).chain(listed).flatten();
-    asked.chain(stages.map(|stage| stage.memory)).any(|memory| memory > 0.0)
+    let requested = scenario.workload.iter().map(|source| source.memory).chain(listed).flatten();
+    requested.chain(stages.map(|stage| stage.memory)).any(|memory| memory > 0.0)
 }
 
 pub fn format_processors(lang: Lang, amount: f64) -> String {

@@ -1,9 +1,8 @@
-//! Processors over time: what ran, what runs until its predicted end, and what is reserved.
+//! A Gantt chart of the processors: past tasks, running tasks up to their predicted ends, and reservations.
 //!
-//! A run counts a node's processors and does not number them. Here a task takes the lowest that are free, so its bar may be in
-//! several pieces. A reservation takes those of any node.
+//! The simulation only counts a node's processors and does not identify them. The chart gives each task the lowest free ones, so its bar may be split into several pieces. A reservation may take processors of any node.
 
-use super::model::{EPSILON, Model};
+use super::model::{CPU, EPSILON, Model};
 use crate::chart::Scale;
 use crate::frame::StageSide;
 use crate::numbers::format_trimmed;
@@ -16,20 +15,20 @@ use switchyard::order::Sort as _;
 use switchyard::view::{Outcome, Span, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// Between so many and twice so many of the last spans are laid out: bars move only when the first of them changes.
-const SPANS: usize = 300;
-const PIECES: usize = 260;
+/// The step by which the window of laid-out spans advances. The window holds one to two times this many of the latest spans, and bars move only when it advances.
+/*>>SPAN_WINDOW_STEP*/ const SPANS: usize = 300;
+/*>>PIECES_MAX*/ const PIECES: usize = 260;
 
 pub struct Bar {
     pub task: TaskId,
     pub start: Time,
-    /// Predicted, where it lies after now.
+    /// The end time, which is a prediction if it is in the future.
     pub end: Time,
-    /// The processors that it may take, counted over all nodes, and then those that it has.
+    /// Ranges of processors, numbered across all nodes: the allowed range before `lay_out`, and the assigned ranges afterwards.
     pub pieces: Vec<(f64, f64)>,
     processors: f64,
     colour: Colour,
-    /// The name of whom it is reserved for.
+    /// The name of the task or job, if this bar is a reservation.
     pub reserved_for: Option<String>,
     was_preempted: bool,
 }
@@ -38,65 +37,65 @@ pub fn is_readable(model: &Model) -> bool {
     (1..=12).contains(&model.frame.view.workers.len())
 }
 
-pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
-    let inner = card(pen, area).inset(-4.0, -4.0);
+pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
+    let inner = card(svg, area).inset(-4.0, -4.0);
     let now = model.frame.view.now;
     let bars = bars(model);
     let workers = &model.frame.view.workers;
-    let top: f64 = workers.iter().map(|node| node.capacity[0]).sum();
+    let total_processors: f64 = workers.iter().map(|node| node.capacity[CPU]).sum();
     let widest =
         workers.iter().map(|node| text_width(small_style(), &node.name)).fold(0.0, f64::max).min(0.15 * inner.width);
-    let left = 6.0 + if workers.len() == 1 { text_width(small_style(), &format_trimmed(top, 1)) } else { widest };
-    let above = if model.prefers_schedule() { 36.0 } else { 22.0 };
-    let plot = Area::new(inner.x + left, inner.y + above, inner.width - left, inner.height - above - 19.0);
-    let scale = Scale { area: plot, span: time_window(model, &bars, plot.width), range: (0.0, top.max(EPSILON)) };
-    draw_axes(pen, model, scale, left);
-    scale.draw_round_axis(pen);
+    let left_margin = 6.0 + if workers.len() == 1 { text_width(small_style(), &format_trimmed(total_processors, 1)) } else { widest };
+    let top_margin = if model.prefers_schedule() { 36.0 } else { 22.0 };
+    let plot = Area::new(inner.x + left_margin, inner.y + top_margin, inner.width - left_margin, inner.height - top_margin - 19.0);
+    let scale = Scale { area: plot, span: time_window(model, &bars, plot.width), range: (0.0, total_processors.max(EPSILON)) };
+    draw_axes(svg, model, scale, left_margin);
+    scale.draw_round_axis(svg);
     let visible: Vec<_> = bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
     let pieces = visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
-    pieces.rev().take(PIECES).for_each(|(bar, piece)| draw_piece(pen, model, scale, bar, piece));
+    pieces.rev().take(PIECES).for_each(|(bar, piece)| draw_piece(svg, model, scale, bar, piece));
     let x = scale.x(now);
-    let word = model.lang.translate(Text::PackingNow);
-    pen.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
+    let now_label = model.lang.translate(Text::PackingNow);
+    svg.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
     if model.prefers_schedule() {
-        pen.text(
-            x.min(inner.right() - text_width(small_style(), word) / 2.0),
+        svg.text(
+            x.min(inner.right() - text_width(small_style(), now_label) / 2.0),
             plot.y - 8.0,
             small_style().middle(),
-            word,
+            now_label,
         );
     }
     let title = model.lang.translate(Text::PackingOverTime);
-    label(pen, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
-    let key = if model.prefers_schedule() {
+    label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
+    let legend = if model.prefers_schedule() {
         model.lang.translate(Text::PackingPlanKey)
     } else if visible.iter().any(|bar| bar.was_preempted) {
         model.lang.translate(Text::PackingPreemptedKey)
     } else {
         ""
     };
-    if text_width(heading_style(), title) + text_width(small_style(), key) + 12.0 < inner.width {
-        pen.text(inner.right(), inner.y + 12.0, small_style().end(), key);
+    if text_width(heading_style(), title) + text_width(small_style(), legend) + 12.0 < inner.width {
+        svg.text(inner.right(), inner.y + 12.0, small_style().end(), legend);
     }
 }
 
-/// In the order of their start.
+/// Returns the laid-out bars in order of start time.
 pub fn bars(model: &Model) -> Vec<Bar> {
     let view = &model.frame.view;
     let mut offsets = vec![0.0];
-    view.workers.iter().for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[0]));
+    view.workers.iter().for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[CPU]));
     let bar = |task, class, node: usize, (start, end), processors| {
         let colour = model.colour(task, class);
         let pieces = vec![(*offsets.get(node)?, *offsets.get(node + 1)?)];
         Some(Bar { task, start, end, pieces, processors, colour, reserved_for: None, was_preempted: false })
     };
-    let all = spans(model);
+    let all_spans = spans(model);
     let mut bars = Vec::new();
     let is_running = |span: &Span| {
         model.frame.worker(span.node).is_some_and(|node| node.running.iter().any(|task| task.id == span.task))
     };
     for span in
-        all[all.len().saturating_sub(SPANS) / SPANS * SPANS..].iter().filter(|span| span.stretch == TaskPhase::Run)
+        all_spans[all_spans.len().saturating_sub(SPANS) / SPANS * SPANS..].iter().filter(|span| span.stretch == TaskPhase::Run)
     {
         let Some(end) = span.end.filter(|end| *end < view.now || *end == view.now && !is_running(span)) else {
             continue;
@@ -108,33 +107,33 @@ pub fn bars(model: &Model) -> Vec<Bar> {
     }
     for (node, task) in model.running() {
         let end = if model.prefers_schedule() { predicted_end(task, view.now, node.speed) } else { view.now };
-        bars.extend(bar(task.id, task.class, node.id.index(), (task.since.min(view.now), end), task.demand[0]));
+        bars.extend(bar(task.id, task.class, node.id.index(), (task.since.min(view.now), end), task.demand[CPU]));
     }
     bars.order_by_key(|bar| (bar.start, bar.task));
     for reserved in model.reservations() {
         let task = reserved.task;
         let start = reserved.start.max(view.now);
         let end = predicted_end(task, start, model.nodes.first().map_or(1.0, |node| node.speed));
-        let anywhere = vec![(0.0, offsets[offsets.len() - 1])];
+        let all_processors = vec![(0.0, offsets[offsets.len() - 1])];
         let planned = bar(task.id, task.class, 0, (start, end), reserved.processors);
-        bars.extend(planned.map(|planned| Bar { reserved_for: Some(reserved.name), pieces: anywhere, ..planned }));
+        bars.extend(planned.map(|planned| Bar { reserved_for: Some(reserved.name), pieces: all_processors, ..planned }));
     }
     lay_out(&mut bars);
     bars
 }
 
-/// Those that have begun. The session has none of the branch that it is compared with.
+/// Returns the spans that have started by this frame. The result is empty for the compared branch, whose spans the session does not record.
 fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
-    let all = if model.frame.side == StageSide::Shown { model.session.spans() } else { &[] };
-    &all[..all.partition_point(|span| span.started < model.frame.view.next)]
+    let all_spans = if model.frame.side == StageSide::Shown { model.session.spans() } else { &[] };
+    &all_spans[..all_spans.partition_point(|span| span.started < model.frame.view.next)]
 }
 
 fn predicted_end(task: &TaskView, from: Time, speed: f64) -> Time {
-    let left = task.predicted.saturating_sub(task.work.saturating_sub(task.remaining));
-    Time(from.0.saturating_add((left.0 as f64 / speed.max(EPSILON)) as u64))
+    let remaining = task.predicted.saturating_sub(task.work.saturating_sub(task.remaining));
+    Time(from.0.saturating_add((remaining.0 as f64 / speed.max(EPSILON)) as u64))
 }
 
-/// Gives each bar the lowest gap that takes it whole, or else as many gaps as it needs.
+/// Assigns each bar the lowest free range of processors that is large enough, or else splits it over as many ranges as it needs.
 fn lay_out(bars: &mut [Bar]) {
     let mut taken: Vec<(f64, f64, Time)> = Vec::new();
     for bar in bars {
@@ -145,13 +144,13 @@ fn lay_out(bars: &mut [Bar]) {
             gaps.extend((from - low > EPSILON).then_some((low, from)));
             low = low.max(to);
         }
-        let whole = gaps.iter().position(|(from, to)| to - from + EPSILON >= bar.processors);
-        let mut left = bar.processors;
+        let fitting_gap = gaps.iter().position(|(from, to)| to - from + EPSILON >= bar.processors);
+        let mut remaining = bar.processors;
         bar.pieces.clear();
-        for (from, to) in gaps.into_iter().skip(whole.unwrap_or(0)) {
-            if left > EPSILON {
-                let to = to.min(from + left);
-                left -= to - from;
+        for (from, to) in gaps.into_iter().skip(fitting_gap.unwrap_or(0)) {
+            if remaining > EPSILON {
+                let to = to.min(from + remaining);
+                remaining -= to - from;
                 bar.pieces.push((from, to));
                 taken.insert(taken.partition_point(|(other, ..)| *other < from), (from, to, bar.end));
             }
@@ -159,39 +158,39 @@ fn lay_out(bars: &mut [Bar]) {
     }
 }
 
-/// The whole run while its bars have room, and then a stretch that moves with it.
+/// Returns the time range to show: the whole run while its bars fit into `width`, and after that a sliding window.
 fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
     let view = &model.frame.view;
     let count = spans(model).len() as u64;
-    let room = ((width / if model.prefers_schedule() { 30.0 } else { 14.0 }) as u64).max(40);
-    if count <= room {
+    let max_spans = ((width / if model.prefers_schedule() { 30.0 } else { 14.0 }) as u64).max(40);
+    if count <= max_spans {
         let last = bars.iter().map(|bar| bar.end).fold(if view.over { Time::ZERO } else { view.now }, Time::max);
         return (Time::ZERO, ticks::timeline_end(last.min(view.now + Duration::LONGEST)).min(view.until.max(Time(1))));
     }
-    let back = ticks::time_step(Duration((view.now.0 / count * room).max(1)), 1).0.min(view.now.0).max(1);
-    (Time(view.now.0.saturating_sub(back)), view.now + Duration(if model.prefers_schedule() { back / 2 } else { 0 }))
+    let history_micros = ticks::time_step(Duration((view.now.0 / count * max_spans).max(1)), 1).0.min(view.now.0).max(1);
+    (Time(view.now.0.saturating_sub(history_micros)), view.now + Duration(if model.prefers_schedule() { history_micros / 2 } else { 0 }))
 }
 
-fn draw_axes(pen: &mut SvgBuilder, model: &Model, scale: Scale, left: f64) {
+fn draw_axes(svg: &mut SvgBuilder, model: &Model, scale: Scale, left_margin: f64) {
     let plot = scale.area;
     let workers = &model.frame.view.workers;
     let mut below = 0.0;
-    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
+    svg.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
     for node in workers {
         let bottom = scale.y(below);
-        let top = scale.y(below + node.capacity[0]);
-        below += node.capacity[0];
-        pen.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).opacity(0.5));
+        let top = scale.y(below + node.capacity[CPU]);
+        below += node.capacity[CPU];
+        svg.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).opacity(0.5));
         if workers.len() == 1 {
-            pen.text(plot.x - 6.0, top + 8.0, small_style().end(), &format_trimmed(below, 1));
-            pen.text(plot.x - 6.0, bottom, small_style().end(), "0");
+            svg.text(plot.x - 6.0, top + 8.0, small_style().end(), &format_trimmed(below, 1));
+            svg.text(plot.x - 6.0, bottom, small_style().end(), "0");
         } else if bottom - top >= 11.0 {
-            label(pen, (plot.x - 6.0, (top + bottom) / 2.0 + 4.0), small_style().end(), left - 5.0, &node.name);
+            label(svg, (plot.x - 6.0, (top + bottom) / 2.0 + 4.0), small_style().end(), left_margin - 5.0, &node.name);
         }
     }
 }
 
-fn draw_piece(pen: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piece: usize) {
+fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piece: usize) {
     let (from, to) = bar.pieces[piece];
     let now = model.frame.view.now;
     let between = |start, end| {
@@ -201,15 +200,15 @@ fn draw_piece(pen: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     let past = between(bar.start, bar.end.min(now).max(bar.start));
     let future = between(bar.start.max(now), bar.end.max(now));
     if let Some(name) = &bar.reserved_for {
-        pen.rect(future, 3.0, Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"));
-        return super::bins::two_lines(pen, future, bar.colour, [name, model.lang.translate(Text::PackingReserved)]);
+        svg.rect(future, 3.0, Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"));
+        return super::bins::two_lines(svg, future, bar.colour, [name, model.lang.translate(Text::PackingReserved)]);
     }
     if bar.end > now {
-        pen.rect(future, 2.0, Style::fill(bar.colour).fill_opacity(0.25));
+        svg.rect(future, 2.0, Style::fill(bar.colour).fill_opacity(0.25));
     }
-    pen.rect(past, 2.0, Style::fill(bar.colour));
+    svg.rect(past, 2.0, Style::fill(bar.colour));
     if bar.was_preempted {
-        pen.rect(
+        svg.rect(
             Area { x: past.right() - 4.0, width: 4.0, ..past },
             0.0,
             Style::fill(Colour::Bad).edge(Colour::Panel, 1.0),
@@ -218,6 +217,6 @@ fn draw_piece(pen: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     let (area, colour) = if past.width >= future.width { (past, Colour::OnClass) } else { (future, Colour::Text) };
     if area.width >= 24.0 && area.height >= 11.0 {
         let kind = TextStyle::new(if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 }, colour).bold();
-        centred_label(pen, area, kind, &[&model.world.task_name(bar.task)]);
+        centred_label(svg, area, kind, &[&model.world.task_name(bar.task)]);
     }
 }

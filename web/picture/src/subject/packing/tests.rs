@@ -9,20 +9,20 @@ use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 use switchyard::view::Span;
 
-fn at(key: &str, seconds: f64) -> Frame {
+/*>>frame_at*/ fn at(key: &str, seconds: f64) -> Frame {
     let mut player = check::player(key);
     player.seek(Time::NEVER);
     player.seek(Time((seconds * 1e6) as u64));
     player.frame()
 }
 
-fn said(frame: &Frame) -> String {
+/*>>caption_text*/ fn said(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
 #[test]
-fn every_scenario_can_be_read() {
-    let edges = [
+fn picture_is_legible_for_every_scenario() {
+    let edge_cases = [
         "{version: 1, until: 3s, nodes: [{count: 1000, cpu: 4}], policies: {binding: late},
           workload: [{cpu: 3, arrivals: {poisson: {rate: 30}}, service: {fixed: 1s}}]}",
         "{version: 1, until: 2s, nodes: [{name: a node with a name that goes on and on, cpu: 500, memory: 0.5}],
@@ -31,7 +31,7 @@ fn every_scenario_can_be_read() {
         "{version: 1, until: 5s, nodes: [{count: 45, cpu: 2}], policies: {binding: late}, script: [{at: 0s, remove_node: w1}],
           batch: {gangs: one_by_one, jobs: [{name: too large for this cluster, arrival: 1s, stages: [{tasks: 90, gang: 90, service: {fixed: 1s}}]}]}}",
     ];
-    check::assert_is_sound(PictureKind::Packing, &edges);
+    check::assert_is_sound(PictureKind::Packing, &edge_cases);
 }
 
 #[test]
@@ -46,8 +46,8 @@ fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
         let blocks = drawn.items_with_prefix("task-");
         assert_eq!(blocks.len(), running.len());
         let x = |span: &Span| blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap().1.0;
-        for (one, other) in running.iter().flat_map(|one| running.iter().map(move |other| (one, other))) {
-            assert_eq!(x(one).total_cmp(&x(other)), one.node.cmp(&other.node));
+        for (left, right) in running.iter().flat_map(|left| running.iter().map(move |right| (left, right))) {
+            assert_eq!(x(left).total_cmp(&x(right)), left.node.cmp(&right.node));
         }
         assert!(drawn.texts.iter().any(|(text, ..)| *text == format!("Waiting: {}", frame.view.tally.waiting)));
         assert!(
@@ -61,7 +61,7 @@ fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
 }
 
 #[test]
-fn reservations_are_the_starts_that_follow() {
+fn reservations_match_the_later_start_and_end_times() {
     for (key, seconds, count) in
         [("easy-backfilling", 5.0, 1), ("conservative-backfilling", 5.0, 3), ("gang-backfill", 12.0, 1)]
     {
@@ -80,7 +80,7 @@ fn reservations_are_the_starts_that_follow() {
 }
 
 #[test]
-fn gangs_that_wait_for_each_other_are_said_to_be_stuck() {
+fn deadlocked_gangs_are_reported_as_stuck() {
     let frame = at("gang-deadlock", 120.0);
     let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
     assert_eq!([drawn.items_with_prefix("held-0-").len(), drawn.items_with_prefix("held-1-").len()], [4, 4]);
@@ -91,7 +91,7 @@ fn gangs_that_wait_for_each_other_are_said_to_be_stuck() {
 }
 
 #[test]
-fn captions_tell_what_the_summaries_promise() {
+fn captions_match_the_scenario_summaries() {
     for (key, seconds, caption) in [
         ("easy-backfilling", 2.5, "first needs 2 processors at once, and has a reservation at 10 s."),
         ("easy-backfilling", 5.0, "long is backfilled: it runs ahead of first, whose reservation begins at 10 s."),
@@ -113,7 +113,7 @@ fn the_knob_changes_the_result() {
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
-        let own = result(&knob.choices[knob.chosen]);
-        assert!(knob.choices.iter().any(|choice| result(choice) != own), "{key}");
+        let baseline = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().any(|choice| result(choice) != baseline), "{key}");
     }
 }

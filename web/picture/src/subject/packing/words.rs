@@ -1,7 +1,7 @@
-//! The caption and the description. A caption is the first of several that applies, and says what is drawn.
+//! The caption and the text description of the packing picture. The first applicable caption of several candidates is used.
 
 use super::bars;
-use super::model::{EPSILON, Model, Topic, format_processors};
+use super::model::{CPU, MEMORY, EPSILON, Model, Topic, format_processors};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text, unfinished_sentence};
@@ -14,17 +14,18 @@ use switchyard::trace::{Event, EventKind, Incident, JobEvent};
 use switchyard::view::{BatchQueueView, GangView, Summary, TaskView};
 use switchyard_diagram::svg::Font;
 
-/// A preemption is news for so many microseconds, within so many events.
-const CAPTION_MICROS: u64 = 10_000_000;
-const LOOK_BACK: usize = 400;
+/// The maximum age, in microseconds, of a preemption that the caption reports.
+/*>>PREEMPTION_AGE_MAX_MICROS*/ const CAPTION_MICROS: u64 = 10_000_000;
+/// The number of recent events that are searched for a preemption.
+/*>>RECENT_EVENTS_MAX*/ const LOOK_BACK: usize = 400;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
-    let told = stuck(&model).or_else(|| frame.view.over.then(|| result(&model)));
-    told.or_else(|| holding_caption(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
-        let said = reservation(&model).or_else(|| shares(&model)).or_else(|| blocked_task(&model));
-        StageCaption { text: said.unwrap_or_else(|| placement(&model)), detail: state(&model) }
+    let final_caption = stuck(&model).or_else(|| frame.view.over.then(|| result(&model)));
+    final_caption.or_else(|| holding_caption(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
+        let sentence = reservation(&model).or_else(|| shares(&model)).or_else(|| blocked_task(&model));
+        StageCaption { text: sentence.unwrap_or_else(|| placement(&model)), detail: state(&model) }
     })
 }
 
@@ -34,7 +35,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes = model.nodes.iter().take(12).map(|node| {
         lang.fill(
             Text::PackingNode,
-            &[&node.name, &format_trimmed(model.free(node)[0], 1), &format_trimmed(node.capacity[0], 1)],
+            &[&node.name, &format_trimmed(model.free(node)[CPU], 1), &format_trimmed(node.capacity[CPU], 1)],
         )
     });
     let bars = bars::of(&model);
@@ -42,11 +43,11 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let waits = blocked_task(&model)
         .into_iter()
         .chain(reservation(&model))
-        .chain(holding_caption(&model).map(|story| story.text));
+        .chain(holding_caption(&model).map(|caption| caption.text));
     [state(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
 }
 
-/// A name that leaves room for its sentence.
+/// Shortens `name` so that the sentence around it still fits.
 fn truncate_name(name: &str) -> String {
     Font::plain(10.0).cut(name, 90.0)
 }
@@ -59,10 +60,10 @@ fn time_text(at: Time) -> String {
     }
 }
 
-fn state(model: &Model) -> String {
-    let free = model.nodes.iter().map(|node| model.free(node)[0]).sum();
+/*>>state_summary*/ fn state(model: &Model) -> String {
+    let free = model.nodes.iter().map(|node| model.free(node)[CPU]).sum();
     let waiting = model.frame.view.central.length.to_string();
-    model.lang.fill(Text::PackingState, &[&format_trimmed(free, 1), &format_trimmed(model.capacity(0), 1), &waiting])
+    model.lang.fill(Text::PackingState, &[&format_trimmed(free, 1), &format_trimmed(model.capacity(CPU), 1), &waiting])
 }
 
 fn holding_gangs<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
@@ -74,31 +75,31 @@ fn describe_holds(model: &Model, gang: &GangView) -> String {
     model.lang.fill(Text::PackingHolding, &[&truncate_name(&model.job_name(gang.job())), &held, &members])
 }
 
-/// The core's search for what is stuck goes over all tasks, so it is asked only when nothing more may happen.
-fn stuck(model: &Model) -> Option<StageCaption> {
+/// Returns a caption if tasks can never finish. `World::progress` scans all tasks, so it is called only when the run is over or may be deadlocked.
+/*>>stuck_caption*/ fn stuck(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let view = &model.frame.view;
-    let is_still = view.over || view.tally.running == 0 && holding_gangs(model).count() > 1;
-    let unfinished = is_still.then(|| model.world.progress().unfinished)?.filter(|it| it.stuck > 0)?;
+    let may_be_stuck = view.over || view.tally.running == 0 && holding_gangs(model).count() > 1;
+    let unfinished = may_be_stuck.then(|| model.world.progress().unfinished)?.filter(|unfinished| unfinished.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
-        let said = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
-        return view.over.then(|| StageCaption { text: said, detail: unfinished_sentence(lang, &unfinished) });
+        let sentence = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
+        return view.over.then(|| StageCaption { text: sentence, detail: unfinished_sentence(lang, &unfinished) });
     }
     let mut jobs: Vec<_> = holding_gangs(model).map(GangView::job).collect();
     jobs.order_by(Ord::cmp);
     let names: Vec<_> = jobs.iter().take(2).map(|job| truncate_name(&model.job_name(*job))).collect();
     let names =
         if jobs.len() > 2 { lang.fill(Text::PackingJobs, &[&jobs.len().to_string()]) } else { lang.list(&names) };
-    let held = holding_gangs(model).map(|gang| gang.holds().len() as f64 * gang.demand()[0]).sum();
-    let values = [time_text(unfinished.since), names, format_trimmed(held, 1), format_trimmed(model.capacity(0), 1)];
-    let more: Vec<_> = holding_gangs(model).take(3).map(|gang| describe_holds(model, gang)).collect();
+    let held = holding_gangs(model).map(|gang| gang.holds().len() as f64 * gang.demand()[CPU]).sum();
+    let values = [time_text(unfinished.since), names, format_trimmed(held, 1), format_trimmed(model.capacity(CPU), 1)];
+    let details: Vec<_> = holding_gangs(model).take(3).map(|gang| describe_holds(model, gang)).collect();
     Some(StageCaption {
         text: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
-        detail: more.join(" "),
+        detail: details.join(" "),
     })
 }
 
-fn result(model: &Model) -> StageCaption {
+/*>>result_caption*/ fn result(model: &Model) -> StageCaption {
     let lang = model.lang;
     let view = &model.frame.view;
     let Some(batch) = &view.metrics.batch else { return result_of_tasks(model) };
@@ -115,36 +116,36 @@ fn result(model: &Model) -> StageCaption {
     StageCaption { text: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), detail: state(model) }
 }
 
-fn result_of_tasks(model: &Model) -> StageCaption {
+/*>>task_result_caption*/ fn result_of_tasks(model: &Model) -> StageCaption {
     let lang = model.lang;
     let view = &model.frame.view;
-    let all = &view.metrics.all;
+    let overall = &view.metrics.all;
     let busy = format_percent(view.metrics.utilisation);
     let classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
-    let listed = |text, value: fn(&Summary) -> String| {
-        let each: Vec<_> =
-            classes().map(|it| format!("{} {}", model.translate_name(&it.name), value(&it.metrics))).collect();
-        lang.fill(text, &[&each.join(lang.translate(Text::ListComma))])
+    let list_by_class = |text, value: fn(&Summary) -> String| {
+        let entries: Vec<_> =
+            classes().map(|class| format!("{} {}", model.translate_name(&class.name), value(&class.metrics))).collect();
+        lang.fill(text, &[&entries.join(lang.translate(Text::ListComma))])
     };
-    let mut more = Vec::new();
+    let mut details = Vec::new();
     if classes().count() > 1 {
-        more.extend(
-            (model.topic == Topic::Tenants).then(|| listed(Text::PackingResultCounts, |it| it.tasks.to_string())),
+        details.extend(
+            (model.topic == Topic::Tenants).then(|| list_by_class(Text::PackingResultCounts, |summary| summary.tasks.to_string())),
         );
-        more.push(listed(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
+        details.push(list_by_class(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
     }
     if model.session.scenario().nodes.iter().any(|node| node.price.is_some()) {
-        more.push(lang.fill(Text::PackingResultCost, &[&format_trimmed(view.metrics.cost_used, 3)]));
+        details.push(lang.fill(Text::PackingResultCost, &[&format_trimmed(view.metrics.cost_used, 3)]));
     }
-    more.extend((view.central.length > 0).then(|| state(model)));
-    let said = lang.fill(Text::PackingResult, &[&all.tasks.to_string(), &format_seconds(all.wait.mean), &busy]);
-    StageCaption { text: said, detail: more.join(" ") }
+    details.extend((view.central.length > 0).then(|| state(model)));
+    let sentence = lang.fill(Text::PackingResult, &[&overall.tasks.to_string(), &format_seconds(overall.wait.mean), &busy]);
+    StageCaption { text: sentence, detail: details.join(" ") }
 }
 
 fn holding_caption(model: &Model) -> Option<StageCaption> {
-    let said: Vec<_> = holding_gangs(model).take(2).map(|gang| describe_holds(model, gang)).collect();
-    (!said.is_empty()).then(|| StageCaption {
-        text: said.join(" "),
+    let sentences: Vec<_> = holding_gangs(model).take(2).map(|gang| describe_holds(model, gang)).collect();
+    (!sentences.is_empty()).then(|| StageCaption {
+        text: sentences.join(" "),
         detail: model.lang.translate(Text::PackingHoldingWhy).to_owned(),
     })
 }
@@ -153,7 +154,7 @@ fn preemption(model: &Model) -> Option<StageCaption> {
     let frame = model.frame;
     let lang = model.lang;
     let trace = model.frame.trace();
-    let told = |event: &Event| match &event.kind {
+    let describe_event = |event: &Event| match &event.kind {
         EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(JobEvent::ShareReclaimed { .. })) => {
             Some(headline(frame, lang, event))
         }
@@ -164,9 +165,9 @@ fn preemption(model: &Model) -> Option<StageCaption> {
         _ => None,
     };
     let recent = trace.until(frame.view.next).rev().take(LOOK_BACK);
-    let said = recent.take_while(|event| frame.view.now.since(event.at).0 <= CAPTION_MICROS).find_map(told)?;
+    let sentence = recent.take_while(|event| frame.view.now.since(event.at).0 <= CAPTION_MICROS).find_map(describe_event)?;
     Some(StageCaption {
-        text: said,
+        text: sentence,
         detail: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]),
     })
 }
@@ -180,15 +181,15 @@ fn reservation(model: &Model) -> Option<String> {
     if first.start <= model.frame.view.now && model.running().any(|(_, task)| is_late(task)) {
         return Some(lang.fill(Text::PackingOverdue, &[&name]));
     }
-    let passing = model.running().map(|(_, task)| task).filter(|task| task.arrival > first.task.arrival);
-    Some(match passing.max_by_key(|task| task.since) {
+    let backfilled = model.running().map(|(_, task)| task).filter(|task| task.arrival > first.task.arrival);
+    Some(match backfilled.max_by_key(|task| task.since) {
         Some(task) => {
-            let passer = model
+            let backfilled_name = model
                 .world
                 .job_task(task.id)
                 .map(|task| task.place()[0])
                 .map_or_else(|| task.name.clone(), |job| model.job_name(job));
-            lang.fill(Text::PackingBackfilled, &[&truncate_name(&passer), &name, &start])
+            lang.fill(Text::PackingBackfilled, &[&truncate_name(&backfilled_name), &name, &start])
         }
         None => lang.fill(Text::PackingReservation, &[&name, &format_processors(lang, first.processors), &start]),
     })
@@ -200,24 +201,24 @@ fn shares(model: &Model) -> Option<String> {
     }
     let lang = model.lang;
     let rows = bars::of(model).rows;
-    let each =
+    let entries =
         rows.iter().take(4).map(|row| format!("{} {}", truncate_name(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
     guarantee(model)
-        .or_else(|| Some(lang.fill(text, &[&each.collect::<Vec<_>>().join(lang.translate(Text::ListComma))])))
+        .or_else(|| Some(lang.fill(text, &[&entries.collect::<Vec<_>>().join(lang.translate(Text::ListComma))])))
 }
 
-/// A team that waits for less than it is guaranteed, else the innermost one that holds more.
+/// Describes a team that is waiting while below its guaranteed share, or else the most deeply nested team that is above its guaranteed share.
 fn guarantee(model: &Model) -> Option<String> {
     let queues = &model.frame.view.metrics.batch.as_ref()?.queues;
     let specs = &model.session.scenario().batch.as_ref()?.jobs;
     let waits =
-        |queue: &BatchQueueView| model.gangs.iter().any(|it| specs[it.job()].queue.as_ref() == Some(&queue.name));
+        |queue: &BatchQueueView| model.gangs.iter().any(|gang| specs[gang.job()].queue.as_ref() == Some(&queue.name));
     let starving = queues.iter().find(|queue| queue.share + EPSILON < queue.guaranteed && waits(queue));
     let borrowing =
         queues.iter().filter(|queue| queue.share > queue.guaranteed + EPSILON).max_by_key(|queue| queue.depth);
     let (text, queue) =
-        starving.map(|it| (Text::PackingStarves, it)).or(borrowing.map(|it| (Text::PackingBorrows, it)))?;
+        starving.map(|queue| (Text::PackingStarves, queue)).or(borrowing.map(|queue| (Text::PackingBorrows, queue)))?;
     Some(model.lang.fill(
         text,
         &[
@@ -231,22 +232,22 @@ fn guarantee(model: &Model) -> Option<String> {
 fn blocked_task(model: &Model) -> Option<String> {
     let lang = model.lang;
     let task = model.blocked_task()?;
-    let mut needs = format_processors(lang, task.demand[0]);
-    if task.demand[1] > 0.0 {
-        needs = lang.fill(Text::PackingAmountBoth, &[&needs, &format_trimmed(task.demand[1], 1)]);
+    let mut needs = format_processors(lang, task.demand[CPU]);
+    if task.demand[MEMORY] > 0.0 {
+        needs = lang.fill(Text::PackingAmountBoth, &[&needs, &format_trimmed(task.demand[MEMORY], 1)]);
     }
     Some(lang.fill(Text::PackingFitsNowhere, &[&truncate_name(&task.name), &needs]))
 }
 
 fn placement(model: &Model) -> String {
     let Some((node, task)) = model.running().max_by_key(|(_, task)| (task.since, task.id)) else {
-        return model.lang.fill(Text::PackingIdle, &[&format_trimmed(model.capacity(0), 1)]);
+        return model.lang.fill(Text::PackingIdle, &[&format_trimmed(model.capacity(CPU), 1)]);
     };
     let values = [
         truncate_name(&task.name),
         truncate_name(&node.name),
-        format_trimmed(model.free(node)[0], 1),
-        format_trimmed(node.capacity[0], 1),
+        format_trimmed(model.free(node)[CPU], 1),
+        format_trimmed(node.capacity[CPU], 1),
     ];
     model.lang.fill(Text::PackingPlaced, &values.each_ref().map(String::as_str))
 }

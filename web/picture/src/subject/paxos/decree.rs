@@ -1,7 +1,6 @@
-//! The latest decree as the trace tells it: its ballots, and who promised, accepted and refused each.
+//! The latest Paxos decree, reconstructed from the trace: its ballots, and the nodes that promised, accepted or refused each.
 //!
-//! A node forgets a decree once it knows the value, and an event does not say what a message carries. So both are read from the
-//! reasons in the trace: a message belongs to the ballot of its cause.
+//! A node forgets a decree once it has learned the value, and events do not record a message's payload. Both are therefore inferred from the protocol notes in the trace: a message belongs to the ballot of the event that caused it.
 
 use crate::frame::Frame;
 use switchyard::clock::Time;
@@ -11,42 +10,44 @@ use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{Event, EventKind, MessageKind, Site};
 use switchyard::view::ControlView;
 
-/// How far back the trace is read: in events, and in values that were chosen.
-const LOOK_BACK: usize = 12_000;
-const CHOICES: usize = 4;
+/// The maximum number of recent events that are read.
+/*>>EVENT_WINDOW*/ const LOOK_BACK: usize = 12_000;
+/// The number of chosen values at which reading the trace backwards stops.
+/*>>CHOSEN_VALUES_MAX*/ const CHOICES: usize = 4;
 
-/// What is proposed.
+/// A proposed value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Value {
-    /// That this node gets the lock.
+    /// A proposal that the given node gets the lock.
     Lock(ReplicaId),
-    /// Commands of this holder of the lock.
+    /// Commands proposed by the given lock holder.
     Commands(ReplicaId),
-    /// The value of a ballot beyond [`LOOK_BACK`].
+    /// The value of a ballot that is older than [`EVENT_WINDOW`].
     Unknown,
 }
 
-/// One ballot. Pairs are by phase: promises, then acceptances.
+/// The progress of one ballot. The arrays are indexed by phase: 0 for promises and 1 for acceptances.
 #[derive(Clone, Copy, Debug)]
 pub struct Attempt {
     pub seq: Seq,
     pub at: Time,
     pub ballot: Ballot,
     pub proposer: ReplicaId,
-    /// The proposer's wish, until it adopts another value.
+    /// The proposer's own value, or the value that it adopted instead.
     pub value: Value,
-    /// The ballot whose value it had to take.
+    /// The earlier ballot whose value the proposer had to adopt.
     pub adopted: Option<Ballot>,
     pub phase: usize,
     pub agreed: [ReplicaSet; 2],
     pub refused: [ReplicaSet; 2],
     pub outbid_by: Option<Ballot>,
-    /// When a majority had accepted it.
+    /// The time at which a majority had accepted the ballot.
     pub chosen_at: Option<Time>,
-    /// True when it was answered with the value that is chosen already.
+    /// Whether an acceptor replied with the value that was already chosen.
     pub is_late: bool,
-    /// Its decree, counted from the first that was read; and that decree's place in the log, where the trace says it.
+    /// The number of the ballot's decree, counted from the first decree that was read.
     decree: usize,
+    /// The decree's log index, if the trace records it.
     index: Option<Index>,
 }
 
@@ -54,14 +55,14 @@ pub struct Attempt {
 #[derive(Clone, Copy)]
 pub struct BallotEvent {
     seq: Seq,
-    /// The place in [`Decree::attempts`].
+    /// The ballot's index in [`Decree::attempts`].
     pub attempt: usize,
     phase: usize,
-    /// What a Promise reports as accepted, or a Nack as promised.
+    /// The ballot that a `Promise` reports as accepted, or that a `Nack` reports as promised.
     pub reported_ballot: Option<Ballot>,
 }
 
-/// What happened last. Numbers are places in [`Decree::attempts`].
+/// The most recent notable event. Each `usize` is an index into [`Decree::attempts`].
 #[derive(Clone, Copy)]
 pub enum LastEvent {
     Prepared(usize),
@@ -75,63 +76,64 @@ pub enum LastEvent {
 /// The ballots of the last few decrees.
 #[derive(Default)]
 pub struct Decree {
-    /// In the order in which they were started.
+    /// The ballots in the order in which they were started.
     pub attempts: Vec<Attempt>,
     pub last_event: Option<LastEvent>,
     pub majority: usize,
-    /// True when earlier ballots of the latest decree may be beyond [`LOOK_BACK`].
+    /// Whether earlier ballots of the latest decree may lie outside [`EVENT_WINDOW`].
     pub is_truncated: bool,
+    /// The number of the latest decree.
     latest: usize,
-    /// For each node the first decree whose value it does not know.
+    /// The first decree whose value each node has not learned, indexed by node.
     first_unlearned: [usize; REPLICAS_MAX],
-    /// Ascending by event.
+    /// The events that belong to ballots, sorted by sequence number.
     ballot_events: Vec<BallotEvent>,
 }
 
 impl Decree {
-    pub fn of(frame: &Frame) -> Self {
+    /*>>from_frame*/ pub fn of(frame: &Frame) -> Self {
         let trace = frame.trace();
-        let mut choices = 0;
-        let is_near = |event: &&Event| {
-            choices += usize::from(matches!(paxos_reason(event), Some(Why::Chosen { .. })));
-            choices < CHOICES
+        let mut chosen_count = 0;
+        let is_in_window = |event: &&Event| {
+            chosen_count += usize::from(matches!(paxos_reason(event), Some(Why::Chosen { .. })));
+            chosen_count < CHOICES
         };
-        let count = trace.until(frame.view.next).rev().take(LOOK_BACK).take_while(is_near).count();
+        let count = trace.until(frame.view.next).rev().take(LOOK_BACK).take_while(is_in_window).count();
         let mut decree = Self { majority: frame.view.control.len() / 2 + 1, ..Self::default() };
-        let mut wanted = None;
+        let mut lock_index = None;
         for event in trace.since(Seq(frame.view.next.0 - count as u64)).take(count) {
-            decree.read(event, wanted.take());
+            decree.read(event, lock_index.take());
             if let Some(Why::WantsLock { decree, .. }) = paxos_reason(event) {
-                wanted = Some(decree);
+                lock_index = Some(decree);
             }
         }
         decree.is_truncated = count == LOOK_BACK && decree.latest == 0;
         decree
     }
 
-    /// The ballots of the latest decree, oldest first.
+    /// Returns the ballots of the latest decree, oldest first.
     pub fn ballots(&self) -> impl DoubleEndedIterator<Item = &Attempt> {
         self.attempts.iter().filter(|attempt| attempt.decree == self.latest)
     }
 
-    /// The first ballot that a majority accepted.
+    /// Returns the latest decree's first ballot that a majority accepted.
     pub fn chosen(&self) -> Option<&Attempt> {
         self.ballots().find(|attempt| attempt.chosen_at.is_some())
     }
 
-    /// A ballot in which a second value was chosen.
-    pub fn contradiction(&self) -> Option<&Attempt> {
+    /// Returns a ballot in which a second, different value was chosen, which violates safety.
+    /*>>conflicting_choice*/ pub fn contradiction(&self) -> Option<&Attempt> {
         let first = self.chosen()?.value;
         self.ballots().find(|other| other.chosen_at.is_some() && ![first, Value::Unknown].contains(&other.value))
     }
 
-    pub fn is_known_to(&self, node: ReplicaId) -> bool {
+    /*>>is_learned_by*/ pub fn is_known_to(&self, node: ReplicaId) -> bool {
         self.first_unlearned[node.index()] > self.latest
     }
 
-    /// The ballot that an event belongs to.
+    /// Returns the ballot information for the event `seq`, if it belongs to a ballot.
     pub fn ballot_event(&self, seq: Seq) -> Option<BallotEvent> {
-        self.ballot_events.binary_search_by_key(&seq, |link| link.seq).ok().map(|place| self.ballot_events[place])
+        self.ballot_events.binary_search_by_key(&seq, |ballot_event| ballot_event.seq).ok().map(|index| self.ballot_events[index])
     }
 
     pub fn value_of(&self, ballot: Ballot) -> Value {
@@ -139,7 +141,7 @@ impl Decree {
         proposal.map_or(Value::Unknown, |attempt| attempt.value)
     }
 
-    /// The ballots that an acceptor has promised and accepted: its own word, unless it is in another decree.
+    /// Returns the ballots that `node` has promised and accepted, in that order. They come from its durable state if it is working on the latest decree, and from the trace otherwise.
     pub fn acceptor_ballots(&self, node: &ControlView) -> [Option<Ballot>; 2] {
         [0, 1].map(|phase| match &node.details {
             Some(details) if self.first_unlearned[node.id.index()] == self.latest => {
@@ -149,25 +151,25 @@ impl Decree {
         })
     }
 
-    /// The highest ballot that a node has agreed to in this phase or a later one.
-    fn highest(&self, node: ReplicaId, phase: usize, decree: usize) -> Option<Ballot> {
-        let agreed = |it: &&Attempt| it.decree == decree && it.agreed[phase].union(it.agreed[1]).contains(node);
+    /// Returns the highest ballot of `decree` that `node` has agreed to in `phase` or a later phase.
+    /*>>highest_agreed_ballot*/ fn highest(&self, node: ReplicaId, phase: usize, decree: usize) -> Option<Ballot> {
+        let agreed = |attempt: &&Attempt| attempt.decree == decree && attempt.agreed[phase].union(attempt.agreed[1]).contains(node);
         self.attempts.iter().rev().filter(agreed).take(8).map(|attempt| attempt.ballot).max()
     }
 
-    fn read(&mut self, event: &Event, wanted: Option<Index>) {
+    /*>>apply_event*/ fn read(&mut self, event: &Event, lock_index: Option<Index>) {
         let node = if let Site::Control(node) = event.site { Some(node) } else { None };
-        let link = match (&event.kind, node) {
-            (EventKind::Protocol { .. }, Some(node)) => self.on_reason(event, node, wanted),
+        let ballot_event = match (&event.kind, node) {
+            (EventKind::Protocol { .. }, Some(node)) => self.on_reason(event, node, lock_index),
             (EventKind::MessageSent { what: MessageKind::Protocol(name), .. }, Some(node)) => {
                 self.on_sent(event, node, name.name())
             }
             (EventKind::MessageDelivered { message, what: MessageKind::Protocol(name) }, Some(node)) => {
-                let link = self.ballot_event(*message);
-                if let Some(link) = link.filter(|_| name.name() == "Chosen") {
-                    self.learn(node, self.attempts[link.attempt].decree + 1);
+                let ballot_event = self.ballot_event(*message);
+                if let Some(ballot_event) = ballot_event.filter(|_| name.name() == "Chosen") {
+                    self.learn(node, self.attempts[ballot_event.attempt].decree + 1);
                 }
-                link
+                ballot_event
             }
             (EventKind::ReplicaCrashed { .. } | EventKind::NetworkCut { .. } | EventKind::NetworkHealed, _) => {
                 self.last_event = Some(LastEvent::Fault(event.seq));
@@ -175,13 +177,13 @@ impl Decree {
             }
             _ => None,
         };
-        self.ballot_events.extend(link.map(|link| BallotEvent { seq: event.seq, ..link }));
+        self.ballot_events.extend(ballot_event.map(|ballot_event| BallotEvent { seq: event.seq, ..ballot_event }));
     }
 
-    fn on_reason(&mut self, event: &Event, node: ReplicaId, wanted: Option<Index>) -> Option<BallotEvent> {
+    fn on_reason(&mut self, event: &Event, node: ReplicaId, lock_index: Option<Index>) -> Option<BallotEvent> {
         let cause = event.cause.and_then(|cause| self.ballot_event(cause));
         match paxos_reason(event)? {
-            Why::Prepared { ballot } => return Some(self.start(event, node, ballot, wanted)),
+            Why::Prepared { ballot } => return Some(self.start(event, node, ballot, lock_index)),
             Why::Learned { from, .. } => self.learn(node, self.first_unlearned[from.index()]),
             Why::Promised { .. } => self.agree(cause?.attempt, 0, node, event.at),
             Why::Adopted { ballot } => {
@@ -191,23 +193,23 @@ impl Decree {
                 attempt.adopted = Some(ballot);
             }
             Why::Refused { promised, .. } => {
-                let link = cause?;
-                let is_fresh = self.chosen().is_some_and(|it| it.chosen_at == Some(event.at));
-                let attempt = &mut self.attempts[link.attempt];
-                // A proposer refuses itself only in phase 2, before its Accept leaves.
-                let phase = if node == attempt.proposer { 1 } else { link.phase };
+                let ballot_event = cause?;
+                let was_just_chosen = self.chosen().is_some_and(|attempt| attempt.chosen_at == Some(event.at));
+                let attempt = &mut self.attempts[ballot_event.attempt];
+                // A proposer refuses its own ballot only in phase 2, before it sends `Accept`.
+                let phase = if node == attempt.proposer { 1 } else { ballot_event.phase };
                 attempt.refused[phase] = attempt.refused[phase].with(node);
                 attempt.outbid_by.get_or_insert(promised);
-                if attempt.decree == self.latest && !is_fresh {
-                    self.last_event = Some(LastEvent::Refused(link.attempt, node, promised));
+                if attempt.decree == self.latest && !was_just_chosen {
+                    self.last_event = Some(LastEvent::Refused(ballot_event.attempt, node, promised));
                 }
-                return Some(BallotEvent { reported_ballot: Some(promised), ..link });
+                return Some(BallotEvent { reported_ballot: Some(promised), ..ballot_event });
             }
             Why::Chosen { acceptors, .. } => {
-                let place = cause?.attempt;
-                self.attempts[place].phase = 1;
-                acceptors.iter().for_each(|acceptor| self.agree(place, 1, acceptor, event.at));
-                self.learn(node, self.attempts[place].decree + 1);
+                let attempt_index = cause?.attempt;
+                self.attempts[attempt_index].phase = 1;
+                acceptors.iter().for_each(|acceptor| self.agree(attempt_index, 1, acceptor, event.at));
+                self.learn(node, self.attempts[attempt_index].decree + 1);
             }
             _ => {}
         }
@@ -215,12 +217,12 @@ impl Decree {
     }
 
     fn start(&mut self, event: &Event, proposer: ReplicaId, ballot: Ballot, index: Option<Index>) -> BallotEvent {
-        // A restart may have forgotten values, so the place in the log counts where it is known.
-        let same = index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
-        let decree = same.map_or(self.first_unlearned[proposer.index()], |attempt| attempt.decree);
+        // A restarted node may have forgotten values, so identify the decree by its log index if that is known.
+        let same_decree = index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
+        let decree = same_decree.map_or(self.first_unlearned[proposer.index()], |attempt| attempt.decree);
         self.first_unlearned[proposer.index()] = decree;
         let empty = [ReplicaSet::EMPTY; 2];
-        let place = self.attempts.len();
+        let attempt_index = self.attempts.len();
         self.attempts.push(Attempt {
             seq: event.seq,
             at: event.at,
@@ -239,73 +241,73 @@ impl Decree {
         });
         if decree >= self.latest {
             self.latest = decree;
-            self.last_event = Some(LastEvent::Prepared(place));
+            self.last_event = Some(LastEvent::Prepared(attempt_index));
         }
-        BallotEvent { seq: event.seq, attempt: place, phase: 0, reported_ballot: None }
+        BallotEvent { seq: event.seq, attempt: attempt_index, phase: 0, reported_ballot: None }
     }
 
     fn on_sent(&mut self, event: &Event, node: ReplicaId, name: &str) -> Option<BallotEvent> {
         let cause = event.cause.and_then(|cause| self.ballot_event(cause));
-        // A repetition has no cause, and that of Chosen may be the next ballot already.
-        let own = |is: fn(&Attempt) -> bool| self.attempts.iter().rposition(|it| it.proposer == node && is(it));
-        let place = match name {
-            "Chosen" => own(|attempt| attempt.chosen_at.is_some())?,
-            "Prepare" | "Accept" if cause.is_none() => own(|_| true)?,
+        // A retransmission has no causing event, and the cause of `Chosen` may already belong to the next ballot.
+        let latest_from_sender = |predicate: fn(&Attempt) -> bool| self.attempts.iter().rposition(|attempt| attempt.proposer == node && predicate(attempt));
+        let attempt_index = match name {
+            "Chosen" => latest_from_sender(|attempt| attempt.chosen_at.is_some())?,
+            "Prepare" | "Accept" if cause.is_none() => latest_from_sender(|_| true)?,
             _ => cause?.attempt,
         };
-        let attempt = self.attempts[place];
+        let attempt = self.attempts[attempt_index];
         let mut reported_ballot = None;
         match name {
             "Promise" => {
                 reported_ballot = self.highest(node, 1, attempt.decree);
-                self.agree(place, 0, node, event.at);
+                self.agree(attempt_index, 0, node, event.at);
             }
-            "Accept" => self.propose(place, event.at),
-            "Accepted" => self.agree(place, 1, node, event.at),
+            "Accept" => self.propose(attempt_index, event.at),
+            "Accepted" => self.agree(attempt_index, 1, node, event.at),
             "Nack" => reported_ballot = cause?.reported_ballot,
-            "Values" => self.attempts[place].is_late = true,
+            "Values" => self.attempts[attempt_index].is_late = true,
             _ => {}
         }
-        Some(BallotEvent { seq: event.seq, attempt: place, phase: usize::from(name == "Accept"), reported_ballot })
+        Some(BallotEvent { seq: event.seq, attempt: attempt_index, phase: usize::from(name == "Accept"), reported_ballot })
     }
 
-    /// Phase 2 begins, and the proposer's own acceptor answers without a message.
-    fn propose(&mut self, place: usize, at: Time) {
-        let Attempt { proposer, phase: 0, refused, decree, .. } = self.attempts[place] else { return };
-        self.attempts[place].phase = 1;
+    /// Records the start of phase 2. The proposer's own acceptor replies without a message.
+    fn propose(&mut self, attempt_index: usize, at: Time) {
+        let Attempt { proposer, phase: 0, refused, decree, .. } = self.attempts[attempt_index] else { return };
+        self.attempts[attempt_index].phase = 1;
         if decree == self.latest {
-            self.last_event = Some(LastEvent::Proposed(place));
+            self.last_event = Some(LastEvent::Proposed(attempt_index));
         }
         if !refused[1].contains(proposer) {
-            self.agree(place, 1, proposer, at);
+            self.agree(attempt_index, 1, proposer, at);
         }
     }
 
-    fn agree(&mut self, place: usize, phase: usize, node: ReplicaId, at: Time) {
-        let attempt = &mut self.attempts[place];
+    fn agree(&mut self, attempt_index: usize, phase: usize, node: ReplicaId, at: Time) {
+        let attempt = &mut self.attempts[attempt_index];
         attempt.agreed[phase] = attempt.agreed[phase].with(node);
         if attempt.agreed[1].len() >= self.majority && attempt.chosen_at.is_none() {
             attempt.chosen_at = Some(at);
             if attempt.decree == self.latest {
-                self.last_event = Some(LastEvent::Chosen(place));
+                self.last_event = Some(LastEvent::Chosen(attempt_index));
             }
         }
     }
 
-    fn learn(&mut self, node: ReplicaId, open: usize) {
-        if !self.is_known_to(node) && open > self.latest {
+    fn learn(&mut self, node: ReplicaId, first_unlearned: usize) {
+        if !self.is_known_to(node) && first_unlearned > self.latest {
             self.last_event = Some(LastEvent::Learned(node));
         }
-        self.first_unlearned[node.index()] = self.first_unlearned[node.index()].max(open);
+        self.first_unlearned[node.index()] = self.first_unlearned[node.index()].max(first_unlearned);
     }
 }
 
 fn paxos_reason(event: &Event) -> Option<Why> {
     let EventKind::Protocol { note } = &event.kind else { return None };
-    if let AnyNote::Paxos(why) = **note { Some(why) } else { None }
+    if let AnyNote::Paxos(reason) = **note { Some(reason) } else { None }
 }
 
-/// A ballot as a node's details write it.
+/// Parses a ballot in the `round.owner` format of a node's details.
 fn parse_ballot(datum: &Datum) -> Option<Ballot> {
     let Datum::Text(text) = datum else { return None };
     let (round, owner) = text.split_once('.')?;

@@ -11,161 +11,161 @@ use switchyard::trace::{MessageKind, Site};
 use switchyard::view::MessageView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The most messages that are drawn.
+/// The maximum number of messages that are drawn.
 const MESSAGES_MAX: usize = 40;
 
 type Point = (f64, f64);
 
-/// The place of a proposer.
+/// The position of a proposer and of its links to the acceptors.
 struct ProposerLayout {
     area: Area,
-    /// Where its messages start and end.
+    /// The point at the proposer where its messages start and end.
     port: Point,
-    /// The same at each acceptor.
-    ends: Vec<Point>,
-    /// The room for their labels.
+    /// The point at each acceptor where the proposer's messages start and end.
+    /*>>acceptor_ports*/ ends: Vec<Point>,
+    /// The area available for message labels.
     lane: Area,
 }
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let proposers = proposers(decree, if canvas.is_narrow() { 3 } else { 4 });
     let count = proposers.len().max(2);
-    let (cards, seats) =
-        if canvas.is_narrow() { in_rows(pen, canvas, area, count) } else { in_columns(pen, canvas, area, count) };
-    for (seat, attempt) in seats.iter().zip(&proposers) {
-        links(pen, canvas, seat, attempt.proposer);
+    let (cards, layouts) =
+        if canvas.is_narrow() { in_rows(svg, canvas, area, count) } else { in_columns(svg, canvas, area, count) };
+    for (layout, attempt) in layouts.iter().zip(&proposers) {
+        links(svg, canvas, layout, attempt.proposer);
     }
     for (node, card) in canvas.frame.view.control.iter().zip(cards) {
-        nodes::acceptor(pen, canvas, decree, node, card);
+        nodes::acceptor(svg, canvas, decree, node, card);
     }
-    let mut taken = Vec::new();
+    let mut occupied = Vec::new();
     let mut labels = Vec::new();
     for message in
-        canvas.frame.view.messages.iter().filter(|it| decree.ballot_event(it.id).is_some()).take(MESSAGES_MAX)
+        canvas.frame.view.messages.iter().filter(|message| decree.ballot_event(message.id).is_some()).take(MESSAGES_MAX)
     {
-        labels.extend(draw_arrow(pen, canvas, decree, message, (&proposers, &seats)));
+        labels.extend(draw_arrow(svg, canvas, decree, message, (&proposers, &layouts)));
     }
-    for (place, seat) in seats.iter().enumerate() {
-        nodes::proposer(pen, canvas, decree, proposers.get(place).copied(), seat.area);
+    for (index, layout) in layouts.iter().enumerate() {
+        nodes::proposer(svg, canvas, decree, proposers.get(index).copied(), layout.area);
     }
-    labels.iter().for_each(|label| label.draw(pen, &mut taken));
+    labels.iter().for_each(|label| label.draw(svg, &mut occupied));
 }
 
-/// The latest ballot of each proposer that was active last, in the order in which the proposers first appeared.
-fn proposers(decree: &Decree, most: usize) -> Vec<&Attempt> {
+/// Returns the latest ballot of each of the `limit` most recently active proposers, in order of first appearance. A new proposer beyond the limit takes the slot of the least recently active one.
+fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
     let mut latest: Vec<&Attempt> = Vec::new();
     for attempt in decree.ballots() {
-        let own = latest.iter().position(|other| other.proposer == attempt.proposer);
-        match own.or_else(|| (0..latest.len()).min_by_key(|place| latest[*place].seq).filter(|_| latest.len() == most))
+        let existing = latest.iter().position(|other| other.proposer == attempt.proposer);
+        match existing.or_else(|| (0..latest.len()).min_by_key(|index| latest[*index].seq).filter(|_| latest.len() == limit))
         {
-            Some(place) => latest[place] = attempt,
+            Some(index) => latest[index] = attempt,
             None => latest.push(attempt),
         }
     }
     latest
 }
 
-/// Acceptors in a column, with proposers on both sides.
-fn in_columns(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<ProposerLayout>) {
+/// Lays out the acceptors in a column with proposers on both sides, and draws the headings. Returns the acceptors' areas and the proposers' layouts.
+/*>>lay_out_in_columns*/ fn in_columns(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<ProposerLayout>) {
     let count = canvas.frame.view.control.len();
-    let across = (0.23 * area.width).clamp(176.0, 230.0);
-    let column = Area::new(area.middle().0 - across / 2.0, area.y + 20.0, across, area.height - 20.0);
+    let width = (0.23 * area.width).clamp(176.0, 230.0);
+    let column = Area::new(area.middle().0 - width / 2.0, area.y + 20.0, width, area.height - 20.0);
     let gap = if column.height / count as f64 > 100.0 { 14.0 } else { 3.0 };
-    let card = |place| column.cell(place, [1, count], gap);
+    let card = |index| column.cell(index, [1, count], gap);
     let cards: Vec<_> =
-        (0..count).map(|it| Area::around(card(it).middle(), across, card(it).height.min(150.0))).collect();
+        (0..count).map(|index| Area::around(card(index).middle(), width, card(index).height.min(150.0))).collect();
     match cards.first().filter(|card| nodes::is_flat(**card)) {
         Some(card) => {
             for (field, text) in nodes::fields(*card).into_iter().zip(nodes::FIELDS) {
-                pen.text(field.middle().0, area.y + 13.0, small_style().middle(), canvas.translate(text));
+                svg.text(field.middle().0, area.y + 13.0, small_style().middle(), canvas.translate(text));
             }
         }
         None => {
-            pen.text(area.middle().0, area.y + 12.0, heading_style().middle(), canvas.translate(Text::PaxosAcceptors))
+            svg.text(area.middle().0, area.y + 12.0, heading_style().middle(), canvas.translate(Text::PaxosAcceptors))
         }
     }
-    let own = (0.15 * area.width).clamp(112.0, 150.0);
-    let seat = |place: usize| {
-        let is_left = place.is_multiple_of(2);
-        let (x, edge) = if is_left { (area.x, column.x - 3.0) } else { (area.right() - own, column.right() + 3.0) };
-        let side = Area::new(x, column.y, own, column.height);
-        let room = side.cell(place / 2, [1, (proposers + usize::from(is_left)) / 2], 0.0);
-        let (middle, radius) = nodes::disc(room);
+    let proposer_width = (0.15 * area.width).clamp(112.0, 150.0);
+    let layout = |index: usize| {
+        let is_left = index.is_multiple_of(2);
+        let (x, edge) = if is_left { (area.x, column.x - 3.0) } else { (area.right() - proposer_width, column.right() + 3.0) };
+        let side = Area::new(x, column.y, proposer_width, column.height);
+        let proposer_area = side.cell(index / 2, [1, (proposers + usize::from(is_left)) / 2], 0.0);
+        let (middle, radius) = nodes::disc(proposer_area);
         let lane = Area::new(
             if is_left { side.right() } else { edge },
             column.y,
-            column.x - area.x - own - 3.0,
+            column.x - area.x - proposer_width - 3.0,
             column.height,
         );
         let port = (middle.0 + if is_left { radius + 7.0 } else { -radius - 7.0 }, middle.1);
-        ProposerLayout { area: room, port, ends: cards.iter().map(|card| (edge, card.middle().1)).collect(), lane }
+        ProposerLayout { area: proposer_area, port, ends: cards.iter().map(|card| (edge, card.middle().1)).collect(), lane }
     };
-    let seats = (0..proposers).map(seat).collect();
-    (cards, seats)
+    let layouts = (0..proposers).map(layout).collect();
+    (cards, layouts)
 }
 
-/// Proposers in a row above the acceptors.
-fn in_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<ProposerLayout>) {
+/// Lays out the proposers in a row above the acceptors, and draws the headings. Returns the acceptors' areas and the proposers' layouts.
+/*>>lay_out_in_rows*/ fn in_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<ProposerLayout>) {
     let count = canvas.frame.view.control.len();
     let (above, rest) = area.split_top(50.0, 2.0);
     let (lane, below) = rest.split_top(rest.height - if canvas.is_low() { 72.0 } else { 90.0 }, 2.0);
     let (names, row) = below.split_left(if count <= 5 { 60.0 } else { 0.0 }, 0.0);
-    let cards: Vec<_> = (0..count).map(|place| row.cell(place, [count, 1], 3.0)).collect();
+    let cards: Vec<_> = (0..count).map(|index| row.cell(index, [count, 1], 3.0)).collect();
     label(
-        pen,
+        svg,
         (names.x, names.y + 16.0),
         TextStyle::new(11.0, Colour::Soft).bold(),
         names.width,
         canvas.translate(Text::PaxosAcceptors),
     );
     for (field, text) in cards.first().into_iter().flat_map(|card| nodes::fields(*card)).zip(nodes::FIELDS) {
-        label(pen, (names.x, field.middle().1 + 4.0), small_style(), names.width, canvas.translate(text));
+        label(svg, (names.x, field.middle().1 + 4.0), small_style(), names.width, canvas.translate(text));
     }
-    let seat = |place| {
-        let room = above.cell(place, [proposers, 1], 4.0);
-        let shift = 8.0 * place as f64 - 4.0;
+    let layout = |index| {
+        let proposer_area = above.cell(index, [proposers, 1], 4.0);
+        let shift = 8.0 * index as f64 - 4.0;
         let ends = cards.iter().map(|card| (card.middle().0 + shift, lane.bottom())).collect();
-        ProposerLayout { area: room, port: (room.middle().0, lane.y), ends, lane }
+        ProposerLayout { area: proposer_area, port: (proposer_area.middle().0, lane.y), ends, lane }
     };
-    let seats = (0..proposers).map(seat).collect();
-    (cards, seats)
+    let layouts = (0..proposers).map(layout).collect();
+    (cards, layouts)
 }
 
-/// The connections of a proposer: dotted to the acceptor in its own node, and red where they are cut.
-fn links(pen: &mut SvgBuilder, canvas: &Canvas, seat: &ProposerLayout, proposer: ReplicaId) {
+/// Draws a proposer's links: dotted to the acceptor on the same node, and red where the network is cut.
+/*>>draw_links*/ fn links(svg: &mut SvgBuilder, canvas: &Canvas, layout: &ProposerLayout, proposer: ReplicaId) {
     let view = &canvas.frame.view;
-    for (node, end) in view.control.iter().zip(&seat.ends) {
-        let here = Site::Control(proposer);
-        let there = Site::Control(node.id);
-        let look = if node.id == proposer {
+    for (node, end) in view.control.iter().zip(&layout.ends) {
+        let source = Site::Control(proposer);
+        let target = Site::Control(node.id);
+        let style = if node.id == proposer {
             Style::line(colour(proposer), 2.0).dash("1 5").opacity(0.7)
-        } else if view.cuts.contains(&(here, there)) {
+        } else if view.cuts.contains(&(source, target)) {
             Style::line(Colour::Bad, 1.5).dash("8 8")
         } else {
             Style::line(Colour::Link, 1.0).opacity(0.3)
         };
-        pen.line([seat.port.0, seat.port.1, end.0, end.1], look);
+        svg.line([layout.port.0, layout.port.1, end.0, end.1], style);
     }
 }
 
-/// The label of a message, on its way.
+/// The label of a message in flight.
 struct Label {
     segment: [Point; 2],
     progress: f64,
     lane: Area,
     colour: Colour,
     is_request: bool,
-    /// With what it carries and without, and a note.
+    /// The text with the message's value, the text without it, and a note.
     texts: [String; 3],
 }
 
-/// Draws the arrow of a message.
+/// Draws the arrow of a message and returns its label, which the caller draws later.
 fn draw_arrow(
-    pen: &mut SvgBuilder,
+    svg: &mut SvgBuilder,
     canvas: &Canvas,
     decree: &Decree,
     message: &MessageView,
-    (proposers, seats): (&[&Attempt], &[ProposerLayout]),
+    (proposers, layouts): (&[&Attempt], &[ProposerLayout]),
 ) -> Option<Label> {
     let (Site::Control(from), Site::Control(to), MessageKind::Protocol(name)) =
         (message.from, message.to, message.what)
@@ -174,65 +174,65 @@ fn draw_arrow(
     };
     let is_request = matches!(name.name(), "Prepare" | "Accept" | "Chosen");
     let (proposer, acceptor) = if is_request { (from, to) } else { (to, from) };
-    let seat = &seats[proposers.iter().position(|attempt| attempt.proposer == proposer)?];
-    let end = *seat.ends.get(acceptor.index())?;
-    let segment = if is_request { [seat.port, end] } else { [end, seat.port] };
+    let layout = &layouts[proposers.iter().position(|attempt| attempt.proposer == proposer)?];
+    let end = *layout.ends.get(acceptor.index())?;
+    let segment = if is_request { [layout.port, end] } else { [end, layout.port] };
     let colour = if message.granted == Some(false) { Colour::Bad } else { colour(proposer) };
-    pen.line(
+    svg.line(
         [segment[0].0, segment[0].1, segment[1].0, segment[1].1],
         Style::line(colour, 1.8).dash(if message.lost { "3 5" } else { "" }),
     );
-    pen.head(segment[0], segment[1], colour);
-    let done = canvas.frame.view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
+    svg.head(segment[0], segment[1], colour);
+    let progress = canvas.frame.view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
     let texts = words::message_labels(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
-    Some(Label { segment, progress: done.min(1.0), lane: seat.lane, colour, is_request, texts })
+    Some(Label { segment, progress: progress.min(1.0), lane: layout.lane, colour, is_request, texts })
 }
 
 impl Label {
-    /// Where the message is, or as near as other labels allow; a dot if there is no room.
-    fn draw(&self, pen: &mut SvgBuilder, taken: &mut Vec<Area>) {
-        let is_roomy = self.lane.height > 300.0 && self.lane.width > 200.0;
+    /// Draws the label as near to the message's position as the `occupied` areas allow, or a dot if there is no space.
+    fn draw(&self, svg: &mut SvgBuilder, occupied: &mut Vec<Area>) {
+        let is_large = self.lane.height > 300.0 && self.lane.width > 200.0;
         let [from, to] = self.segment;
         let lane = self.lane;
-        let kind = TextStyle::new(
-            if is_roomy { 14.0 } else { 11.0 },
+        let style = TextStyle::new(
+            if is_large { 14.0 } else { 11.0 },
             if self.is_request { Colour::OnTerm } else { self.colour },
         )
         .bold();
-        let room = if lane.width > lane.height && !is_roomy { lane.width / 3.0 } else { lane.width };
-        let text = self.texts[..2].iter().find(|text| text_width(kind, text) + 12.0 <= room).unwrap_or(&self.texts[1]);
+        let max_width = if lane.width > lane.height && !is_large { lane.width / 3.0 } else { lane.width };
+        let text = self.texts[..2].iter().find(|text| text_width(style, text) + 12.0 <= max_width).unwrap_or(&self.texts[1]);
         let note = Some(&self.texts[2])
-            .filter(|note| is_roomy && !note.is_empty() && text_width(small_style(), note) < lane.width);
-        let across = text_width(kind, text) + 12.0;
-        let high = kind.size + if is_roomy { 12.0 } else { 7.0 };
-        let whole = (
-            note.map_or(across, |note| across.max(text_width(small_style(), note))),
-            high + note.map_or(0.0, |_| 17.0),
+            .filter(|note| is_large && !note.is_empty() && text_width(small_style(), note) < lane.width);
+        let width = text_width(style, text) + 12.0;
+        let height = style.size + if is_large { 12.0 } else { 7.0 };
+        let total_size = (
+            note.map_or(width, |note| width.max(text_width(small_style(), note))),
+            height + note.map_or(0.0, |_| 17.0),
         );
-        let at = |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
-        let place = |shift: f64| {
-            let (x, y) = at(0.25 + 0.5 * self.progress + shift);
-            let x = (x - whole.0 / 2.0).min(lane.right() - whole.0).max(lane.x);
-            Area::new(x, (y - high / 2.0).min(lane.bottom() - whole.1).max(lane.y), whole.0, whole.1)
+        let point_at = |fraction: f64| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
+        let candidate_area = |shift: f64| {
+            let (x, y) = point_at(0.25 + 0.5 * self.progress + shift);
+            let x = (x - total_size.0 / 2.0).min(lane.right() - total_size.0).max(lane.x);
+            Area::new(x, (y - height / 2.0).min(lane.bottom() - total_size.1).max(lane.y), total_size.0, total_size.1)
         };
-        let is_free = |area: &Area| whole.0 <= lane.width && !taken.iter().any(|other| other.meets(*area));
-        let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map(place).into_iter().find(is_free) else {
-            let (x, y) = at(self.progress);
-            return pen.circle(x, y, 4.0, Style::fill(self.colour));
+        let is_free = |area: &Area| total_size.0 <= lane.width && !occupied.iter().any(|other| other.meets(*area));
+        let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map(candidate_area).into_iter().find(is_free) else {
+            let (x, y) = point_at(self.progress);
+            return svg.circle(x, y, 4.0, Style::fill(self.colour));
         };
-        taken.push(area);
-        let pill = Area::around((area.middle().0, area.y + high / 2.0), across, high);
-        pen.rect(
+        occupied.push(area);
+        let pill = Area::around((area.middle().0, area.y + height / 2.0), width, height);
+        svg.rect(
             pill,
-            high / 2.0,
+            height / 2.0,
             Style::fill(if self.is_request { self.colour } else { Colour::Panel }).edge(self.colour, 1.5),
         );
-        centred_label(pen, pill, kind, &[text]);
+        centred_label(svg, pill, style, &[text]);
         if let Some(note) = note {
-            let room =
+            let note_area =
                 Area::around((area.middle().0, area.bottom() - 7.0), 0.9 * text_width(small_style(), note), 14.0);
-            pen.rect(room, 4.0, Style::fill(Colour::Stage));
-            pen.text(area.middle().0, area.bottom() - 3.0, TextStyle::new(12.0, self.colour).middle(), note);
+            svg.rect(note_area, 4.0, Style::fill(Colour::Stage));
+            svg.text(area.middle().0, area.bottom() - 3.0, TextStyle::new(12.0, self.colour).middle(), note);
         }
     }
 }

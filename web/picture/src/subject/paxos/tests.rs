@@ -9,48 +9,48 @@ use switchyard::consensus::{Datum, paxos};
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 
-const BUSY: &str = "version: 1
+/*>>MANY_DECREES*/ const BUSY: &str = "version: 1
 until: 1s
 control: paxos
 nodes: [{count: 2}]
 workload: [{class: a, arrivals: {deterministic: {every: 30ms}}, service: {fixed: 20ms}}]
 network: {latency: {uniform: {low: 2ms, high: 9ms}}, loss: 0.05}
 script: [{at: 10ms, timeout: n1}, {at: 400ms, crash: n1}]";
-const CROWD: &str = "version: 1
+/*>>NINE_NODES*/ const CROWD: &str = "version: 1
 until: 200ms
 control: {paxos: {nodes: 9, election_timeout_min: 12ms, election_timeout_max: 14ms, heartbeat: 10ms}}
 nodes: []
 network: {latency: {fixed: 10ms}}";
-const ALONE: &str = "version: 1\nuntil: 1s\ncontrol: {paxos: {nodes: 1}}\nnodes: []";
+/*>>SINGLE_NODE*/ const ALONE: &str = "version: 1\nuntil: 1s\ncontrol: {paxos: {nodes: 1}}\nnodes: []";
 
-fn said(player: &mut Player, at: Time) -> String {
+/*>>caption_at*/ fn said(player: &mut Player, at: Time) -> String {
     player.seek(at);
     (PICTURE.caption)(&player.frame(), Lang::En).text
 }
 
-/// The number of ballots of a run, and whether it ends with a chosen value.
+/// Runs `scenario` and returns the latest decree's number of ballots and whether a value was chosen.
 fn outcome(scenario: Scenario) -> (usize, bool) {
     let mut player = Player::new(scenario).unwrap();
     player.seek(Time::NEVER);
     let frame = player.frame();
-    let is_known = player.view().control_tally.entries > 0;
+    let has_entries = player.view().control_tally.entries > 0;
     let decree = Decree::of(&frame);
-    assert_eq!(decree.chosen().is_some(), is_known);
-    (decree.ballots().count(), is_known)
+    assert_eq!(decree.chosen().is_some(), has_entries);
+    (decree.ballots().count(), has_entries)
 }
 
 #[test]
-fn the_picture_is_sound() {
+fn picture_is_legible_for_every_scenario() {
     check::assert_is_sound(PictureKind::Paxos, &[BUSY, CROWD, ALONE, paxos::PROFILE.mistakes[1].example]);
 }
 
 #[test]
-fn the_ladder_agrees_with_what_the_acceptors_hold() {
+fn ballots_match_the_durable_state_of_the_acceptors() {
     check::for_each_frame(&mut check::player("paxos-duel"), 23, |frame| {
         let decree = Decree::of(frame);
         let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
         for node in &frame.view.control {
-            for (phase, (_, held)) in node.details.as_ref().unwrap().durable.iter().enumerate() {
+            for (phase, (_, stored)) in node.details.as_ref().unwrap().durable.iter().enumerate() {
                 let agreed = decree.ballots().filter(|attempt| attempt.agreed[phase].contains(node.id));
                 let highest = agreed.map(|attempt| attempt.ballot).max().unwrap_or_default().to_string();
                 let texts = drawn.texts_of(&format!("acceptor-{}", node.id.0));
@@ -58,11 +58,11 @@ fn the_ladder_agrees_with_what_the_acceptors_hold() {
                     texts[2 + 2 * phase].starts_with(if highest == "0" { "nothing" } else { &highest }),
                     "{texts:?}"
                 );
-                assert_eq!(*held, Datum::Text(highest));
+                assert_eq!(*stored, Datum::Text(highest));
             }
         }
         let is_label = |text: &str| {
-            ["Prepare ", "Promise ", "Accept ", "Accepted ", "× Nack "].iter().any(|it| text.starts_with(it))
+            ["Prepare ", "Promise ", "Accept ", "Accepted ", "× Nack "].iter().any(|prefix| text.starts_with(prefix))
         };
         assert_eq!(drawn.texts.iter().filter(|(text, ..)| is_label(text)).count(), frame.view.messages.len());
         assert_eq!(drawn.texts_of("verdict")[0], "Nothing chosen yet");
@@ -93,13 +93,13 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
     for seed in 1..=6 {
         let duel = builtin::scenario("paxos-duel").unwrap().with(&[("seed", &seed.to_string())]).unwrap();
         assert_eq!(outcome(duel.clone()), (26, false), "seed {seed}");
-        for rival in ["{at: 1ms, crash: n1}", "{at: 1ms, crash: n2}"] {
-            let place = if rival.contains("n1") { "script.0" } else { "script.1" };
-            assert!(outcome(duel.with(&[(place, rival)]).unwrap()).1, "either proposer succeeds alone");
+        for crash_step in ["{at: 1ms, crash: n1}", "{at: 1ms, crash: n2}"] {
+            let path = if crash_step.contains("n1") { "script.0" } else { "script.1" };
+            assert!(outcome(duel.with(&[(path, crash_step)]).unwrap()).1, "either proposer succeeds alone");
         }
-        let usual = ["up to 5 ms", "up to 20 ms", "up to 100 ms"];
+        let labels = ["up to 5 ms", "up to 20 ms", "up to 100 ms"];
         let choices = knob(&duel, Lang::En).unwrap().choices;
-        for wait in usual.map(|label| choices.iter().find(|it| it.label == label).unwrap()) {
+        for wait in labels.map(|label| choices.iter().find(|choice| choice.label == label).unwrap()) {
             let (ballots, is_chosen) = outcome(wait.apply_to(&duel).unwrap());
             assert!(is_chosen, "seed {seed}, {}: {ballots} ballots", wait.label);
             assert!(ballots < 13, "seed {seed}, {}: {ballots} ballots", wait.label);
@@ -108,15 +108,15 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
 }
 
 #[test]
-fn every_classic_mistake_ends_in_a_violation_that_is_said() {
-    for rule in paxos::PROFILE.mistakes {
-        let caption = said(&mut check::player(rule.example), Time::NEVER);
-        assert!(caption.starts_with("Safety violated"), "{}: {caption}", rule.key);
+fn caption_reports_a_violation_for_every_deliberate_bug() {
+    for mistake in paxos::PROFILE.mistakes {
+        let caption = said(&mut check::player(mistake.example), Time::NEVER);
+        assert!(caption.starts_with("Safety violated"), "{}: {caption}", mistake.key);
     }
 }
 
 #[test]
-fn a_message_takes_a_second_to_watch() {
+fn playback_speed_is_one_hundredth() {
     for key in ["paxos-lock", "paxos-duel"] {
         assert_eq!(check::player(key).frame().speed.label(), "1/100×");
     }

@@ -1,4 +1,4 @@
-//! The caption and the description of a decree.
+//! The caption, the labels and the text description of the Paxos picture.
 
 use super::decree::{Attempt, BallotEvent, Decree, LastEvent, Value};
 use crate::frame::{Frame, StageSide};
@@ -12,9 +12,9 @@ use switchyard_diagram::svg::Colour;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let decree = Decree::of(frame);
-    if let Some(said) = violation(frame, lang, &decree) {
+    if let Some(text) = violation(frame, lang, &decree) {
         return StageCaption {
-            text: said,
+            text,
             detail: vocabulary::mistake_question(&frame.view, lang).unwrap_or_default().to_owned(),
         };
     }
@@ -22,32 +22,32 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let since_start = |at: Time| format_duration(at.since(Time::ZERO));
     let holder =
         holder(frame).map(|(name, count)| lang.fill(Text::PaxosSaysHolder, &[&value_label(frame, lang, name), &count]));
-    let said = match (decree.chosen(), holder) {
-        (_, Some(said)) if decree.attempts.is_empty() || frame.view.over && frame.view.control_tally.entries > 1 => {
-            said
+    let text = match (decree.chosen(), holder) {
+        (_, Some(text)) if decree.attempts.is_empty() || frame.view.over && frame.view.control_tally.entries > 1 => {
+            text
         }
         (Some(chosen), _) if frame.view.over => {
             let ballot = chosen.ballot.to_string();
             let at = since_start(chosen.chosen_at.unwrap_or_default());
             lang.fill(Text::PaxosEndChosen, &[&value_label(frame, lang, chosen.value), &ballot, &at, &count])
         }
-        (_, Some(said)) if frame.view.over => said,
+        (_, Some(text)) if frame.view.over => text,
         _ if frame.view.over => lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count]),
         _ => event_caption(frame, lang, &decree).unwrap_or_else(|| lang.translate(Text::PaxosSaysIdle).to_owned()),
     };
-    let all = frame.view.control.len().to_string();
-    let outbid = decree.ballots().filter(|it| it.outbid_by.is_some()).count();
+    let node_count = frame.view.control.len().to_string();
+    let outbid = decree.ballots().filter(|attempt| attempt.outbid_by.is_some()).count();
     let unfinished = (frame.view.over && frame.side == StageSide::Shown)
         .then(|| frame.session().world().progress().unfinished)
         .flatten();
     let detail = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
         (_, Some(chosen)) if vocabulary::mistake_question(&frame.view, lang).is_none() => lang
-            .fill(Text::PaxosSettled, &[&learned_count(frame, &decree), &all, &value_label(frame, lang, chosen.value)]),
+            .fill(Text::PaxosSettled, &[&learned_count(frame, &decree), &node_count, &value_label(frame, lang, chosen.value)]),
         (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
-        _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &all]),
+        _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &node_count]),
     };
-    StageCaption { text: said, detail }
+    StageCaption { text, detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -66,7 +66,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 
 fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     if let Some((first, second)) = decree.chosen().zip(decree.contradiction()) {
-        let [first, second] = [first, second].map(|it| [value_label(frame, lang, it.value), it.ballot.to_string()]);
+        let [first, second] = [first, second].map(|attempt| [value_label(frame, lang, attempt.value), attempt.ballot.to_string()]);
         return Some(lang.fill(Text::PaxosSaysTwo, &[&first[0], &first[1], &second[0], &second[1]]));
     }
     let name = frame.replica_name(frame.view.broken?.replica);
@@ -74,8 +74,8 @@ fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
 }
 
 fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
-    let about = |place: usize| {
-        let attempt = &decree.attempts[place];
+    let attempt_details = |index: usize| {
+        let attempt = &decree.attempts[index];
         (
             attempt,
             frame.replica_name(attempt.proposer),
@@ -84,17 +84,17 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         )
     };
     Some(match decree.last_event? {
-        LastEvent::Prepared(place) => lang.fill(Text::PaxosSaysPrepared, &[&about(place).1, &about(place).2]),
-        LastEvent::Proposed(place) => {
-            let (attempt, proposer, ballot, value) = about(place);
+        LastEvent::Prepared(index) => lang.fill(Text::PaxosSaysPrepared, &[&attempt_details(index).1, &attempt_details(index).2]),
+        LastEvent::Proposed(index) => {
+            let (attempt, proposer, ballot, value) = attempt_details(index);
             let text = if attempt.adopted.is_some() { Text::PaxosSaysAdopted } else { Text::PaxosSaysProposed };
             lang.fill(text, &[&proposer, &ballot, &value, &attempt.adopted.unwrap_or_default().to_string()])
         }
-        LastEvent::Refused(place, node, promised) => {
-            lang.fill(Text::PaxosSaysRefused, &[&frame.replica_name(node), &about(place).2, &promised.to_string()])
+        LastEvent::Refused(index, node, promised) => {
+            lang.fill(Text::PaxosSaysRefused, &[&frame.replica_name(node), &attempt_details(index).2, &promised.to_string()])
         }
-        LastEvent::Chosen(place) => {
-            let (attempt, _, ballot, value) = about(place);
+        LastEvent::Chosen(index) => {
+            let (attempt, _, ballot, value) = attempt_details(index);
             let acceptors = vocabulary::format_datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
             lang.fill(Text::PaxosSaysChosen, &[&value, &acceptors, &ballot])
         }
@@ -106,8 +106,8 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     })
 }
 
-/// The latest lock that any node knows of, and the number of entries that are chosen.
-fn holder(frame: &Frame) -> Option<(Value, String)> {
+/// Returns the latest lock that any node knows of, and the formatted number of chosen entries.
+/*>>lock_holder*/ fn holder(frame: &Frame) -> Option<(Value, String)> {
     let lock = Ballot(frame.view.control.iter().map(|node| node.replica.current_term).max()?);
     (lock != Ballot::NONE).then(|| (Value::Lock(lock.owner()), frame.view.control_tally.entries.to_string()))
 }
@@ -116,19 +116,19 @@ fn learned_count(frame: &Frame, decree: &Decree) -> String {
     frame.view.control.iter().filter(|node| decree.is_known_to(node.id)).count().to_string()
 }
 
-/// What is chosen, with a note, and the colour of that.
+/// Returns the colour, headline and note of the banner that shows which value, if any, is chosen.
 pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 2]) {
-    let all = frame.view.control.len().to_string();
-    let said = |it: &Attempt| value_label(frame, lang, it.value);
-    let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &all]);
+    let node_count = frame.view.control.len().to_string();
+    let value_of = |attempt: &Attempt| value_label(frame, lang, attempt.value);
+    let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &node_count]);
     match (decree.chosen(), decree.contradiction(), holder(frame)) {
         (Some(first), Some(second), _) => {
-            (Colour::Bad, [lang.fill(Text::PaxosTwoChosen, &[&said(first), &said(second)]), rule])
+            (Colour::Bad, [lang.fill(Text::PaxosTwoChosen, &[&value_of(first), &value_of(second)]), rule])
         }
         _ if frame.view.broken.is_some() => (Colour::Bad, [lang.translate(Text::PaxosViolated).to_owned(), rule]),
         (Some(chosen), ..) => {
-            let known = lang.fill(Text::PaxosKnownTo, &[&learned_count(frame, decree), &all]);
-            (Colour::Good, [lang.fill(Text::PaxosChosen, &[&said(chosen)]), known])
+            let learned_note = lang.fill(Text::PaxosKnownTo, &[&learned_count(frame, decree), &node_count]);
+            (Colour::Good, [lang.fill(Text::PaxosChosen, &[&value_of(chosen)]), learned_note])
         }
         (.., Some((lock, _))) if decree.attempts.is_empty() => {
             (Colour::Good, [lang.fill(Text::PaxosChosen, &[&value_label(frame, lang, lock)]), rule])
@@ -146,22 +146,22 @@ pub fn value_label(frame: &Frame, lang: Lang, value: Value) -> String {
     }
 }
 
-/// A ballot with its value.
+/// Formats a ballot with its value.
 pub fn proposal_label(frame: &Frame, lang: Lang, decree: &Decree, ballot: Ballot) -> String {
     format!("{ballot} {}", value_label(frame, lang, decree.value_of(ballot)))
 }
 
-/// What has become of a ballot.
+/// Returns a short description of a ballot's outcome so far.
 pub fn outcome_text(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
-    let own =
+    let subject =
         if attempt.phase == 0 { frame.replica_name(attempt.proposer) } else { value_label(frame, lang, attempt.value) };
     let counts = [attempt.agreed[1].len(), decree.majority].map(|count| count.to_string());
     match attempt.outbid_by {
-        _ if attempt.chosen_at.is_some() => lang.fill(Text::PaxosRungChosen, &[&own]),
-        Some(higher) => lang.fill(Text::PaxosRungOutbid, &[&own, &higher.to_string()]),
+        _ if attempt.chosen_at.is_some() => lang.fill(Text::PaxosRungChosen, &[&subject]),
+        Some(higher) => lang.fill(Text::PaxosRungOutbid, &[&subject, &higher.to_string()]),
         None if attempt.is_late => lang.translate(Text::PaxosRungLate).to_owned(),
-        None if attempt.phase == 0 => lang.fill(Text::PaxosRungAsks, &[&own]),
-        None => lang.fill(Text::PaxosRungProposes, &[&own, &counts[0], &counts[1]]),
+        None if attempt.phase == 0 => lang.fill(Text::PaxosRungAsks, &[&subject]),
+        None => lang.fill(Text::PaxosRungProposes, &[&subject, &counts[0], &counts[1]]),
     }
 }
 
@@ -171,14 +171,14 @@ pub fn describe_attempt(frame: &Frame, lang: Lang, decree: &Decree, attempt: &At
     lang.fill(Text::PaxosRung, &[&ballot, &proposer, &outcome_text(frame, lang, decree, attempt)])
 }
 
-/// The label of a message with its value, the same without, and what else it reports.
-pub fn message_labels(frame: &Frame, lang: Lang, decree: &Decree, link: BallotEvent, name: &str) -> [String; 3] {
-    let attempt = &decree.attempts[link.attempt];
+/// Returns three texts for a message: its label with the value, its label without it, and a note on anything else it reports.
+pub fn message_labels(frame: &Frame, lang: Lang, decree: &Decree, ballot_event: BallotEvent, name: &str) -> [String; 3] {
+    let attempt = &decree.attempts[ballot_event.attempt];
     let short = format!("{name} {}", attempt.ballot);
-    let own = value_label(frame, lang, attempt.value);
-    let (long, note) = match (name, link.reported_ballot) {
-        ("Accept", _) => (format!("{short} {own}"), String::new()),
-        ("Chosen", _) => return [format!("{name} {own}"), name.to_owned(), String::new()],
+    let value = value_label(frame, lang, attempt.value);
+    let (long, note) = match (name, ballot_event.reported_ballot) {
+        ("Accept", _) => (format!("{short} {value}"), String::new()),
+        ("Chosen", _) => return [format!("{name} {value}"), name.to_owned(), String::new()],
         ("Values", _) => return [name.to_owned(), name.to_owned(), lang.translate(Text::PaxosRungLate).to_owned()],
         ("Nack", Some(promised)) => (format!("× {short}"), lang.fill(Text::PaxosHas, &[&promised.to_string()])),
         ("Promise", accepted) => {

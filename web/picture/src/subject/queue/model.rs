@@ -1,4 +1,4 @@
-//! One moment of the processor: who waits, runs and does I/O, each with its key, and what has run so far.
+//! A snapshot of the processor: the waiting, running and blocked tasks with their sort keys, and the recent history.
 
 use super::order::{QueueOrder, param};
 use crate::frame::Frame;
@@ -13,10 +13,10 @@ use switchyard::view::{QueueView, Span, TaskDetail, TaskView};
 use switchyard_diagram::svg::Colour;
 
 pub const NODE: NodeId = NodeId(0);
-/// Up to so many tasks have a row and a colour each; beyond, classes have.
+/// The maximum number of tasks that each get a row and a colour. Larger workloads get them per class.
 const FEW_TASKS_MAX: usize = 12;
-/// The latest tasks of a stream that are looked at.
-const RECENT: u64 = 150;
+/// The number of most recent tasks whose details are loaded.
+/*>>RECENT_TASKS_MAX*/ const RECENT: u64 = 150;
 
 pub struct Entry<'a> {
     pub task: &'a TaskView,
@@ -27,46 +27,46 @@ pub struct Model<'a> {
     pub frame: &'a Frame,
     pub lang: Lang,
     pub order: QueueOrder,
-    /// The front of the queue, the next first.
+    /// The tasks at the front of the queue, starting with the next to run.
     pub waiting: Vec<Entry<'a>>,
-    /// How many wait in all.
+    /// The total number of waiting tasks.
     pub waiting_count: usize,
     pub running: Vec<Entry<'a>>,
-    /// Those that do I/O; the key is when it ends.
+    /// The tasks that are blocked on I/O. Each key is the time at which the I/O ends.
     pub blocked: Vec<Entry<'a>>,
     pub listed: Option<ListedTasks>,
-    /// The latest tasks, and older ones that are still here, in the order of their arrival.
+    /// The most recent tasks, plus older ones that are still waiting or running, in order of arrival.
     pub tasks: Vec<TaskDetail>,
     pub recent_bars: RecentBars,
     pub has_io: bool,
-    /// Those of a feedback queue; 1 for any other.
+    /// The number of levels of a feedback queue, or 1 for any other discipline.
     levels: usize,
 }
 
-/// The tasks of a scenario that lists few.
+/// A summary of a workload that consists of a few explicitly listed tasks.
 #[derive(Clone, Copy)]
 pub struct ListedTasks {
     pub count: usize,
     pub work: Duration,
-    /// They cannot all be done earlier.
+    /// A lower bound on the time at which all the tasks are complete.
     pub end: Time,
 }
 
 impl<'a> Model<'a> {
-    pub fn of(frame: &'a Frame, lang: Lang) -> Self {
+    /*>>from_frame*/ pub fn of(frame: &'a Frame, lang: Lang) -> Self {
         let session = frame.session();
         let view = &frame.view;
         let queues = || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
         let order = QueueOrder::of(view);
-        let few = ListedTasks::of(frame);
+        let listed = ListedTasks::of(frame);
         let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
-        // A view has ties in the order of the discipline's storage, which is their true order only in a line.
+        // The view lists ties in the discipline's storage order, which is the service order only for positional queues such as FCFS.
         if !order.is_positional() {
             sort_by_key(&mut waiting, |entry| (unsigned_key(entry.key), entry.task.id.0));
         }
         let running = keyed_entries(frame, frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect());
         let blocked = queues().flat_map(|queue: &QueueView| &queue.blocked);
-        let blocked: Vec<_> = blocked.map(|it| Entry { task: &it.task, key: it.until.0 as i64 }).collect();
+        let blocked: Vec<_> = blocked.map(|blocked| Entry { task: &blocked.task, key: blocked.until.0 as i64 }).collect();
         let first = view.tally.arrived.saturating_sub(RECENT) as u32;
         let older = waiting.iter().chain(&running).map(|entry| entry.task.id).filter(|id| id.0 < first);
         let ids = older.chain((first..view.tally.arrived as u32).map(TaskId));
@@ -75,11 +75,11 @@ impl<'a> Model<'a> {
         let sources = &session.scenario().workload;
         let added = &session.config().additions.workload;
         let has_io = !blocked.is_empty()
-            || added.iter().any(|it| it.tasks.iter().take(FEW_TASKS_MAX).any(|task| !task.io_bursts.is_empty()))
+            || added.iter().any(|source| source.tasks.iter().take(FEW_TASKS_MAX).any(|task| !task.io_bursts.is_empty()))
             || sources
                 .iter()
-                .any(|it| it.io.is_some() || it.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some()));
-        let past = RecentBars::of(frame, 1, if few.is_some() { 1_500 } else { 250 });
+                .any(|source| source.io.is_some() || source.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some()));
+        let recent_bars = RecentBars::of(frame, 1, if listed.is_some() { 1_500 } else { 250 });
         let waiting_count = queues().map(|queue| queue.length).sum();
         let levels = match param(&view.queue_policy, "num_queues") {
             Some(Value::Integer(count)) => *count as usize,
@@ -93,9 +93,9 @@ impl<'a> Model<'a> {
             waiting_count,
             running,
             blocked,
-            listed: few,
+            listed,
             tasks,
-            recent_bars: past,
+            recent_bars,
             has_io,
             levels,
         }
@@ -105,34 +105,34 @@ impl<'a> Model<'a> {
         Colour::class(if self.listed.is_some() { task.0 as u16 } else { class.0 })
     }
 
-    /// How many levels have a row on a canvas so high; the last stands for all below it too.
+    /// Returns the number of levels that get a row on a canvas of this `height`. The last row also represents all lower levels.
     pub fn level_rows(&self, height: f64) -> usize {
         self.levels.min(if height < 440.0 || self.levels > 5 { 3 } else { 5 - usize::from(self.has_io) })
     }
 
-    /// The number of a level among so many rows.
+    /// Returns the one-based label of `level`, with a `+` if it is the last of `rows` rows and includes lower levels.
     pub fn level_label(&self, level: usize, rows: usize) -> String {
         format!("{}{}", level + 1, if level + 1 == rows && rows < self.levels { "+" } else { "" })
     }
 
-    /// The level on which a run began, as its decision tells.
+    /// Returns the level from which the task of `bar` was started, according to the recorded scheduling decision.
     pub fn level_of(&self, bar: &Span) -> usize {
         let key = Candidate::chosen_score(self.frame.session().trace().candidates(bar.started));
         key.map_or(0, |key| self.order.level(key))
     }
 
-    /// The device of a task's present I/O, and whether the task still waits for it.
+    /// Returns the device of a task's current I/O, and whether the task is still queued for that device.
     pub fn device(&self, entry: &Entry) -> Option<(String, bool)> {
         let session = self.frame.session();
         let task = entry.task;
         let config = session.config();
         let mut sources = config.scenario.workload.iter().enumerate().filter(|_| self.listed.is_some());
-        let (source, index) = sources.find_map(|(source, it)| {
-            Some((source, it.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?))
+        let (source, index) = sources.find_map(|(source, source_spec)| {
+            Some((source, source_spec.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?))
         })?;
         let done = task.work.saturating_sub(task.remaining);
         let burst =
-            config.additions.io_bursts(source, index).iter().find(|it| it.after == done && !it.device.is_empty())?;
+            config.additions.io_bursts(source, index).iter().find(|burst| burst.after == done && !burst.device.is_empty())?;
         Some((burst.device.clone(), Time(entry.key as u64) > self.frame.view.now + burst.length))
     }
 
@@ -145,34 +145,34 @@ impl<'a> Model<'a> {
     }
 
     pub fn detail(&self, task: TaskId) -> Option<&TaskDetail> {
-        self.tasks.binary_search_by_key(&task, |detail| detail.task.id).ok().map(|place| &self.tasks[place])
+        self.tasks.binary_search_by_key(&task, |detail| detail.task.id).ok().map(|index| &self.tasks[index])
     }
 
-    /// The work that a task has received. The ledger knows that only of tasks that are done.
+    /// Returns the work that a task has received so far. `TaskDetail` is current only for completed tasks, so other tasks are looked up in the view.
     pub fn work_received(&self, detail: &TaskDetail) -> Duration {
-        let mut here = self.running.iter().chain(&self.waiting).chain(&self.blocked).map(|entry| entry.task);
-        let task = here.find(|task| task.id == detail.task.id).unwrap_or(&detail.task);
+        let mut active = self.running.iter().chain(&self.waiting).chain(&self.blocked).map(|entry| entry.task);
+        let task = active.find(|task| task.id == detail.task.id).unwrap_or(&detail.task);
         if detail.completed.is_some() { task.work } else { task.work.saturating_sub(task.remaining) }
     }
 }
 
 impl ListedTasks {
-    fn of(frame: &Frame) -> Option<Self> {
+    /*>>from_frame*/ fn of(frame: &Frame) -> Option<Self> {
         let session = frame.session();
         let mut tasks = listed_tasks(session.scenario(), FEW_TASKS_MAX)
             .filter(|_| frame.view.tally.arrived <= FEW_TASKS_MAX as u64)?;
         sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
-        let (speed, processors) = frame.worker(NODE).map_or((1.0, 1.0), |it| (it.nominal_speed, it.capacity[0]));
+        let (speed, processors) = frame.worker(NODE).map_or((1.0, 1.0), |worker| (worker.nominal_speed, worker.capacity[0]));
         let mut busy_until = 0.0_f64;
-        let mut longest = 0.0_f64;
+        let mut latest_end = 0.0_f64;
         for task in &tasks {
             let arrival = task.arrival.0 as f64;
-            let alone = task.work.0 as f64 / speed;
-            busy_until = busy_until.max(arrival) + alone / processors.max(1.0);
-            longest = longest.max(arrival + alone);
+            let run_time = task.work.0 as f64 / speed;
+            busy_until = busy_until.max(arrival) + run_time / processors.max(1.0);
+            latest_end = latest_end.max(arrival + run_time);
         }
         let count = tasks.len().max(frame.view.tally.arrived as usize);
-        Some(Self { count, work: tasks.iter().map(|task| task.work).sum(), end: Time(busy_until.max(longest) as u64) })
+        Some(Self { count, work: tasks.iter().map(|task| task.work).sum(), end: Time(busy_until.max(latest_end) as u64) })
     }
 }
 

@@ -1,4 +1,4 @@
-//! The order of a discipline in words: its rule, and the key that it compares.
+//! Describes how a queue discipline orders tasks: its rule, and the sort key that it compares.
 
 use crate::numbers::{format_script_score, format_trimmed};
 use crate::subject::lanes::duration_label;
@@ -11,17 +11,17 @@ use switchyard::view::{PolicyView, TaskView, View};
 
 #[derive(Clone, Copy)]
 pub struct QueueOrder {
-    /// Who goes first.
+    /// The description of which task runs first.
     pub rule: Text,
-    /// The name of the key.
+    /// The name of the sort key.
     pub key_name: Text,
     pub measure: Measure,
-    /// Whether a key is the negative of the number that the scenario gives.
+    /// Whether the sort key is the negation of the number in the scenario.
     is_negated: bool,
 }
 
 impl QueueOrder {
-    pub fn of(view: &View) -> Self {
+    /*>>from_view*/ pub fn of(view: &View) -> Self {
         let key = view.queue_policy.key;
         let measure = Queue::entry_of(key).map_or(Measure::Time, |entry| entry.measure);
         let is_set = |flag| param(&view.queue_policy, flag) == Some(&Value::Flag(true));
@@ -55,26 +55,26 @@ impl QueueOrder {
         Self { rule, key_name, measure, is_negated }
     }
 
-    /// True where the key is a place in a line, which a task gives up when it runs.
+    /// Returns whether the key only reflects a position in the queue, which a task loses when it runs.
     pub fn is_positional(self) -> bool {
         matches!(self.key_name, Text::QueueKeyJoined | Text::QueueKeyArrived | Text::QueueKeyWaited)
     }
 
-    /// A task's key with its unit. Within a level, that is when it joined.
+    /// Formats a task's sort key with its unit. For a multilevel queue, returns the time at which the task joined its level.
     pub fn format_key(self, task: &TaskView, key: i64) -> String {
-        let size = Duration(key.unsigned_abs());
+        let magnitude = Duration(key.unsigned_abs());
         match self.measure {
             _ if self.key_name == Text::ScriptKey => format_script_score(key),
             _ if self.is_negated => key.saturating_neg().to_string(),
             Measure::Level => duration_label(Duration(task.since.0)),
-            _ if size.0 >= LONGEST => "∞".to_owned(),
-            Measure::Laxity if key < 0 => format!("−{}", duration_label(size)),
-            Measure::PerWeight => duration_label(Duration(size.0 / 1_000)),
-            Measure::VirtualTime if size.0 < 10_000_000 => format!("{} ms", size.0 / 1_000),
-            Measure::Share => size.0.to_string(),
+            _ if magnitude.0 >= LONGEST => "∞".to_owned(),
+            Measure::Laxity if key < 0 => format!("−{}", duration_label(magnitude)),
+            Measure::PerWeight => duration_label(Duration(magnitude.0 / 1_000)),
+            Measure::VirtualTime if magnitude.0 < 10_000_000 => format!("{} ms", magnitude.0 / 1_000),
+            Measure::Share => magnitude.0.to_string(),
             Measure::Priority | Measure::Pass => key.to_string(),
-            Measure::ResponseRatio | Measure::Ratio => format_trimmed(size.0 as f64 / 1_000.0, 2),
-            _ => duration_label(size),
+            Measure::ResponseRatio | Measure::Ratio => format_trimmed(magnitude.0 as f64 / 1_000.0, 2),
+            _ => duration_label(magnitude),
         }
     }
 
@@ -82,21 +82,21 @@ impl QueueOrder {
         format!("{} {value}", lang.translate(self.key_name))
     }
 
-    /// The level of a key, 0 for the highest and for a discipline without levels.
+    /// Returns the level encoded in `key`. The highest level is 0, which is also the result for a discipline without levels.
     pub fn level(self, key: i64) -> usize {
         if self.measure == Measure::Level { level_of(key).max(0) as usize } else { 0 }
     }
 }
 
-/// A parameter of a policy.
+/// Returns the value of the policy parameter `name`.
 pub fn param<'a>(policy: &'a PolicyView, name: &str) -> Option<&'a Value> {
     policy.params.iter().find(|(key, _)| *key == name).map(|(_, value)| value)
 }
 
-/// The time slice of a level, as the parameters of a feedback queue give it.
+/// Returns the time slice of `level`, computed from a feedback queue's parameters.
 pub fn slice_of_level(policy: &PolicyView, level: usize) -> Option<Duration> {
     match (param(policy, "quantum")?, param(policy, "growth")) {
-        (Value::Durations(each), _) => each.get(level).or(each.last()).copied(),
+        (Value::Durations(per_level), _) => per_level.get(level).or(per_level.last()).copied(),
         (Value::Duration(first), Some(Value::Integer(growth))) => {
             Some(Duration(first.0.saturating_mul((*growth as u64).saturating_pow(level as u32)).min(LONGEST)))
         }

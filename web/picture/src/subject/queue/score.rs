@@ -9,10 +9,10 @@ use switchyard::ids::ClassId;
 use switchyard::policy::Measure;
 use switchyard::view::TaskDetail;
 
-/// The most classes that have a row.
+/// The maximum number of classes that get a row.
 const CLASSES_MAX: usize = 8;
 
-/// The figure of the run.
+/// The headline metric of the run.
 pub struct Metric {
     pub name: &'static str,
     pub value: String,
@@ -20,14 +20,14 @@ pub struct Metric {
     pub is_bad: bool,
 }
 
-/// A task, or a class, with its own figure.
+/// A chart row: a task or a class, with its metric.
 pub struct Row<'a> {
     pub name: String,
     pub class: ClassId,
     pub task: Option<&'a TaskDetail>,
     pub text: String,
     pub value: f64,
-    /// What the value is compared with: a share by weight, an estimate.
+    /// The reference to compare `value` with: the weighted fair share or the predicted run time.
     pub mark: Option<f64>,
 }
 
@@ -58,44 +58,44 @@ pub fn metric(model: &Model) -> Metric {
     let view = &model.frame.view;
     let lang = model.lang;
     let metrics = &view.metrics;
-    let all = &view.metrics.all;
-    let of_done = |mean: f64| if all.tasks == 0 { "–".to_owned() } else { seconds_label(mean) };
-    let mut note = lang.fill(Text::QueueOfDone, &[&all.tasks.to_string()]);
+    let overall = &view.metrics.all;
+    let format_mean = |mean: f64| if overall.tasks == 0 { "–".to_owned() } else { seconds_label(mean) };
+    let mut note = lang.fill(Text::QueueOfDone, &[&overall.tasks.to_string()]);
     let (name, value) = match focus(model) {
         Focus::Deadlines => {
             note = lang.fill(Text::QueueOfArrived, &[&view.tally.arrived.to_string()]);
             (Text::QueueMissed, metrics.missed.to_string())
         }
         Focus::Estimates if view.predict_policy.key != "estimate" => {
-            (Text::QueuePredictionError, of_done(metrics.prediction_error))
+            (Text::QueuePredictionError, format_mean(metrics.prediction_error))
         }
         Focus::Shares if view.queue_policy.key == "processor_sharing" && view.over => {
-            (Text::SweepMean, of_done(all.turnaround.mean))
+            (Text::SweepMean, format_mean(overall.turnaround.mean))
         }
         Focus::Shares if view.queue_policy.key != "processor_sharing" => {
-            let lags = model.tasks.iter().map(|it| (received_micros(model, it) - entitled_micros(model, it)).abs());
+            let lags = model.tasks.iter().map(|detail| (received_micros(model, detail) - entitled_micros(model, detail)).abs());
             note = lang.translate(Text::QueueGapNote).to_owned();
             (Text::QueueGap, duration_label(Duration(lags.fold(0.0, f64::max) as u64)))
         }
-        _ if model.order.measure == Measure::PerWeight => (Text::QueueWeighted, of_done(all.weighted_turnaround)),
+        _ if model.order.measure == Measure::PerWeight => (Text::QueueWeighted, format_mean(overall.weighted_turnaround)),
         _ if model.listed.is_some() => {
-            let sum: Duration = model.tasks.iter().map(|it| wait_time(model, it)).sum();
+            let sum: Duration = model.tasks.iter().map(|detail| wait_time(model, detail)).sum();
             let count = model.tasks.len();
             note = lang.fill(Text::QueueSumOfWaits, &[&duration_label(sum), &count.to_string()]);
             let name = if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar };
             (name, duration_label(Duration(sum.0 / count.max(1) as u64)))
         }
         _ if model.order.measure == Measure::Priority => {
-            let here = model.tasks.iter().filter(|it| it.completed.is_none()).map(|it| wait_time(model, it));
-            note = lang.fill(Text::QueueMeanIs, &[&of_done(all.wait.mean)]);
-            (Text::QueueLongestWait, seconds_label(here.max().unwrap_or_default().as_secs_f64().max(all.wait.max)))
+            let unfinished_waits = model.tasks.iter().filter(|detail| detail.completed.is_none()).map(|detail| wait_time(model, detail));
+            note = lang.fill(Text::QueueMeanIs, &[&format_mean(overall.wait.mean)]);
+            (Text::QueueLongestWait, seconds_label(unfinished_waits.max().unwrap_or_default().as_secs_f64().max(overall.wait.max)))
         }
-        _ => (if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar }, of_done(all.wait.mean)),
+        _ => (if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar }, format_mean(overall.wait.mean)),
     };
     Metric { name: lang.translate(name), value, note, is_bad: name == Text::QueueMissed && metrics.missed > 0 }
 }
 
-/// The rows of the chart, and the name of their figures.
+/// Returns the title of the rows' metric and the rows of the chart.
 pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
     let focus = focus(model);
     let classes = &model.frame.view.classes;
@@ -112,7 +112,7 @@ pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
     (name, classes.iter().take(CLASSES_MAX).map(|class| of_class(model, focus, class.id)).collect())
 }
 
-fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
+/*>>task_row*/ fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
     let task = &detail.task;
     let (text, value, mark) = match focus {
         Focus::Estimates => {
@@ -120,18 +120,18 @@ fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
             (text, task.work.as_secs_f64(), Some(task.predicted.as_secs_f64()))
         }
         Focus::Shares => {
-            let life = detail.completed.unwrap_or(model.recent_bars.now).since(task.arrival).0.max(1) as f64;
+            let lifetime = detail.completed.unwrap_or(model.recent_bars.now).since(task.arrival).0.max(1) as f64;
 
-            let share = received_micros(model, detail) / life;
-            let due = entitled_micros(model, detail) / life;
-            (format!("{} % / {} %", format_percent(share), format_percent(due)), share, Some(due))
+            let share = received_micros(model, detail) / lifetime;
+            let fair_share = entitled_micros(model, detail) / lifetime;
+            (format!("{} % / {} %", format_percent(share), format_percent(fair_share)), share, Some(fair_share))
         }
         _ => (duration_label(wait_time(model, detail)), wait_time(model, detail).as_secs_f64(), None),
     };
     Row { name: task.name.clone(), class: task.class, task: Some(detail), text, value, mark }
 }
 
-fn of_class<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
+/*>>class_row*/ fn of_class<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
     let name = model.frame.class_name(model.lang, class);
     let done = &model.frame.view.classes[class.index()].metrics;
     let last = model.tasks.iter().rfind(|detail| detail.task.class == class && detail.first_run.is_some());
@@ -148,26 +148,26 @@ fn wait_time(model: &Model, detail: &TaskDetail) -> Duration {
     model.frame.session().world().time_waited(detail.task.id).unwrap_or_default()
 }
 
-/// The microseconds of the processor that a task has had.
+/// Returns the processor time that a task has received, in microseconds.
 fn received_micros(model: &Model, detail: &TaskDetail) -> f64 {
     model.work_received(detail).0 as f64
-        / model.frame.view.workers.first().map_or(1.0, |it| it.nominal_speed * it.capacity[0])
+        / model.frame.view.workers.first().map_or(1.0, |worker| worker.nominal_speed * worker.capacity[0])
 }
 
-/// The microseconds of the processor that a task's weight entitles it to, beside the tasks that were there with it.
-fn entitled_micros(model: &Model, own: &TaskDetail) -> f64 {
+/// Returns the processor time, in microseconds, to which the weight of `target` entitles it relative to the tasks present at the same time.
+fn entitled_micros(model: &Model, target: &TaskDetail) -> f64 {
     let session = model.frame.session();
     let now = model.recent_bars.now;
-    let is_equal = model.frame.view.queue_policy.key == "processor_sharing";
-    let weight = |it: &TaskDetail| session.world().task_weight(it.task.id).filter(|_| !is_equal).map_or(1.0, f64::from);
-    let stay = |it: &TaskDetail| it.task.arrival..it.completed.unwrap_or(now);
-    let mut at = own.task.arrival;
+    let ignores_weights = model.frame.view.queue_policy.key == "processor_sharing";
+    let weight = |detail: &TaskDetail| session.world().task_weight(detail.task.id).filter(|_| !ignores_weights).map_or(1.0, f64::from);
+    let lifetime = |detail: &TaskDetail| detail.task.arrival..detail.completed.unwrap_or(now);
+    let mut at = target.task.arrival;
     let mut sum = 0.0;
-    while at < stay(own).end {
-        let changes = model.tasks.iter().flat_map(|it| [stay(it).start, stay(it).end]);
+    while at < lifetime(target).end {
+        let changes = model.tasks.iter().flat_map(|detail| [lifetime(detail).start, lifetime(detail).end]);
         let next = changes.filter(|change| *change > at).min().unwrap_or(now);
-        let all: f64 = model.tasks.iter().filter(|it| stay(it).contains(&at)).map(weight).sum();
-        sum += next.since(at).0 as f64 * weight(own) / all.max(1.0);
+        let total_weight: f64 = model.tasks.iter().filter(|detail| lifetime(detail).contains(&at)).map(weight).sum();
+        sum += next.since(at).0 as f64 * weight(target) / total_weight.max(1.0);
         at = next;
     }
     sum

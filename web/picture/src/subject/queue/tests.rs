@@ -8,20 +8,20 @@ use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 use switchyard::trace::EventKind;
 
-fn at(key: &str, seconds: f64) -> Frame {
+/*>>frame_at*/ fn at(key: &str, seconds: f64) -> Frame {
     let mut player = player(key);
     player.seek(Time::NEVER);
     player.seek(Time((seconds * 1e6) as u64));
     player.frame()
 }
 
-fn said(frame: &Frame) -> String {
+/*>>caption_text*/ fn said(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
 #[test]
-fn every_scenario_can_be_read() {
-    let edges = [
+fn picture_is_legible_for_every_scenario() {
+    let edge_cases = [
         "version: 1\ntitle: no task\nuntil: 5s\nnodes: [{name: n}]\nworkload: [{class: a, tasks: [{arrival: 9s, work: 1s}]}]",
         "version: 1\ntitle: flood\nuntil: 4s\nnodes: [{cpu: 12}]\npolicies: {binding: late, queue: feedback}\n\
          workload: [{class: a, arrivals: {poisson: {rate: 200}}, service: {exponential: {mean: 1s}}}]",
@@ -29,7 +29,7 @@ fn every_scenario_can_be_read() {
          workload: [{class: a, tasks: [{name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h}, \
          {name: 很长很长很长很长很长很长很长很长的名字, work: 3s, deadline: 1s}, {work: 1us}]}]",
     ];
-    assert_is_sound(PictureKind::Queue, &edges);
+    assert_is_sound(PictureKind::Queue, &edge_cases);
 }
 
 #[test]
@@ -38,8 +38,8 @@ fn the_blocks_are_the_tasks_that_have_not_ended() {
         for_each_frame(&mut player(key), 7, |frame| {
             let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
             let tally = frame.view.tally;
-            let more: u64 = drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
-            assert_eq!(drawn.items_with_prefix("task-").len() as u64 + more, tally.waiting + tally.running, "{key}");
+            let hidden: u64 = drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
+            assert_eq!(drawn.items_with_prefix("task-").len() as u64 + hidden, tally.waiting + tally.running, "{key}");
         });
     }
 }
@@ -58,7 +58,7 @@ fn the_task_at_the_front_runs_next() {
         for (at, task) in starts.take(30) {
             player.seek(Time(at.0 - 1));
             let frame = player.frame();
-            let waits = |id: &str| frame.view.workers[0].queue.tasks.iter().any(|it| it.id.0.to_string() == id);
+            let waits = |id: &str| frame.view.workers[0].queue.tasks.iter().any(|queued| queued.id.0.to_string() == id);
             let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
             let front = drawn
                 .items_with_prefix("task-")
@@ -79,8 +79,8 @@ fn the_task_at_the_front_runs_next() {
 fn levels_and_waits_are_those_of_the_textbook() {
     let frame = at("feedback", 11.5);
     let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
-    let place = |id: &str| drawn.items_with_prefix("task-").into_iter().find(|(own, _)| *own == id).unwrap().1;
-    let [b, c, e] = ["1", "2", "4"].map(place);
+    let position = |id: &str| drawn.items_with_prefix("task-").into_iter().find(|(key, _)| *key == id).unwrap().1;
+    let [b, c, e] = ["1", "2", "4"].map(position);
     assert!(e.1 < b.1);
     assert!(b.1 == c.1);
     assert!(c.0 < b.0);
@@ -111,13 +111,13 @@ fn shares_and_misses_are_those_of_the_run() {
 }
 
 #[test]
-fn listed_bursts_have_their_place_from_the_start() {
+fn listed_io_bursts_get_a_lane_before_they_start() {
     let tasks = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 5s, io_bursts: [{after: 3s, length: 2s}]}]}]}";
     assert!(super::model::Model::of(&at(tasks, 1.0), Lang::En).has_io);
 }
 
 #[test]
-fn captions_tell_the_last_event_and_the_result() {
+fn captions_describe_the_last_event_and_the_result() {
     assert_eq!(said(&at("shortest-remaining-time", 1.5)), "P2 preempted P1, which had 7 s left.");
     assert_eq!(said(&at("wrong-estimates", 21.0)), "optimist took 20 s; the estimate was 2 s.");
     assert_eq!(said(&at("convoy-fcfs", 40.0)), "3 of 3 tasks are done after 30 s. Mean wait: 17 s.");

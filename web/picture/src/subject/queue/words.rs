@@ -1,4 +1,4 @@
-//! The caption and the description of the queue.
+//! The caption and the text description of the queue picture.
 
 use super::model::{Entry, Model};
 use super::score::{metric, rows};
@@ -12,40 +12,40 @@ use switchyard::ids::TaskId;
 use switchyard::policy::Measure;
 use switchyard::trace::{Event, EventKind, Rule};
 
-/// The most tasks that a sentence lists.
+/// The maximum number of tasks that a sentence names.
 const NAMED_MAX: usize = 6;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::of(frame, lang);
     let tally = &frame.view.tally;
     if frame.view.over {
-        let [done, all] = [tally.completed, tally.arrived].map(|count| count.to_string());
-        let said = lang.fill(
+        let [done, arrived] = [tally.completed, tally.arrived].map(|count| count.to_string());
+        let sentence = lang.fill(
             Text::QueueResult,
-            &[&done, &all, &duration_label(model.recent_bars.now.since(Time::ZERO)), &result(&model)],
+            &[&done, &arrived, &duration_label(model.recent_bars.now.since(Time::ZERO)), &result(&model)],
         );
-        return result_caption(frame, lang, said, row_metrics(&model));
+        return result_caption(frame, lang, sentence, row_metrics(&model));
     }
-    let said = latest_ranked_event(frame, rank)
+    let sentence = latest_ranked_event(frame, rank)
         .map_or_else(|| lang.translate(Text::QueueNobodyYet).to_owned(), |event| describe_event(&model, &event));
     let detail = match &model.running[..] {
         [] => lang.fill(Text::QueueNoneRuns, &[&model.waiting_count.to_string()]),
-        all => {
-            let text = if all.len() == 1 { Text::QueueOneRuns } else { Text::QueueSomeRun };
-            lang.fill(text, &[&names(&model, all), lang.translate(model.order.rule), &model.waiting_count.to_string()])
+        running => {
+            let text = if running.len() == 1 { Text::QueueOneRuns } else { Text::QueueSomeRun };
+            lang.fill(text, &[&names(&model, running), lang.translate(model.order.rule), &model.waiting_count.to_string()])
         }
     };
-    StageCaption { text: said, detail }
+    StageCaption { text: sentence, detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::of(frame, lang);
     let queue = lang.fill(Text::QueueInOrder, &[&names(&model, &model.waiting)]);
     let io = lang.fill(Text::QueueInIo, &[&names(&model, &model.blocked)]);
-    let StageCaption { text: said, detail } = caption(frame, lang);
+    let StageCaption { text: sentence, detail } = caption(frame, lang);
     let mut sentences =
         vec![lang.fill(Text::QueueReady, &[lang.translate(model.order.rule)]) + lang.translate(Text::FullStop)];
-    sentences.extend([said, detail]);
+    sentences.extend([sentence, detail]);
     sentences.extend((!model.waiting.is_empty()).then_some(queue));
     sentences.extend((!model.blocked.is_empty()).then_some(io));
     if !frame.view.over {
@@ -55,6 +55,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     sentences
 }
 
+/// Returns the priority of an event for the caption. Higher values are preferred.
 fn rank(kind: &EventKind) -> u8 {
     match kind {
         EventKind::QueueBoosted => 7,
@@ -90,16 +91,16 @@ fn describe_event(model: &Model, event: &Event) -> String {
             lang.fill(Text::QueuePreempts, &[&name(by), &name(task), &duration_label(remaining)])
         }
         EventKind::TaskPreempted { task, why, remaining, .. } if why.rule == Rule::Slice => {
-            let here = model.waiting_entry(task).or_else(|| model.running.iter().find(|entry| entry.task.id == task));
-            match here.filter(|_| model.order.measure == Measure::Level) {
-                Some(it) => lang.fill(Text::QueueSinks, &[&name(task), &(model.order.level(it.key) + 1).to_string()]),
+            let entry = model.waiting_entry(task).or_else(|| model.running.iter().find(|entry| entry.task.id == task));
+            match entry.filter(|_| model.order.measure == Measure::Level) {
+                Some(entry) => lang.fill(Text::QueueSinks, &[&name(task), &(model.order.level(entry.key) + 1).to_string()]),
                 None => lang.fill(Text::QueueSliceOver, &[&name(task), &duration_label(remaining)]),
             }
         }
         EventKind::TaskBlocked { task, until, .. } => {
             lang.fill(Text::QueueBlocks, &[&name(task), &duration_label(until.since(event.at))])
         }
-        EventKind::TaskStarted { task, .. } if model.detail(task).is_some_and(|it| it.task.arrival == event.at) => {
+        EventKind::TaskStarted { task, .. } if model.detail(task).is_some_and(|detail| detail.task.arrival == event.at) => {
             lang.fill(Text::QueueStartsAtOnce, &[&name(task)])
         }
         EventKind::TaskStarted { task, .. } => lang.fill(Text::QueueStarts, &[&name(task), &waited(task)]),
@@ -111,19 +112,19 @@ fn describe_event(model: &Model, event: &Event) -> String {
 }
 
 fn result(model: &Model) -> String {
-    let figure = metric(model);
-    model.lang.fill(Text::QueueFigure, &[figure.name, &figure.value])
+    let run_metric = metric(model);
+    model.lang.fill(Text::QueueFigure, &[run_metric.name, &run_metric.value])
 }
 
 fn row_metrics(model: &Model) -> String {
     let (title, rows) = rows(model);
-    let each: Vec<_> = rows.iter().map(|row| format!("{} {}", truncate_name(&row.name), row.text)).collect();
-    if each.len() < 2 {
+    let entries: Vec<_> = rows.iter().map(|row| format!("{} {}", truncate_name(&row.name), row.text)).collect();
+    if entries.len() < 2 {
         return String::new();
     }
     model
         .lang
-        .fill(Text::QueueFigure, &[model.lang.translate(title), &each.join(model.lang.translate(Text::ListComma))])
+        .fill(Text::QueueFigure, &[model.lang.translate(title), &entries.join(model.lang.translate(Text::ListComma))])
 }
 
 fn names(model: &Model, entries: &[Entry]) -> String {

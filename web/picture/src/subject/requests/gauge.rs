@@ -10,26 +10,26 @@ use switchyard::retry::Retry;
 use switchyard::world::Clients;
 use switchyard_diagram::svg::Colour;
 
-/// The most readings of a gauge.
+/// The maximum number of readings in a gauge.
 const READINGS_MAX: usize = 3;
 
-/// The policies of one family.
+/// The displayed state of the policies of one family: retry, guard or admission.
 pub struct Gauge {
     pub title: String,
-    /// What stands for a title that has no room.
+    /// The family's name, shown if `title` does not fit.
     pub family: &'static str,
     pub is_on: bool,
-    /// One for each policy, or for each source where these differ.
+    /// One reading for each pair of a policy and a request source, up to `READINGS_MAX`.
     pub readings: Vec<Reading>,
 }
 
 pub struct Reading {
     pub text: String,
-    /// A part and its whole.
+    /// The current value and its maximum.
     pub level: [f64; 2],
-    /// Tokens are round, places are square.
+    /// Whether the level counts tokens (drawn round) rather than slots (drawn square).
     pub is_tokens: bool,
-    /// The value from which the policy acts, where that is neither end.
+    /// The threshold at which the policy acts, if that is neither zero nor the maximum.
     pub mark: Option<f64>,
     pub circuit: Option<Circuit>,
     pub colour: Colour,
@@ -38,7 +38,7 @@ pub struct Reading {
 impl Reading {
     fn new(lang: Lang, text: Text, level: [f64; 2]) -> Self {
         let is_time = matches!(text, Text::RequestsOpenFor | Text::RequestsOldest);
-        let [part, whole] =
+        let [current, max] =
             level.map(
                 |value| {
                     if is_time { format_seconds((value * 100.0).round() / 100.0) } else { format_trimmed(value, 1) }
@@ -47,7 +47,7 @@ impl Reading {
         let text_is = |other| text == other;
         let is_tokens = text_is(Text::RequestsTokens) || text_is(Text::RequestsRetriesLeft);
         Self {
-            text: lang.fill(text, &[&part, &whole]),
+            text: lang.fill(text, &[&current, &max]),
             level,
             is_tokens,
             mark: None,
@@ -57,7 +57,7 @@ impl Reading {
     }
 }
 
-/// Retry policy, guards and admission.
+/// Returns the gauges of the retry policy, the guards and admission control, in that order.
 pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else { return Vec::new() };
     let gauge = |family, names: Vec<&str>, readings| Gauge {
@@ -66,17 +66,17 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
         title: if names.is_empty() { lang.translate(family).to_owned() } else { names.join(" + ") },
         readings,
     };
-    let of_each = |count: usize, read: &dyn Fn(usize, Clients) -> Option<Reading>| {
-        let pairs = (0..count).flat_map(|place| sources.iter().map(move |source| (place, *source)));
-        let named = |(place, source): (usize, Clients)| {
-            let mut reading = read(place, source)?;
+    let collect_readings = |count: usize, read: &dyn Fn(usize, Clients) -> Option<Reading>| {
+        let pairs = (0..count).flat_map(|index| sources.iter().map(move |source| (index, *source)));
+        let labelled_reading = |(index, source): (usize, Clients)| {
+            let mut reading = read(index, source)?;
             if sources.len() > 1 {
                 reading.text = format!("{}: {}", frame.class_name(lang, source.class()), reading.text);
                 reading.colour = Colour::class(source.class().0);
             }
             Some(reading)
         };
-        pairs.filter_map(named).take(READINGS_MAX).collect()
+        pairs.filter_map(labelled_reading).take(READINGS_MAX).collect()
     };
     let guards = &policies.guard.0;
     let rules = &policies.admit.0;
@@ -90,18 +90,18 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
         gauge(
             Text::RequestsGuard,
             guards.iter().map(|policy| policy_name::<Guard>(lang, policy.entry())).collect(),
-            of_each(guards.len(), &|place, source| guard(lang, &guards[place], source, place)),
+            collect_readings(guards.len(), &|index, source| guard(lang, &guards[index], source, index)),
         ),
         gauge(
             Text::AdmitFamily,
             rules.iter().map(|policy| policy_name::<Admit>(lang, policy.entry())).collect(),
-            of_each(rules.len(), &|place, source| admission(frame, lang, &rules[place], source, place)),
+            collect_readings(rules.len(), &|index, source| admission(frame, lang, &rules[index], source, index)),
         ),
     ]
 }
 
-fn guard(lang: Lang, policy: &Policy<Guard>, source: Clients, place: usize) -> Option<Reading> {
-    let (circuit, level) = source.guard(place)?;
+/*>>guard_reading*/ fn guard(lang: Lang, policy: &Policy<Guard>, source: Clients, index: usize) -> Option<Reading> {
+    let (circuit, level) = source.guard(index)?;
     let text = match (circuit, policy.key()) {
         (Some(Circuit::Open), _) => Text::RequestsOpenFor,
         (Some(Circuit::HalfOpen), _) => Text::RequestsTrials,
@@ -121,16 +121,16 @@ fn guard(lang: Lang, policy: &Policy<Guard>, source: Clients, place: usize) -> O
     Some(Reading { circuit, mark: (policy.key() == "grpc_budget").then_some(level[1] / 2.0), ..reading })
 }
 
-fn admission(frame: &Frame, lang: Lang, policy: &Policy<Admit>, source: Clients, place: usize) -> Option<Reading> {
-    let reading = |text| Some(Reading::new(lang, text, source.admission(place)?));
+/*>>admission_reading*/ fn admission(frame: &Frame, lang: Lang, policy: &Policy<Admit>, source: Clients, index: usize) -> Option<Reading> {
+    let reading = |text| Some(Reading::new(lang, text, source.admission(index)?));
     match policy.key() {
         "token_bucket" | "gcra" => reading(Text::RequestsTokens),
         "leaky_bucket" => reading(Text::RequestsHeldBack),
         "red" => Some(Reading { mark: Some(policy.values().real(1)), ..reading(Text::RequestsAverage)? }),
         "codel" => {
-            let own =
-                frame.view.workers.iter().filter(|it| source.nodes().is_empty() || source.nodes().contains(&it.id));
-            let heads = own.map(|worker| &worker.queue).chain([&frame.view.central]).filter_map(|it| it.tasks.first());
+            let servers =
+                frame.view.workers.iter().filter(|worker| source.nodes().is_empty() || source.nodes().contains(&worker.id));
+            let heads = servers.map(|worker| &worker.queue).chain([&frame.view.central]).filter_map(|queue| queue.tasks.first());
             let wait = heads.map(|task| frame.view.now.since(task.since)).max().unwrap_or_default().as_secs_f64();
             let target = policy.values().duration(0).as_secs_f64();
             let reading = Reading::new(lang, Text::RequestsOldest, [wait, target]);

@@ -1,4 +1,4 @@
-//! The knob: the telling parameter of the protection that a scenario has, or else a choice of protections.
+//! The requests picture's knob, the one setting that the user can vary: the main parameter of the scenario's overload protection, or else a choice of protections.
 
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::subject::{Choice, Knob};
@@ -8,7 +8,7 @@ use switchyard::policy::{Family, Policy, Value};
 use switchyard::retry::{Retry, RetryPolicy};
 use switchyard::scenario::Scenario;
 
-/// The telling parameter of each policy, with its usual values; lengths of time are seconds.
+/// The key, main parameter and preset values of each policy. Durations are in seconds.
 const KEY_PARAMS: [(&str, &str, &[f64]); 19] = [
     ("finagle_budget", "share", &[0.0, 0.2, 0.5, 1.0]),
     ("grpc_budget", "tokens", &[2.0, 10.0, 50.0, 500.0]),
@@ -35,43 +35,43 @@ const JITTERS: [&str; 4] = ["exponential", "full_jitter", "equal_jitter", "decor
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let policies = &scenario.policies;
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
-    let is_chain = scenario.workload.iter().any(|it| it.calls.is_some());
+    let is_chain = scenario.workload.iter().any(|source| source.calls.is_some());
     let client = policies.client.unwrap_or_default();
-    // One policy is written without a list.
-    let first = |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
+    // A single policy is written without a list, so its path has no index.
+    let first_path = |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
     let guards = &policies.guard.0;
     let rules = &policies.admit.0;
-    let is_storm = client.timeout.is_some() && !is_chain && retry.is_some_and(|policy| policy.key() == "fixed");
+    let risks_retry_storm = client.timeout.is_some() && !is_chain && retry.is_some_and(|policy| policy.key() == "fixed");
     (retry.and_then(|policy| jitter(lang, policy)))
-        .or_else(|| key_param_knob(lang, &first("guard", guards.len()), guards.first()?))
-        .or_else(|| key_param_knob(lang, &first("admit", rules.len()), rules.first()?))
+        .or_else(|| key_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
+        .or_else(|| key_param_knob(lang, &first_path("admit", rules.len()), rules.first()?))
         .or_else(|| operator(scenario, lang))
-        .or_else(|| is_storm.then(|| protection(scenario, lang)))
+        .or_else(|| risks_retry_storm.then(|| protection(scenario, lang)))
         .or_else(|| key_param_knob(lang, "retry", retry?))
         .or_else(|| (is_chain && policies.client.is_some()).then(|| propagation(scenario, lang)))
         .or_else(|| Some(attempts(lang)))
 }
 
 fn key_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
-    let (_, key, usual) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
-    parameter_knob(lang, path, policy, key, usual)
+    let (_, key, presets) = KEY_PARAMS.iter().find(|entry| entry.0 == policy.key())?;
+    parameter_knob(lang, path, policy, key, presets)
 }
 
-/// A knob for a parameter of the policy at a path below `policies`.
-pub fn parameter_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>, key: &str, usual: &[f64]) -> Option<Knob> {
+/// Returns a knob for the parameter `key` of the policy at `path`, which is relative to `policies`.
+pub fn parameter_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>, key: &str, presets: &[f64]) -> Option<Knob> {
     let (param, value) = policy.params().find(|(param, _)| param.key == key)?;
     let names = [policy_name::<F>(lang, policy.entry()), &param_name(lang, policy.key(), param)];
-    numeric(&lang.fill(Text::RequestsBecause, &names), &format!("policies.{path}.{}.{key}", policy.key()), value, usual)
+    numeric(&lang.fill(Text::RequestsBecause, &names), &format!("policies.{path}.{}.{key}", policy.key()), value, presets)
 }
 
-fn numeric(label: &str, path: &str, value: &Value, usual: &[f64]) -> Option<Knob> {
-    let (own, is_time) = match *value {
+fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Knob> {
+    let (current, is_time) = match *value {
         Value::Duration(span) => (span.as_secs_f64(), true),
         Value::Integer(count) => (count as f64, false),
         Value::Real(number) => (number, false),
         _ => return None,
     };
-    Some(Knob::numeric(label, own, usual, |value| {
+    Some(Knob::numeric(label, current, presets, |value| {
         if is_time {
             Choice::new(format_seconds(value), path, Duration::from_secs_f64(value).unwrap_or_default().to_string())
         } else {
@@ -80,7 +80,7 @@ fn numeric(label: &str, path: &str, value: &Value, usual: &[f64]) -> Option<Knob
     }))
 }
 
-fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
+/*>>jitter_knob*/ fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
     JITTERS[1..].contains(&policy.key()).then(|| {
         let attempts = policy.values().integer(0);
         let base = policy.values().duration(1);
@@ -96,14 +96,14 @@ fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
     })
 }
 
-/// How long after an alarm its first step is taken.
-fn operator(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let (place, step) = scenario.alarms.iter().enumerate().find_map(|(place, it)| Some((place, it.then.first()?)))?;
-    let own = Value::Duration(Duration(step.at.0));
-    numeric(lang.translate(Text::RequestsReaction), &format!("alarms.{place}.then.0.at"), &own, &[0.0, 5.0, 15.0, 30.0])
+/// Returns a knob for the delay between an alarm and the first step taken in response.
+/*>>reaction_time_knob*/ fn operator(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let (index, step) = scenario.alarms.iter().enumerate().find_map(|(index, alarm)| Some((index, alarm.then.first()?)))?;
+    let current = Value::Duration(Duration(step.at.0));
+    numeric(lang.translate(Text::RequestsReaction), &format!("alarms.{index}.then.0.at"), &current, &[0.0, 5.0, 15.0, 30.0])
 }
 
-fn protection(scenario: &Scenario, lang: Lang) -> Knob {
+/*>>protection_knob*/ fn protection(scenario: &Scenario, lang: Lang) -> Knob {
     let mut choices = [
         (Text::NoPolicy, "policies.queue", "fcfs"),
         (Text::RequestsBudget, "policies.guard", "{finagle_budget: {reserve: 1}}"),
@@ -114,7 +114,7 @@ fn protection(scenario: &Scenario, lang: Lang) -> Knob {
     .map(|(name, path, value)| Choice::new(lang.translate(name), path, value));
     let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
     if chosen > 0 {
-        choices[1..4].iter_mut().for_each(|it| it.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned())));
+        choices[1..4].iter_mut().for_each(|choice| choice.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned())));
     }
     choices[chosen].overrides.clear();
     Knob {
@@ -125,7 +125,7 @@ fn protection(scenario: &Scenario, lang: Lang) -> Knob {
     }
 }
 
-fn propagation(scenario: &Scenario, lang: Lang) -> Knob {
+/*>>deadline_propagation_knob*/ fn propagation(scenario: &Scenario, lang: Lang) -> Knob {
     let client = scenario.policies.client.unwrap_or_default();
     let label = lang
         .fill(Text::RequestsDeadline, &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()]);
@@ -135,7 +135,7 @@ fn propagation(scenario: &Scenario, lang: Lang) -> Knob {
     })
 }
 
-fn attempts(lang: Lang) -> Knob {
+/*>>attempts_knob*/ fn attempts(lang: Lang) -> Knob {
     Knob::numeric(lang.translate(Text::RequestsAttemptsMost), 1.0, &[2.0, 3.0, 4.0], |count| {
         Choice::new(
             format_trimmed(count, 0),

@@ -1,4 +1,4 @@
-//! The rates of each layer over the last seconds, counted in the trace, and what waits in it now.
+//! The recent request rates of each layer of a call chain, counted from the trace, and the layer's current queue.
 
 use super::gauge::{self, Gauge};
 use crate::frame::Frame;
@@ -12,22 +12,33 @@ use switchyard::trace::{Event, EventKind, Incident, Site, Trace};
 use switchyard::world::{Clients, World};
 use switchyard_diagram::svg::Colour;
 
-/// Rates move on in steps, so that they can be read.
-const STEP: u64 = SECOND / 4;
-/// The most sources that are read, and the most streams of a layer: further classes join the last.
+/// The interval, in microseconds, at which rates are updated. Updating them continuously would make them unreadable.
+/*>>UPDATE_INTERVAL*/ const STEP: u64 = SECOND / 4;
+/// The maximum number of request sources that are read.
 const SOURCES_MAX: usize = 64;
+/// The maximum number of streams in a layer. Further classes are merged into the last stream.
 const STREAMS_MAX: usize = 3;
 
+// Indices into `Layer::gauges`.
+pub const RETRY_GAUGE: usize = 0;
+pub const GUARD_GAUGE: usize = 1;
+pub const ADMISSION_GAUGE: usize = 2;
+
+// Indices into `Layer::lost`.
+pub const LOST_AT_GUARD: usize = 0;
+pub const LOST_AT_ADMISSION: usize = 1;
+pub const LOST_AT_SERVER: usize = 2;
+
 pub struct Model {
-    /// The outermost first.
+    /// The layers of the call chain, outermost first.
     pub layers: Vec<Layer>,
-    /// The stretch that rates are counted over.
+    /// The length of the period over which rates are measured.
     pub window: Duration,
-    /// The rate of a flow that fills its lane.
+    /// The rate at which a flow is drawn at full thickness.
     pub full_rate: f64,
 }
 
-/// The sources at one depth of their chains. Rates are by the second.
+/// The request sources at one depth of their call chains. All rates are per second.
 #[derive(Default)]
 pub struct Layer {
     pub depth: usize,
@@ -38,9 +49,9 @@ pub struct Layer {
     pub timeout: Option<Duration>,
     pub hedge: Option<Duration>,
     pub attempts_max: u32,
-    /// First tries and retries of one class, or else classes.
+    /// The flows to draw: first attempts and retries if there is one class, or else one flow per class.
     pub streams: Vec<Stream>,
-    /// Retry policy, guards, admission.
+    /// The gauges of the retry policy, the guards and admission control, in that order.
     pub gauges: Vec<Gauge>,
     pub requested: f64,
     pub retried: f64,
@@ -51,10 +62,10 @@ pub struct Layer {
     pub lost: [FailureRates; 3],
     pub failed_attempts: FailureRates,
     pub failed: FailureRates,
-    /// The highest number of an attempt that was sent.
+    /// The highest attempt number sent within the window.
     pub highest_attempt: u32,
     pub backing_off: usize,
-    /// The stream of each waiting attempt, none if it is abandoned; the next to be served first.
+    /// The stream index of each waiting attempt in service order, or `None` if its client has abandoned it.
     pub queue: Vec<Option<u8>>,
 }
 
@@ -62,11 +73,11 @@ pub struct Stream {
     pub name: String,
     pub colour: Colour,
     pub sent: f64,
-    /// Refused by guards, and by admission.
-    pub refused: [f64; 2],
+    pub refused_by_guards: f64,
+    pub refused_by_admission: f64,
 }
 
-/// Rates by the reason of a failure.
+/// Failure rates, indexed by `Failure`.
 #[derive(Clone, Copy, Default)]
 pub struct FailureRates([f64; Failure::ALL.len()]);
 
@@ -75,14 +86,14 @@ impl FailureRates {
         self.0.iter().sum()
     }
 
-    /// The most frequent reason.
+    /// Returns the most frequent failure reason, or `None` if nothing failed.
     pub fn most_frequent(&self) -> Option<Failure> {
-        let most = self.0.iter().copied().fold(0.0, f64::max);
-        self.0.iter().position(|rate| *rate == most && most > 0.0).map(|place| Failure::ALL[place].0)
+        let max = self.0.iter().copied().fold(0.0, f64::max);
+        self.0.iter().position(|rate| *rate == max && max > 0.0).map(|index| Failure::ALL[index].0)
     }
 }
 
-/// A rate with no more digits than matter.
+/// Formats a rate per second, with fewer decimals for larger values.
 pub fn format_per_second(value: f64) -> String {
     if value > 0.0 && value < 0.1 {
         format_rate(value)
@@ -92,17 +103,17 @@ pub fn format_per_second(value: f64) -> String {
 }
 
 impl Model {
-    pub fn of(frame: &Frame, lang: Lang) -> Self {
+    /*>>from_frame*/ pub fn of(frame: &Frame, lang: Lang) -> Self {
         let world = past::world(frame);
         let trace = frame.trace();
         let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
-        let at_depth = |depth| sources.iter().copied().filter(|it| it.depth() == depth).collect::<Vec<_>>();
+        let at_depth = |depth| sources.iter().copied().filter(|source| source.depth() == depth).collect::<Vec<_>>();
         let groups = (0..).map(at_depth).take_while(|group| !group.is_empty());
         let layers = groups.map(|group| Layer::new(frame, lang, &group)).collect();
-        let requests = frame.view.metrics.clients().map_or(0, |figures| figures.requests);
-        let mean = requests as f64 / frame.view.now.as_secs_f64().max(1.0);
-        let (from, to) = window(frame, &trace, mean);
-        let mut model = Self { layers, window: to.since(from), full_rate: (1.2 * mean).max(1e-9) };
+        let requests = frame.view.metrics.clients().map_or(0, |metrics| metrics.requests);
+        let mean_rate = requests as f64 / frame.view.now.as_secs_f64().max(1.0);
+        let (from, to) = window(frame, &trace, mean_rate);
+        let mut model = Self { layers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
         let mut counter =
             Counter { world: &world, trace: &trace, rate_per_event: 1.0 / model.window.as_secs_f64(), retries: vec![] };
         for event in past::events_since(frame, &trace, from).take_while(|event| event.at < to) {
@@ -110,7 +121,7 @@ impl Model {
         }
         model.fill_queues(frame, &world);
         for layer in &model.layers {
-            let offered = layer.streams.iter().map(|stream| stream.sent + stream.refused[0]);
+            let offered = layer.streams.iter().map(|stream| stream.sent + stream.refused_by_guards);
             model.full_rate = offered.chain([layer.answered, layer.wasted]).fold(model.full_rate, f64::max);
         }
         model
@@ -121,10 +132,10 @@ impl Model {
     }
 
     fn fill_queues(&mut self, frame: &Frame, world: &World) {
-        let abandoned = frame.view.metrics.clients().map_or(&[][..], |figures| &figures.abandoned);
-        for (task, class, number) in world.waiting_attempts() {
+        let abandoned = frame.view.metrics.clients().map_or(&[][..], |metrics| &metrics.abandoned);
+        for (task, class, attempt) in world.waiting_attempts() {
             if let Some(layer) = self.layer(class) {
-                let stream = layer.stream(class, number) as u8;
+                let stream = layer.stream(class, attempt) as u8;
                 layer.queue.push(abandoned.binary_search(&task).is_err().then_some(stream));
             }
         }
@@ -134,11 +145,11 @@ impl Model {
     }
 }
 
-/// Two seconds, or what eight requests take; less where the events of that time are out of reach.
-fn window(frame: &Frame, trace: &Trace, mean: f64) -> (Time, Time) {
+/// Returns the period over which rates are measured: two seconds or, below one request per second, long enough for about eight requests. The period is shorter if its earliest events are outside the event window.
+fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
     let horizon = past::window_start(frame, trace);
-    let length = if mean < 1.0 { ((8.0 / mean.max(1e-6)) as u64).next_power_of_two() } else { 2 } * SECOND;
+    let length = if mean_rate < 1.0 { ((8.0 / mean_rate.max(1e-6)) as u64).next_power_of_two() } else { 2 } * SECOND;
     let to = Time(now.0 - now.0 % STEP);
     if to == Time::ZERO && horizon == to {
         (to, Time(STEP))
@@ -156,10 +167,10 @@ impl Layer {
             classes.extend(Some(source.class()).filter(|class| !classes.contains(class)));
         }
         let names: Vec<_> = classes.iter().map(|class| frame.class_name(lang, *class)).collect();
-        let serves = |node: &NodeId| sources.iter().any(|it| it.nodes().is_empty() || it.nodes().contains(node));
+        let serves = |node: &NodeId| sources.iter().any(|source| source.nodes().is_empty() || source.nodes().contains(node));
         let attempts_max = sources.iter().map(|source| source.schedule().attempts).max().unwrap_or(1);
         let hedge = sources[0].schedule().hedge;
-        let stream = |name: &str, colour| Stream { name: name.to_owned(), colour, sent: 0.0, refused: [0.0; 2] };
+        let stream = |name: &str, colour| Stream { name: name.to_owned(), colour, sent: 0.0, refused_by_guards: 0.0, refused_by_admission: 0.0 };
         let mut streams: Vec<_> = match classes.len() {
             1 if attempts_max == 1 => vec![stream(lang.translate(Text::Requests), Colour::Class0)],
             1 => vec![
@@ -196,13 +207,13 @@ impl Layer {
         }
     }
 
-    /// The stream of an attempt with this number.
-    fn stream(&self, class: ClassId, number: u32) -> usize {
-        let place = match self.classes.len() {
-            1 => usize::from(number > 1),
-            _ => self.classes.iter().position(|own| *own == class).unwrap_or(0),
+    /// Returns the stream index for the given `class` and one-based `attempt` number.
+    fn stream(&self, class: ClassId, attempt: u32) -> usize {
+        let index = match self.classes.len() {
+            1 => usize::from(attempt > 1),
+            _ => self.classes.iter().position(|candidate| *candidate == class).unwrap_or(0),
         };
-        place.min(self.streams.len() - 1)
+        index.min(self.streams.len() - 1)
     }
 
     pub fn sent(&self) -> f64 {
@@ -213,7 +224,7 @@ impl Layer {
         self.queue.iter().filter(|stream| stream.is_none()).count()
     }
 
-    /// Red when more requests fail than are answered.
+    /// Returns the colour for the goodput: red if more requests fail than are answered, or if requests are made and none is answered.
     pub fn goodput_colour(&self) -> Colour {
         if self.failed.sum() > self.answered || self.answered == 0.0 && self.requested > 0.0 {
             Colour::Bad
@@ -223,13 +234,13 @@ impl Layer {
     }
 }
 
-/// Adds events to the rates.
+/// An accumulator that turns events into rates.
 struct Counter<'a> {
     world: &'a World,
     trace: &'a Trace,
-    /// What one event adds to a rate.
+    /// The amount that one event adds to a rate.
     rate_per_event: f64,
-    /// The retries that were sent in the window, ascending.
+    /// The task IDs of the retries sent within the window, in ascending order.
     retries: Vec<TaskId>,
 }
 
@@ -238,7 +249,7 @@ impl Counter<'_> {
         match (&event.kind, event.site) {
             (&EventKind::TaskArrived { task, class, .. }, _) => {
                 let cause = event.cause.and_then(|cause| self.trace.get(cause));
-                let is_retry = matches!(cause.map(|it| &it.kind), Some(EventKind::Resilience(it)) if matches!(**it, Incident::RequestRetried { .. }));
+                let is_retry = matches!(cause.map(|cause| &cause.kind), Some(EventKind::Resilience(incident)) if matches!(**incident, Incident::RequestRetried { .. }));
                 self.retries.extend(is_retry.then_some(task));
                 let layer = model.layer(class)?;
                 let stream = layer.stream(class, 1 + u32::from(is_retry));
@@ -257,22 +268,22 @@ impl Counter<'_> {
                 let class = self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
                 let layer = model.layer(class)?;
                 let is_refused = admit.is_some() && site == Site::Gateway;
-                layer.lost[if is_refused { 1 } else { 2 }].0[reason as usize] += self.rate_per_event;
+                layer.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0[reason as usize] += self.rate_per_event;
                 let stream = layer.stream(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
-                layer.streams[stream].refused[1] += if is_refused { self.rate_per_event } else { 0.0 };
+                layer.streams[stream].refused_by_admission += if is_refused { self.rate_per_event } else { 0.0 };
             }
             _ => {}
         }
         Some(())
     }
 
-    /// The world forgets tasks soon after their end: then the first class that is served at the site.
+    /// Returns the class of `task`. The world discards tasks soon after they end, so this falls back to the first class served at `site`.
     fn class_of(&self, model: &Model, task: TaskId, site: Site) -> Option<ClassId> {
         let serves = |layer: &&Layer| if let Site::Worker(node) = site { layer.nodes.contains(&node) } else { true };
         self.world.class_of(task).or_else(|| model.layers.iter().find(serves)?.classes.first().copied())
     }
 
-    fn at_client(&self, layer: &mut Layer, class: ClassId, incident: &Incident) {
+    /*>>count_client_incident*/ fn at_client(&self, layer: &mut Layer, class: ClassId, incident: &Incident) {
         match *incident {
             Incident::RequestStarted { .. } => layer.requested += self.rate_per_event,
             Incident::RequestAnswered { .. } => layer.answered += self.rate_per_event,
@@ -285,9 +296,9 @@ impl Counter<'_> {
             Incident::RequestFailed { reason, attempts, guard, .. } => {
                 layer.failed.0[reason as usize] += self.rate_per_event;
                 if guard.is_some() || reason == Failure::ConcurrencyLimit {
-                    layer.lost[0].0[reason as usize] += self.rate_per_event;
+                    layer.lost[LOST_AT_GUARD].0[reason as usize] += self.rate_per_event;
                     let stream = layer.stream(class, attempts + 1);
-                    layer.streams[stream].refused[0] += self.rate_per_event;
+                    layer.streams[stream].refused_by_guards += self.rate_per_event;
                 }
             }
             _ => {}

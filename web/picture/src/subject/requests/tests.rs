@@ -1,5 +1,5 @@
 use super::PICTURE;
-use super::model::{Model, format_per_second};
+use super::model::{GUARD_GAUGE, Model, format_per_second};
 use crate::frame::Frame;
 use crate::player::Player;
 use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
@@ -10,7 +10,7 @@ use switchyard::guard::Circuit;
 use switchyard::subject::PictureKind;
 use switchyard::view::Health;
 
-const CROWD: &str = "version: 1
+/*>>MANY_CLIENTS*/ const CROWD: &str = "version: 1
 title: A crowd with all protections
 until: 3s
 nodes: [{name: a-worker-with-a-very-long-name-indeed, count: 300}]
@@ -35,7 +35,7 @@ workload:
   - {class: e, service: {fixed: 1s}}
 policies: {client: {timeout: 3s}}";
 
-fn at(player: &mut Player, millis: u64) -> Frame {
+/*>>frame_at*/ fn at(player: &mut Player, millis: u64) -> Frame {
     player.seek(Time(millis * 1_000));
     player.frame()
 }
@@ -45,29 +45,29 @@ fn texts(frame: &Frame, key: &str) -> String {
 }
 
 #[test]
-fn it_is_sound() {
+fn picture_is_legible_for_every_scenario() {
     assert_is_sound(PictureKind::Requests, &[CROWD, CHAIN]);
 }
 
 #[test]
-fn the_queue_is_that_of_the_workers() {
+fn queue_matches_the_queues_of_the_workers() {
     for key in ["circuit-breaker", "newest-first", "bulkhead", "leaky-bucket", "backpressure"] {
         for_each_frame(&mut player(key), 8, |frame| {
             let model = Model::of(frame, Lang::En);
             let abandoned = &frame.view.metrics.clients().unwrap().abandoned;
-            let all: usize = model.layers.iter().map(|layer| layer.queue.len()).sum();
-            assert_eq!(all as u64, frame.view.tally.waiting, "{key}");
-            // A view does not list what has reached a paused worker.
-            for layer in model.layers.iter().filter(|_| frame.view.workers.iter().all(|it| it.health == Health::Up)) {
+            let queued: usize = model.layers.iter().map(|layer| layer.queue.len()).sum();
+            assert_eq!(queued as u64, frame.view.tally.waiting, "{key}");
+            // A view does not list the tasks that have arrived at a paused worker.
+            for layer in model.layers.iter().filter(|_| frame.view.workers.iter().all(|worker| worker.health == Health::Up)) {
                 let queues = layer.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
                 let waiting: Vec<_> = queues.flat_map(|queue| &queue.tasks).collect();
-                let gone = waiting.iter().filter(|task| abandoned.contains(&task.id)).count();
+                let abandoned_count = waiting.iter().filter(|task| abandoned.contains(&task.id)).count();
                 assert_eq!(
                     texts(frame, &format!("waiting-{}", layer.depth)),
                     format!("{} waiting", waiting.len()),
                     "{key}"
                 );
-                assert_eq!(layer.abandoned(), gone, "{key}");
+                assert_eq!(layer.abandoned(), abandoned_count, "{key}");
             }
         });
     }
@@ -83,7 +83,7 @@ fn rates_are_the_growth_of_the_counts() {
             let model = Model::of(&frame, Lang::En);
             let after = &frame.view.metrics.clients().unwrap().layers;
             for ((layer, old), new) in model.layers.iter().zip(&before).zip(after) {
-                let grown = [
+                let increases = [
                     new.requests - old.requests,
                     new.attempts - old.attempts,
                     new.answered - old.answered,
@@ -91,7 +91,7 @@ fn rates_are_the_growth_of_the_counts() {
                 ];
                 assert_eq!(
                     [layer.requested, layer.sent(), layer.answered, layer.failed.sum()],
-                    grown.map(|it| it as f64 / 2.0),
+                    increases.map(|increase| increase as f64 / 2.0),
                     "{key}"
                 );
             }
@@ -101,7 +101,7 @@ fn rates_are_the_growth_of_the_counts() {
 }
 
 #[test]
-fn the_breaker_is_told_as_it_is() {
+fn caption_and_gauge_match_the_breaker_state() {
     let mut player = player("breaker-or-outage");
     let mut open = 0;
     for millis in (1..15).rev().map(|second| second * 1_000) {
@@ -123,10 +123,10 @@ fn a_budget_that_refuses_is_empty() {
         let end = player.frame();
         let failures = &end.view.metrics.clients().unwrap().failures;
         for count in failures.iter().filter(|count| count.reason == switchyard::failure::Failure::BudgetSpent) {
-            let moment = end.trace().get(count.last.unwrap()).unwrap().at;
-            player.seek(moment);
+            let time = end.trace().get(count.last.unwrap()).unwrap().at;
+            player.seek(time);
             let model = Model::of(&player.frame(), Lang::En);
-            let reading = &model.layers[0].gauges[1].readings[0];
+            let reading = &model.layers[0].gauges[GUARD_GAUGE].readings[0];
             assert!(reading.level[0] <= reading.mark.unwrap_or(0.0), "{key}: {}", reading.text);
             refusals += 1;
         }
@@ -135,9 +135,9 @@ fn a_budget_that_refuses_is_empty() {
 }
 
 #[test]
-fn a_fault_beyond_the_reach_is_remembered() {
-    let said = (PICTURE.caption)(&at(&mut player("metastable"), 20_000), Lang::En).text;
-    assert!(said.starts_with("The fault ended 14 s ago, yet goodput is 0 /s"), "{said}");
+fn caption_reports_a_fault_older_than_the_event_window() {
+    let caption = (PICTURE.caption)(&at(&mut player("metastable"), 20_000), Lang::En).text;
+    assert!(caption.starts_with("The fault ended 14 s ago, yet goodput is 0 /s"), "{caption}");
 }
 
 #[test]
@@ -150,9 +150,9 @@ fn work_on_forgotten_tasks_counts_as_served() {
 #[test]
 fn each_knob_changes_the_result() {
     let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
-    // Without a fault no protection has anything to do.
+    // `retry-storm` has no fault, so the choice of protection makes no difference there.
     for (key, scenario) in
-        scenarios.filter(|(key, it)| PictureKind::of(it) == PictureKind::Requests && *key != "retry-storm")
+        scenarios.filter(|(key, scenario)| PictureKind::of(scenario) == PictureKind::Requests && *key != "retry-storm")
     {
         let result = |choice: &crate::subject::Choice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
@@ -160,7 +160,7 @@ fn each_knob_changes_the_result() {
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
-        let own = result(&knob.choices[knob.chosen]);
-        assert!(knob.choices.iter().filter(|it| !it.overrides.is_empty()).any(|it| result(it) != own), "{key}");
+        let baseline = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().filter(|choice| !choice.overrides.is_empty()).any(|choice| result(choice) != baseline), "{key}");
     }
 }

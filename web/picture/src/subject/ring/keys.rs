@@ -1,4 +1,4 @@
-//! The owners of keys: where a fresh balancer of the kind in force sends each, when all nodes are idle.
+//! Computes the owner of each key: the node to which a new instance of the current balancer sends it when all nodes are idle.
 
 use super::owners::{ITEMS_MAX, Method, Owners, RingItem, State, points};
 use crate::frame::Frame;
@@ -23,12 +23,12 @@ pub const METHODS: [&str; 7] =
 struct OwnersQuery {
     policy: BalancePolicy,
     keys: u32,
-    /// Before the last change, and now.
+    /// The nodes before the last membership change, and now.
     nodes: [Vec<NodeState>; 2],
 }
 
 thread_local! {
-    /// The last two answers, one for each stage: a Maglev table takes longer to fill than a frame lasts.
+    /// The last two results, one for each of two compared runs. Filling a Maglev table takes longer than one animation frame.
     static CACHE: RefCell<Vec<(OwnersQuery, Rc<Owners>)>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -36,18 +36,18 @@ pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
     let view = &frame.view.balance_policy;
     let mut policy = BalancePolicy::new(view.key).filter(|_| METHODS.contains(&view.key))?;
     view.params.iter().try_for_each(|(key, value)| policy.set(key, value.clone())).ok()?;
-    let keys = frame.session().scenario().workload.iter().filter_map(|it| Some(it.keys.as_ref()?.count)).max()?;
+    let keys = frame.session().scenario().workload.iter().filter_map(|source| Some(source.keys.as_ref()?.count)).max()?;
     let now = nodes(frame);
     now.iter().find(|node| node.eligible)?;
     let before = nodes_before_change(frame, now.clone()).filter(|nodes| nodes.iter().any(|node| node.eligible));
-    let question = OwnersQuery { policy, keys, nodes: [before.unwrap_or_else(|| now.clone()), now] };
-    CACHE.with_borrow_mut(|answers| {
-        if let Some((_, known)) = answers.iter().find(|(asked, _)| *asked == question) {
-            return Some(Rc::clone(known));
+    let query = OwnersQuery { policy, keys, nodes: [before.unwrap_or_else(|| now.clone()), now] };
+    CACHE.with_borrow_mut(|cache| {
+        if let Some((_, cached)) = cache.iter().find(|(cached_query, _)| *cached_query == query) {
+            return Some(Rc::clone(cached));
         }
-        let owners = Rc::new(question.compute_owners()?);
-        answers.truncate(1);
-        answers.insert(0, (question, Rc::clone(&owners)));
+        let owners = Rc::new(query.compute_owners()?);
+        cache.truncate(1);
+        cache.insert(0, (query, Rc::clone(&owners)));
         Some(owners)
     })
 }
@@ -61,17 +61,17 @@ fn nodes(frame: &Frame) -> Vec<NodeState> {
     states.collect()
 }
 
-/// The nodes without what happened at the last moment at which one joined, left, or was given up.
+/// Returns `nodes` as they were before the last instant at which a node joined, left or was declared down.
 fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
     let trace = frame.trace();
-    let mut moment = None;
-    let past = frame.timeline.marks().iter().rev().filter(|notable| notable.seq < frame.view.next);
-    for event in past.filter_map(|notable| trace.get(notable.seq)) {
+    let mut change_time = None;
+    let past = frame.timeline.marks().iter().rev().filter(|mark| mark.seq < frame.view.next);
+    for event in past.filter_map(|mark| trace.get(mark.seq)) {
         let (node, removed, up) = match event.kind {
-            _ if moment.is_some_and(|moment| event.at < moment) => break,
+            _ if change_time.is_some_and(|change_time| event.at < change_time) => break,
             EventKind::NodeAdded { node } => (node, true, false),
             EventKind::NodeRemoved { node } => (node, false, true),
-            // A return has no mark of its own: a node that was given up and is no longer suspected has come back.
+            // A recovery has no timeline mark. A node that was declared down and is no longer suspected has recovered.
             EventKind::NodeDown { node, .. } => (node, false, frame.worker(node)?.suspected),
             _ => continue,
         };
@@ -79,7 +79,7 @@ fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<N
         state.removed = removed;
         state.up = up;
         state.eligible = up;
-        moment = Some(event.at);
+        change_time = Some(event.at);
     }
     Some(nodes)
 }
@@ -87,34 +87,34 @@ fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<N
 impl OwnersQuery {
     fn compute_owners(&self) -> Option<Owners> {
         let Self { policy, keys, nodes } = self;
-        // Rendezvous hashes every key with every node.
+        // Limit the number of keys, because rendezvous hashing hashes every key with every node.
         let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, ITEMS_MAX) as u32);
         let other = BalancePolicy::new(METHODS[usize::from(policy.key() == METHODS[0])])?;
         let [[from, to], [other_from, other_to]] =
             [policy, &other].map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
         let circles = nodes.each_ref().map(|nodes| Circle::of(policy, nodes));
-        let draw_item = |(number, (from, to))| {
+        let to_item = |(number, (from, to))| {
             let position = circles[1].as_ref().map_or(0.0, |circle| circle.key_position(Key::Numbered(number)));
             RingItem { number, position, from, to, state: State::Present }
         };
         let on_ring = |side: usize| {
-            let all = circles[side].iter().flat_map(Circle::points);
-            points(all.filter(|(_, node)| nodes[side][node.index()].eligible))
+            let ring_points = circles[side].iter().flat_map(Circle::points);
+            points(ring_points.filter(|(_, node)| nodes[side][node.index()].eligible))
         };
         Some(Owners {
             method: Method::Balancer(policy.clone()),
             alternative: (Method::Balancer(other), other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect()),
-            items: (0..).zip(from.into_iter().zip(to)).map(draw_item).collect(),
+            items: (0..).zip(from.into_iter().zip(to)).map(to_item).collect(),
             total: *keys as usize,
             noun: Text::RingKeys,
-            members: nodes.each_ref().map(|all| all.iter().filter(|it| it.eligible).map(|it| it.id).collect()),
+            members: nodes.each_ref().map(|states| states.iter().filter(|node| node.eligible).map(|node| node.id).collect()),
             points: [0, 1].map(on_ring),
             transfers: Vec::new(),
         })
     }
 }
 
-/// The node of each of the first keys.
+/// Returns the node that `policy` picks for each of the first `count` keys.
 fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId> {
     let mut balancer = policy.build();
     let rng = &mut Rng::at(0, [0, 0]);

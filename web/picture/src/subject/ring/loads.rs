@@ -1,4 +1,4 @@
-//! The tasks on each node, each with its key, under the bound where loads have one.
+//! Draws a column of tasks for each node, labelled with their keys, and the load limit if the balancer uses bounded loads.
 
 use super::owners::{MOVED, Method, Owners, colour};
 use crate::parts::{centred_label, heading_style, name_style};
@@ -12,43 +12,44 @@ use switchyard::balance::circle::task_limit;
 use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The most columns, and the most tasks in one that are told apart.
+/// The maximum number of columns.
 const COLUMNS_MAX: usize = 12;
+/// The maximum number of tasks that are drawn individually in a column.
 const TASKS_MAX: usize = 10;
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let note = if owners.is_bounded() { canvas.translate(Text::RingLoadsKeys) } else { "" };
-    let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
-    let area = title_row(pen, area, kind, canvas.translate(Text::RingLoads), note);
+    let style = if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
+    let area = title_row(svg, area, style, canvas.translate(Text::RingLoads), note);
     let workers = visible_workers(canvas.frame, COLUMNS_MAX, |_| false);
     let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
-    let most = workers.iter().map(|worker| load(worker)).chain(bounds.iter().flatten().map(|it| it + 1)).max();
+    let max_load = workers.iter().map(|worker| load(worker)).chain(bounds.iter().flatten().map(|bound| bound + 1)).max();
     let floor = area.bottom() - 16.0;
-    let most = most.unwrap_or(0).max(4);
-    let each = (area.height - 20.0)
-        / if most <= TASKS_MAX { most.next_multiple_of(2) as f64 } else { ticks::axis_max(most as f64) };
-    for (place, worker) in workers.iter().enumerate() {
-        let column = area.cell(place, [workers.len(), 1], 0.0);
+    let max_load = max_load.unwrap_or(0).max(4);
+    let task_height = (area.height - 20.0)
+        / if max_load <= TASKS_MAX { max_load.next_multiple_of(2) as f64 } else { ticks::axis_max(max_load as f64) };
+    for (index, worker) in workers.iter().enumerate() {
+        let column = area.cell(index, [workers.len(), 1], 0.0);
         let x = column.middle().0;
-        let wide = (column.width * 0.8).min(80.0);
-        pen.line([x - wide / 2.0, floor, x + wide / 2.0, floor], Style::line(colour(worker.id), 3.0));
-        let digits = worker.name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+        let width = (column.width * 0.8).min(80.0);
+        svg.line([x - width / 2.0, floor, x + width / 2.0, floor], Style::line(colour(worker.id), 3.0));
+        let digits = worker.name.trim_start_matches(|ch: char| !ch.is_ascii_digit());
         let foot = Area::new(column.x, floor + 3.0, column.width, 13.0);
-        centred_label(pen, foot, TextStyle::new(11.0, Colour::Text), &[&worker.name, digits]);
-        keyed_group(pen, &format!("load-{}", worker.id.0), (x, floor - 2.0), |pen| {
-            stack(pen, canvas, owners, worker, [wide, each])
+        centred_label(svg, foot, TextStyle::new(11.0, Colour::Text), &[&worker.name, digits]);
+        keyed_group(svg, &format!("load-{}", worker.id.0), (x, floor - 2.0), |svg| {
+            stack(svg, canvas, owners, worker, [width, task_height])
         });
-        if let Some(y) = bounds[place].map(|bound| floor - 3.0 - each * bound as f64) {
-            pen.line([column.x, y, column.right(), y], Style::line(Colour::Bad, 1.5).dash("5 3"));
+        if let Some(y) = bounds[index].map(|bound| floor - 3.0 - task_height * bound as f64) {
+            svg.line([column.x, y, column.right(), y], Style::line(Colour::Bad, 1.5).dash("5 3"));
         }
     }
     if let Some(bound) = bounds.iter().flatten().max() {
         // A node may hold more than the bound, which falls as tasks end.
         let above = workers.iter().rev().take(3).map(|worker| load(worker)).fold(*bound, usize::max);
-        let kind = TextStyle::new(11.0, Colour::Bad).bold().end();
-        let y = floor - 7.0 - each * above as f64;
+        let style = TextStyle::new(11.0, Colour::Bad).bold().end();
+        let y = floor - 7.0 - task_height * above as f64;
         if y > area.y + 6.0 {
-            pen.text(area.right(), y, kind, &canvas.fill(Text::RingBound, &[&bound.to_string()]));
+            svg.text(area.right(), y, style, &canvas.fill(Text::RingBound, &[&bound.to_string()]));
         }
     }
 }
@@ -57,34 +58,34 @@ fn load(worker: &WorkerView) -> usize {
     worker.running.len() + worker.queue.length
 }
 
-/// The bound for the next task.
+/// Returns the load limit of `worker` that applies to the next task.
 fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usize> {
     let Method::Balancer(policy) = &owners.method else { return None };
     let members = || owners.members[1].iter().filter_map(|node| canvas.frame.worker(*node));
     let tasks = members().map(load).sum::<usize>() + 1;
-    let weight = members().map(|it| u64::from(it.weight)).sum();
-    // A bound far above all tasks together bounds nothing, and would flatten the columns.
+    let weight = members().map(|member| u64::from(member.weight)).sum();
+    // A limit far above the total number of tasks has no effect, and would flatten the columns.
     task_limit(policy, tasks as u64, worker.weight, weight)
         .map(|bound| bound as usize)
         .filter(|bound| *bound <= tasks + 2)
 }
 
-/// Upwards from the origin. A task has the colour of its key's owner, so one that overflowed stands out.
-fn stack(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, worker: &WorkerView, [wide, each]: [f64; 2]) {
-    if load(worker) > TASKS_MAX || each < 4.0 {
-        let bar = Area::new(-wide / 2.0, -each * load(worker) as f64, wide, each * load(worker) as f64);
-        pen.rect(bar, 2.0, Style::fill(colour(worker.id)));
-        return centred_label(pen, bar, TextStyle::new(11.0, Colour::OnClass).bold(), &[&load(worker).to_string()]);
+/// Draws a worker's tasks upwards from the origin. Under bounded loads a task has the colour of its key's owner, so tasks that overflowed to another node are easy to spot.
+/*>>draw_stack*/ fn stack(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, worker: &WorkerView, [width, task_height]: [f64; 2]) {
+    if load(worker) > TASKS_MAX || task_height < 4.0 {
+        let bar = Area::new(-width / 2.0, -task_height * load(worker) as f64, width, task_height * load(worker) as f64);
+        svg.rect(bar, 2.0, Style::fill(colour(worker.id)));
+        return centred_label(svg, bar, TextStyle::new(11.0, Colour::OnClass).bold(), &[&load(worker).to_string()]);
     }
-    for (place, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
-        let block = Area::new(-wide / 2.0, -each * (place + 1) as f64, wide, each).inset(0.0, each.min(24.0) / 16.0);
-        let draw_item = owners.item_of(canvas.frame, task.id);
-        let home = draw_item.filter(|_| owners.is_bounded()).map_or(worker.id, |draw_item| draw_item.to);
-        let look = Style::fill(colour(home));
-        pen.rect(block, 3.0, if home == worker.id { look } else { look.edge(MOVED, (each / 8.0).min(3.5)) });
-        if let Some(draw_item) = draw_item {
-            let names = [owners.name_of(canvas.lang, draw_item), draw_item.number.to_string()];
-            centred_label(pen, block, TextStyle::new(11.0, Colour::OnClass).bold(), &[&names[0], &names[1]]);
+    for (index, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
+        let block = Area::new(-width / 2.0, -task_height * (index + 1) as f64, width, task_height).inset(0.0, task_height.min(24.0) / 16.0);
+        let item = owners.item_of(canvas.frame, task.id);
+        let owner = item.filter(|_| owners.is_bounded()).map_or(worker.id, |item| item.to);
+        let style = Style::fill(colour(owner));
+        svg.rect(block, 3.0, if owner == worker.id { style } else { style.edge(MOVED, (task_height / 8.0).min(3.5)) });
+        if let Some(item) = item {
+            let names = [owners.name_of(canvas.lang, item), item.number.to_string()];
+            centred_label(svg, block, TextStyle::new(11.0, Colour::OnClass).bold(), &[&names[0], &names[1]]);
         }
     }
 }

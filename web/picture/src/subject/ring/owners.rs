@@ -1,4 +1,4 @@
-//! Ownership before and after the last membership change. Keys and the replicas of shards are alike here.
+//! Ownership before and after the last membership change. Keys and shard replicas are both treated as "items".
 
 use crate::frame::{Frame, StageSide};
 use crate::subject::balance::reason::balancer_name;
@@ -9,21 +9,22 @@ use switchyard::partition::Partitioner;
 use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
-/// The most things that are drawn; of more, a sample is.
+/// The maximum number of items that are drawn. Larger sets are sampled.
 pub const ITEMS_MAX: usize = 600;
-/// A ring with more points is not drawn as one.
+/// The maximum number of points for which a hash ring is drawn as a ring.
 const POINTS_MAX: usize = 8_192;
-/// The colour of what moves, which no node has.
+/// The colour of moved items, which is not used for any node.
 pub const MOVED: Colour = Colour::Class1;
 
 /// A key, or one replica of a shard.
 #[derive(Clone, Copy)]
 pub struct RingItem {
     pub number: u32,
-    /// Where it is on the ring, in turns.
+    /// The position on the ring, as a fraction of a full turn.
     pub position: f64,
-    /// Its owner before the change, and after it.
+    /// The owner before the membership change.
     pub from: NodeId,
+    /// The owner after the membership change.
     pub to: NodeId,
     pub state: State,
 }
@@ -31,7 +32,7 @@ pub struct RingItem {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum State {
     Present,
-    /// Its owner has no copy yet, or none any more.
+    /// The owner has not yet received a copy, or no longer has one.
     Missing,
     Lost,
 }
@@ -50,18 +51,18 @@ pub enum Method {
 
 pub struct Owners {
     pub method: Method,
-    /// The method that it is compared with, and whether each thing would move by that.
+    /// The method used for comparison, and whether each item would move under it.
     pub alternative: (Method, Vec<bool>),
     pub items: Vec<RingItem>,
-    /// How many things there are, of which `items` may be a sample.
+    /// The total number of items, of which `items` may be a sample.
     pub total: usize,
-    /// What things are called.
+    /// The plural noun for the items: keys, shards or copies.
     pub noun: Text,
-    /// The members before and after.
+    /// The member nodes before and after the change.
     pub members: [Vec<NodeId>; 2],
-    /// The points of the ring before and after, clockwise; none without a ring.
+    /// The ring's points before and after the change, in clockwise order. Empty if there is no ring.
     pub points: [Vec<(f64, NodeId)>; 2],
-    /// The copies under way: from where to where, and how far, from 0 to 1.
+    /// The copies in progress: source, destination, and progress from 0 to 1.
     pub transfers: Vec<(NodeId, NodeId, f64)>,
 }
 
@@ -78,47 +79,47 @@ impl Owners {
         matches!(&self.method, Method::Balancer(policy) if policy.key() == "bounded_load")
     }
 
-    /// The nodes that left, and those that joined.
+    /// Returns the nodes that left and the nodes that joined.
     pub fn left_and_joined(&self) -> [Vec<NodeId>; 2] {
-        let only = |side: usize| self.members[side].iter().filter(move |node| !self.members[1 - side].contains(node));
-        [0, 1].map(|side| only(side).copied().collect())
+        let only_in = |side: usize| self.members[side].iter().filter(move |node| !self.members[1 - side].contains(node));
+        [0, 1].map(|side| only_in(side).copied().collect())
     }
 
-    /// The share of the things that are of a kind.
-    pub fn share(&self, is: impl Fn(&RingItem) -> bool) -> f64 {
-        self.items.iter().filter(|draw_item| is(draw_item)).count() as f64 / self.items.len().max(1) as f64
+    /// Returns the fraction of items that satisfy `predicate`.
+    pub fn share(&self, predicate: impl Fn(&RingItem) -> bool) -> f64 {
+        self.items.iter().filter(|item| predicate(item)).count() as f64 / self.items.len().max(1) as f64
     }
 
-    /// The share that would move by the other method.
+    /// Returns the fraction of items that would move under the alternative method.
     pub fn alternative_share(&self) -> f64 {
         self.alternative.1.iter().filter(|moves| **moves).count() as f64 / self.alternative.1.len().max(1) as f64
     }
 
-    /// The least share that has to move from one even split to the other. Hashes split by chance, so less may move.
+    /// Returns the minimum fraction of items that must move to keep an even distribution. Hashing distributes items randomly, so fewer may actually move.
     pub fn moved_share_min(&self) -> f64 {
         let shares = self.left_and_joined().into_iter().zip(&self.members);
-        shares.map(|(changed, all)| changed.len() as f64 / all.len().max(1) as f64).fold(0.0, f64::max)
+        shares.map(|(changed, members)| changed.len() as f64 / members.len().max(1) as f64).fold(0.0, f64::max)
     }
 
-    /// How many things a node owned, and owns.
+    /// Returns the number of items that `node` owns before and after the change.
     pub fn counts(&self, node: NodeId) -> [usize; 2] {
-        self.items.iter().fold([0, 0], |[a, b], it| [a + usize::from(it.from == node), b + usize::from(it.to == node)])
+        self.items.iter().fold([0, 0], |[before, after], item| [before + usize::from(item.from == node), after + usize::from(item.to == node)])
     }
 
-    /// The key of a task, where it is one of the things.
+    /// Returns the item for the key of `task`, if it is among `items`.
     pub fn item_of(&self, frame: &Frame, task: TaskId) -> Option<&RingItem> {
         let key = with_world(frame, |world| world.task_detail(task)?.key)?;
         let number = match &frame.session().scenario().data {
             Some(data) => switchyard::partition::shard_of(&key, data.shards),
             None => key.strip_prefix("key-")?.parse().ok()?,
         };
-        self.items.get(self.items.partition_point(|it| it.number < number)).filter(|it| it.number == number)
+        self.items.get(self.items.partition_point(|item| item.number < number)).filter(|item| item.number == number)
     }
 
-    pub fn name_of(&self, lang: Lang, draw_item: &RingItem) -> String {
+    pub fn name_of(&self, lang: Lang, item: &RingItem) -> String {
         match self.method {
-            Method::Balancer(_) => switchyard::balance::Key::Numbered(draw_item.number).to_string(),
-            Method::Partitioner(_) => lang.fill(Text::RingShard, &[&draw_item.number.to_string()]),
+            Method::Balancer(_) => switchyard::balance::Key::Numbered(item.number).to_string(),
+            Method::Partitioner(_) => lang.fill(Text::RingShard, &[&item.number.to_string()]),
         }
     }
 }
@@ -132,15 +133,15 @@ impl Method {
     }
 }
 
-/// The points of a ring, unless they are too many.
-pub fn points(all: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
-    Some(all.take(POINTS_MAX + 1).collect::<Vec<_>>()).filter(|points| points.len() <= POINTS_MAX).unwrap_or_default()
+/// Collects the points of a ring. The result is empty if there are more than `POINTS_MAX`.
+pub fn points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
+    Some(ring_points.take(POINTS_MAX + 1).collect::<Vec<_>>()).filter(|points| points.len() <= POINTS_MAX).unwrap_or_default()
 }
 
-/// Asks the world of the frame's own branch.
-pub fn with_world<T>(frame: &Frame, ask: impl FnOnce(&World) -> T) -> T {
+/// Calls `query` with the `World` of the branch that `frame` shows.
+pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
     let session = frame.session();
-    ask(session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world()))
+    query(session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world()))
 }
 
 pub fn colour(node: NodeId) -> Colour {
@@ -157,7 +158,7 @@ pub fn colour(node: NodeId) -> Colour {
     COLOURS[node.index() % COLOURS.len()]
 }
 
-/// Each with its spelling in a scenario, and its name.
+/// Each partitioner with its key in scenario files and its display name.
 pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
     (Partitioner::Ring, "ring", Text::RingByRing),
     (Partitioner::Rendezvous, "rendezvous", Text::RingByRendezvous),
@@ -167,6 +168,6 @@ pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
 ];
 
 pub fn key_and_label(partitioner: Partitioner) -> (&'static str, Text) {
-    let (_, key, name) = PARTITIONERS.into_iter().find(|it| it.0 == partitioner).unwrap_or(PARTITIONERS[0]);
+    let (_, key, name) = PARTITIONERS.into_iter().find(|entry| entry.0 == partitioner).unwrap_or(PARTITIONERS[0]);
     (key, name)
 }

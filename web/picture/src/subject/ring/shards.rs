@@ -1,4 +1,4 @@
-//! The owners of shards: where the partitioner wants each replica, and whether it is there yet.
+//! Computes the owners of shards: the node to which the partitioner assigns each replica, and whether the replica has arrived.
 
 use super::owners::{ITEMS_MAX, Method, Owners, RingItem, State, points, with_world};
 use crate::frame::Frame;
@@ -6,7 +6,7 @@ use crate::text::Text;
 use switchyard::ids::NodeId;
 use switchyard::partition::{Layout, Partitioner};
 
-/// The most hashes of one layout for a frame: rendezvous takes one for each replica and node.
+/// The maximum number of hashes per layout and frame. Rendezvous hashing needs one for each replica and node.
 const HASHES_MAX: usize = 12_000;
 
 pub fn owners(frame: &Frame) -> Option<Owners> {
@@ -19,25 +19,25 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         let members = layouts.map(|layout| layout.members().to_vec());
         let count =
             u64::from(data.shards).min((ITEMS_MAX.min(HASHES_MAX.checked_div(members[1].len())?) / replicas) as u64);
-        let sample = || (0..count).map(|place| (place * u64::from(data.shards) / count) as u32);
-        let draw_item = |(number, [from, to]): (u32, [NodeId; 2])| {
+        let sample = || (0..count).map(|index| (index * u64::from(data.shards) / count) as u32);
+        let to_item = |(number, [from, to]): (u32, [NodeId; 2])| {
             let state = if sharding.has(to, number) { State::Present } else { State::Missing };
             let state = if sharding.is_lost(number) { State::Lost } else { state };
             RingItem { number, position: layouts[1].place(number), from, to, state }
         };
-        let other = if data.partitioner == Partitioner::Modulo { Partitioner::Rendezvous } else { Partitioner::Modulo };
-        let others = members.clone().map(|members| Layout::new(other, [data.shards, 0], seed, members));
-        let would = sample().flat_map(|shard| moves(others.each_ref(), shard, replicas));
+        let alternative = if data.partitioner == Partitioner::Modulo { Partitioner::Rendezvous } else { Partitioner::Modulo };
+        let alternative_layouts = members.clone().map(|members| Layout::new(alternative, [data.shards, 0], seed, members));
+        let alternative_moves = sample().flat_map(|shard| moves(alternative_layouts.each_ref(), shard, replicas));
         let transfer = |to: &NodeId| {
-            let (_, from, begun) = sharding.incoming(*to)?;
-            let since =
-                begun.and_then(|seq| Some(frame.view.now.since(frame.trace().get(seq)?.at))).unwrap_or_default();
-            Some((from, *to, (since.as_secs_f64() * data.rate / data.size).min(1.0)))
+            let (_, from, start_seq) = sharding.incoming(*to)?;
+            let elapsed =
+                start_seq.and_then(|seq| Some(frame.view.now.since(frame.trace().get(seq)?.at))).unwrap_or_default();
+            Some((from, *to, (elapsed.as_secs_f64() * data.rate / data.size).min(1.0)))
         };
         Some(Owners {
             method: Method::Partitioner(data.partitioner),
-            alternative: (Method::Partitioner(other), would.map(|(_, [from, to])| from != to).collect()),
-            items: sample().flat_map(|shard| moves(layouts, shard, replicas)).map(draw_item).collect(),
+            alternative: (Method::Partitioner(alternative), alternative_moves.map(|(_, [from, to])| from != to).collect()),
+            items: sample().flat_map(|shard| moves(layouts, shard, replicas)).map(to_item).collect(),
             total: data.shards as usize * replicas.min(members[1].len()),
             noun: if replicas > 1 { Text::RingCopies } else { Text::RingShards },
             points: layouts.map(|layout| points(layout.points())),
@@ -47,11 +47,10 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
     })
 }
 
-/// Each replica of a shard with its holder before and after. A new holder stands in for one that is no longer wanted, or else
-/// adds to the first.
+/// Returns each replica of `shard` with its holders before and after the change. A new holder is paired with a holder that was dropped, or else with the first previous holder.
 fn moves(layouts: [&Layout; 2], shard: u32, replicas: usize) -> Vec<(u32, [NodeId; 2])> {
     let [before, after] = layouts.map(|layout| layout.holders(shard, replicas));
-    let mut gone = before.iter().filter(|node| !after.contains(node));
-    let mut from = |to: &NodeId| if before.contains(to) { *to } else { *gone.next().or(before.first()).unwrap_or(to) };
+    let mut dropped = before.iter().filter(|node| !after.contains(node));
+    let mut from = |to: &NodeId| if before.contains(to) { *to } else { *dropped.next().or(before.first()).unwrap_or(to) };
     after.iter().map(|to| (shard, [from(to), *to])).collect()
 }

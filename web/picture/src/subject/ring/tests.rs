@@ -10,23 +10,23 @@ use switchyard::subject::PictureKind;
 use switchyard::trace::{Adjustment, EventKind, Incident};
 
 #[test]
-fn every_scenario_can_be_read() {
+fn picture_is_legible_for_every_scenario() {
     let tasks = "until: 3s\nversion: 1\nworkload: [{arrivals: {poisson: {rate: 9}}, service: {fixed: 1s}, keys: {count: 9999}}]";
-    let leaves = "script: [{at: 1s, remove_node: w1}, {at: 2s, remove_node: w2}]";
-    let long = "<b>a name that goes on and on, well beyond the room of any row & any caption</b>";
-    let others = [
-        format!("nodes: [{{count: 1000}}]\npolicies: {{balance: jump_hash}}\n{leaves}\n{tasks}"),
-        format!("nodes: [{{count: 2}}]\npolicies: {{balance: ketama}}\n{leaves}\n{tasks}"),
-        format!("nodes: [{{name: '{long}', count: 3}}]\npolicies: {{balance: bounded_load}}\n{tasks}"),
+    let removals = "script: [{at: 1s, remove_node: w1}, {at: 2s, remove_node: w2}]";
+    let long_name = "<b>a name that goes on and on, well beyond the room of any row & any caption</b>";
+    let edge_cases = [
+        format!("nodes: [{{count: 1000}}]\npolicies: {{balance: jump_hash}}\n{removals}\n{tasks}"),
+        format!("nodes: [{{count: 2}}]\npolicies: {{balance: ketama}}\n{removals}\n{tasks}"),
+        format!("nodes: [{{name: '{long_name}', count: 3}}]\npolicies: {{balance: bounded_load}}\n{tasks}"),
         format!("nodes: [{{count: 3}}]\npolicies: {{balance: round_robin}}\n{tasks}"),
         format!(
-            "nodes: [{{count: 2}}]\ndata: {{shards: 9, size: 1, rate: 1, partitioner: ring, points: 3}}\n{leaves}\n{tasks}"
+            "nodes: [{{count: 2}}]\ndata: {{shards: 9, size: 1, rate: 1, partitioner: ring, points: 3}}\n{removals}\n{tasks}"
         ),
         format!(
             "nodes: [{{count: 1}}]\ndata: {{shards: 5000, size: 1, rate: 1}}\nscript: [{{at: 1s, crash: w1}}]\n{tasks}"
         ),
     ];
-    assert_is_sound(PictureKind::Ring, &others.each_ref().map(String::as_str));
+    assert_is_sound(PictureKind::Ring, &edge_cases.each_ref().map(String::as_str));
 }
 
 #[test]
@@ -36,12 +36,12 @@ fn tasks_go_to_the_owner_that_is_drawn() {
         for_each_frame(&mut player(key), 4, |frame| {
             let owners = super::owners_of(frame).unwrap();
             for pick in RecentPicks::of(frame).picks.iter().take(20) {
-                let Some(draw_item) = owners.item_of(frame, pick.task) else { continue };
+                let Some(item) = owners.item_of(frame, pick.task) else { continue };
                 let has_overflowed = owners.is_bounded() && pick.candidates(frame).len() > 1;
-                assert_eq!(pick.node != draw_item.to, has_overflowed, "{key} at {}", pick.at);
+                assert_eq!(pick.node != item.to, has_overflowed, "{key} at {}", pick.at);
                 let points = &owners.points[1];
-                let next = points.iter().find(|point| point.0 >= draw_item.position).or(points.first());
-                assert!(next.is_none_or(|point| point.1 == draw_item.to), "{key}");
+                let next = points.iter().find(|point| point.0 >= item.position).or(points.first());
+                assert!(next.is_none_or(|point| point.1 == item.to), "{key}");
                 seen += 1;
             }
         });
@@ -54,10 +54,10 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
     let mut player = player("few-keys");
     player.seek(Time::NEVER);
     assert_eq!(player.frame().view.tally.moved, 4);
-    for (seconds, figure, row) in [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])] {
+    for (seconds, metric, row) in [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])] {
         player.seek(Time(seconds * SECOND));
         let drawn = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
-        assert_eq!(drawn.texts_of("figure"), vec![figure]);
+        assert_eq!(drawn.texts_of("figure"), vec![metric]);
         assert_eq!(&drawn.texts_of("node-1")[..], row);
         let moved = drawn.texts.iter().filter(|text| text.0.starts_with("B → ")).count();
         let caption = (PICTURE.caption)(&player.frame(), Lang::En);
@@ -69,8 +69,8 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
 }
 
 #[test]
-fn shards_arrive_as_the_trace_tells() {
-    let mut under_way = 0;
+fn shard_transfers_match_the_trace() {
+    let mut transfers_seen = 0;
     for_each_frame(&mut player("shard-join"), 8, |frame| {
         let mut planned = 0;
         let mut begun = 0;
@@ -85,15 +85,15 @@ fn shards_arrive_as_the_trace_tells() {
             }
         }
         let owners = super::owners_of(frame).unwrap();
-        let missing = owners.items.iter().filter(|draw_item| draw_item.state == State::Missing).count();
+        let missing = owners.items.iter().filter(|item| item.state == State::Missing).count();
         assert_eq!(missing, planned - arrived);
         assert_eq!(owners.transfers.len(), begun - arrived);
         let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
         assert_eq!((PICTURE.caption)(frame, Lang::En).detail.contains(&format!("to move: {missing}.")), missing > 0);
-        under_way += owners.transfers.len();
+        transfers_seen += owners.transfers.len();
     });
-    assert!(under_way > 0);
+    assert!(transfers_seen > 0);
 }
 
 #[test]
@@ -101,11 +101,11 @@ fn every_kind_of_knob_changes_the_result() {
     for key in ["few-keys", "hot-key", "shard-join", "shard-crash"] {
         let scenario = builtin::scenario(key).unwrap().with(&[("until", "45s")]).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
-        let [own, first] = [knob.chosen, 0].map(|place| {
-            let mut player = Player::new(knob.choices[place].apply_to(&scenario).unwrap()).unwrap();
+        let [baseline, first] = [knob.chosen, 0].map(|index| {
+            let mut player = Player::new(knob.choices[index].apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En).text
         });
-        assert_ne!(own, first, "{key}");
+        assert_ne!(baseline, first, "{key}");
     }
 }

@@ -1,4 +1,4 @@
-//! The ring: its arcs by owner, the arcs that changed hands, the keys, and a close-up of the points around the last key.
+//! Draws the hash ring: arcs coloured by owner, the arcs whose owner changed, the keys, and a close-up of the points around the last requested key.
 
 use super::dots::Dots;
 use super::owners::{MOVED, Owners, RingItem, colour};
@@ -14,157 +14,157 @@ use switchyard::balance::Key;
 use switchyard::ids::NodeId;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
 
-/// The ring is drawn in so many steps, about one for each pixel.
+/// The number of steps in which the ring is drawn, about one per pixel.
 const STEPS: usize = 1_080;
-/// So many points have their names on the ring.
-const NAMED_MAX: usize = 24;
+/// The maximum number of points for which each point gets a marker on the ring.
+/*>>MARKED_POINTS_MAX*/ const NAMED_MAX: usize = 24;
 
 #[derive(Clone, Copy)]
 struct Wheel {
-    middle: (f64, f64),
+    /*>>centre*/ middle: (f64, f64),
     radius: f64,
 }
 
-pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
     let outer = area.width.min(area.height) / 2.0;
     let band = (outer / 14.0).clamp(7.0, 18.0);
     let wheel = Wheel { middle: area.middle(), radius: outer - 1.35 * band - 1.0 };
     let [before, after] = owners.points.each_ref().map(|points| steps(points));
-    wheel.arcs(pen, wheel.radius, band, &|step| Some(colour(*after.get(step)?)));
+    wheel.arcs(svg, wheel.radius, band, &|step| Some(colour(*after.get(step)?)));
     let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED);
-    wheel.arcs(pen, wheel.radius + band, band * 0.7, &changed);
+    wheel.arcs(svg, wheel.radius + band, band * 0.7, &changed);
     let mut dots = Dots::default();
     let pitch = band * if owners.items.len() > 120 { 0.55 } else { 0.8 };
     let lanes = if owners.items.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
-    for (place, draw_item) in owners.items.iter().enumerate() {
+    for (index, item) in owners.items.iter().enumerate() {
         dots.add_item(
-            wheel.at(draw_item.position, wheel.radius - band * 0.6 - pitch * (0.7 + (place % lanes) as f64)),
-            draw_item,
+            wheel.at(item.position, wheel.radius - band * 0.6 - pitch * (0.7 + (index % lanes) as f64)),
+            item,
         );
     }
-    dots.draw(pen, pitch);
-    for (place, node) in owners.points[1].iter().filter(|_| owners.points[1].len() <= NAMED_MAX) {
-        let at = wheel.at(*place, wheel.radius);
-        pen.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
+    dots.draw(svg, pitch);
+    for (position, node) in owners.points[1].iter().filter(|_| owners.points[1].len() <= NAMED_MAX) {
+        let at = wheel.at(*position, wheel.radius);
+        svg.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
     }
-    let free = wheel.radius - band - pitch * lanes as f64;
-    let last = recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
+    let inner_radius = wheel.radius - band - pitch * lanes as f64;
+    let last_requested = recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     let hot = hot_key(canvas, owners);
-    for (draw_item, look) in
-        [(hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)), (last, Style::line(Colour::Text, 2.0))]
+    for (item, style) in
+        [(hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)), (last_requested, Style::line(Colour::Text, 2.0))]
     {
-        if let Some(at) = draw_item.map(|draw_item| wheel.at(draw_item.position, wheel.radius)) {
-            pen.circle(at.0, at.1, band * 0.8, look);
+        if let Some(at) = item.map(|item| wheel.at(item.position, wheel.radius)) {
+            svg.circle(at.0, at.1, band * 0.8, style);
         }
     }
-    wheel.middle(pen, canvas, owners, recent, free);
-    if let Some(draw_item) = last.or(owners.items.first()).filter(|_| free >= 120.0) {
+    wheel.middle(svg, canvas, owners, recent, inner_radius);
+    if let Some(item) = last_requested.or(owners.items.first()).filter(|_| inner_radius >= 120.0) {
         close_up(
-            pen,
+            svg,
             canvas,
             owners,
-            draw_item,
-            Area::around((wheel.middle.0, wheel.middle.1 + free * 0.36), free * 1.3, 80.0),
+            item,
+            Area::around((wheel.middle.0, wheel.middle.1 + inner_radius * 0.36), inner_radius * 1.3, 80.0),
         );
     }
     if let Some(hot) = hot.filter(|_| outer >= 110.0) {
         let text = canvas.fill(Text::RingHot, &[&Key::Numbered(hot.number).to_string()]);
-        pen.circle(area.x + 6.0, area.y + 8.0, 6.0, Style::fill(Colour::Bad));
-        pen.text(area.x + 16.0, area.y + 12.0, TextStyle::new(12.0, Colour::Bad).bold(), &text);
+        svg.circle(area.x + 6.0, area.y + 8.0, 6.0, Style::fill(Colour::Bad));
+        svg.text(area.x + 16.0, area.y + 12.0, TextStyle::new(12.0, Colour::Bad).bold(), &text);
     }
 }
 
-/// The most popular key, where popularity is skewed.
+/// Returns the most popular key if key popularity is skewed.
 fn hot_key<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
-    let is_skewed = canvas.frame.session().scenario().workload.iter().flat_map(|it| &it.keys).any(|it| it.skew > 0.0);
+    let is_skewed = canvas.frame.session().scenario().workload.iter().flat_map(|source| &source.keys).any(|keys| keys.skew > 0.0);
     owners.items.first().filter(|_| is_skewed && owners.noun == Text::RingKeys)
 }
 
-/// The owner of each step of a ring: that of the next point.
-fn steps(points: &[(f64, NodeId)]) -> Vec<NodeId> {
+/// Returns the owner of each step of the ring, which is the node of the next point clockwise.
+/*>>owners_by_step*/ fn steps(points: &[(f64, NodeId)]) -> Vec<NodeId> {
     let next = |step: usize| points.partition_point(|point| point.0 < (step as f64 + 0.5) / STEPS as f64);
     (0..STEPS).filter_map(|step| Some(points.get(next(step)).or(points.first())?.1)).collect()
 }
 
 impl Wheel {
-    fn at(self, turn: f64, radius: f64) -> (f64, f64) {
+    /*>>point_at*/ fn at(self, turn: f64, radius: f64) -> (f64, f64) {
         (self.middle.0 + radius * libm::sin(turn * TAU), self.middle.1 - radius * libm::cos(turn * TAU))
     }
 
-    /// Steps of one colour are one path. No arc is longer than a quarter, as SVG has none that closes.
-    fn arcs(self, pen: &mut SvgBuilder, radius: f64, thickness: f64, colour_at: &dyn Fn(usize) -> Option<Colour>) {
+    /// Draws the ring's arcs with one path per colour. Arcs are split at every quarter, because an SVG arc cannot be a full circle.
+    /*>>draw_arcs*/ fn arcs(self, svg: &mut SvgBuilder, radius: f64, thickness: f64, colour_at: &dyn Fn(usize) -> Option<Colour>) {
         let mut paths: Vec<(Colour, String)> = Vec::new();
         let mut start = 0;
-        let written = number(radius);
+        let radius_text = number(radius);
         for end in (1..=STEPS).filter(|end| end % (STEPS / 4) == 0 || colour_at(*end) != colour_at(end - 1)) {
             if let Some(colour) = colour_at(start) {
-                let place = paths.iter().position(|path| path.0 == colour).unwrap_or_else(|| {
+                let index = paths.iter().position(|path| path.0 == colour).unwrap_or_else(|| {
                     paths.push((colour, String::new()));
                     paths.len() - 1
                 });
                 let ends = [start, end].map(|step| self.at(step as f64 / STEPS as f64, radius));
                 let [[x, y], [to_x, to_y]] = ends.map(|(x, y)| [number(x), number(y)]);
-                let _ = write!(paths[place].1, "M{x} {y}A{written} {written} 0 0 1 {to_x} {to_y}");
+                let _ = write!(paths[index].1, "M{x} {y}A{radius_text} {radius_text} 0 0 1 {to_x} {to_y}");
             }
             start = end;
         }
-        paths.iter().for_each(|(colour, path)| pen.path(path, Style::line(*colour, thickness)));
+        paths.iter().for_each(|(colour, path)| svg.path(path, Style::line(*colour, thickness)));
     }
 
-    /// The number that matters, within a free radius.
-    fn middle(self, pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, free: f64) {
-        let (colour, [value, what, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
-        let size = (free * 0.3).clamp(20.0, 56.0);
-        let is_large = free >= 120.0;
+    /// Draws the headline metric at the centre, within `inner_radius`.
+    /*>>draw_metric*/ fn middle(self, svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, inner_radius: f64) {
+        let (colour, [value, metric_name, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
+        let size = (inner_radius * 0.3).clamp(20.0, 56.0);
+        let is_large = inner_radius >= 120.0;
         let x = self.middle.0;
-        let y = self.middle.1 - if is_large { free * 0.36 } else { 4.0 };
-        let kind = TextStyle::new(if is_large { 15.0 } else { 11.0 }, Colour::Text).middle();
-        keyed_group(pen, "figure", (x, y), |pen| {
-            pen.text(0.0, 0.0, TextStyle::new(size, colour).bold().middle(), &value)
+        let y = self.middle.1 - if is_large { inner_radius * 0.36 } else { 4.0 };
+        let style = TextStyle::new(if is_large { 15.0 } else { 11.0 }, Colour::Text).middle();
+        keyed_group(svg, "figure", (x, y), |svg| {
+            svg.text(0.0, 0.0, TextStyle::new(size, colour).bold().middle(), &value)
         });
-        let font = Font::plain(kind.size);
-        let lines = font.wrap_evenly(&what, free * 1.85, 2);
+        let font = Font::plain(style.size);
+        let lines = font.wrap_evenly(&metric_name, inner_radius * 1.85, 2);
         for (line, text) in (1..).zip(&lines) {
-            pen.text(x, y + size * 0.1 + (kind.size + 4.0) * f64::from(line), kind, text);
+            svg.text(x, y + size * 0.1 + (style.size + 4.0) * f64::from(line), style, text);
         }
-        if free >= 75.0 {
-            let below = y + size * 0.1 + (kind.size + 4.0) * (lines.len() + 1) as f64;
-            label(pen, (x, below), TextStyle::new(kind.size.min(13.0), Colour::Soft).middle(), free * 1.85, &note);
+        if inner_radius >= 75.0 {
+            let below = y + size * 0.1 + (style.size + 4.0) * (lines.len() + 1) as f64;
+            label(svg, (x, below), TextStyle::new(style.size.min(13.0), Colour::Soft).middle(), inner_radius * 1.85, &note);
         }
     }
 }
 
-/// The points before and after a thing, unrolled and evenly spaced.
-fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, draw_item: &RingItem, area: Area) {
+/// Draws the ring's points around `item` evenly spaced on a straight line.
+/*>>draw_close_up*/ fn close_up(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, item: &RingItem, area: Area) {
     let points = &owners.points[1];
-    let next = points.partition_point(|point| point.0 < draw_item.position);
+    let next = points.partition_point(|point| point.0 < item.position);
     let count = if area.width < 240.0 { 3 } else { 4 };
-    let each = area.width / count as f64;
+    let spacing = area.width / count as f64;
     let y = area.y + 40.0;
-    for place in (0..count).rev() {
-        let node = points[(next + points.len() - 1 + place) % points.len()].1;
-        let x = area.x + each * (place as f64 + 0.5);
-        pen.line([(x - each).max(area.x), y, x, y], Style::line(colour(node), 8.0).opacity(0.5));
-        let spot = Area::around((x, y), each.min(64.0) * 0.8, 22.0);
-        pen.rect(
-            spot,
+    for index in (0..count).rev() {
+        let node = points[(next + points.len() - 1 + index) % points.len()].1;
+        let x = area.x + spacing * (index as f64 + 0.5);
+        svg.line([(x - spacing).max(area.x), y, x, y], Style::line(colour(node), 8.0).opacity(0.5));
+        let badge = Area::around((x, y), spacing.min(64.0) * 0.8, 22.0);
+        svg.rect(
+            badge,
             11.0,
-            Style::fill(colour(node)).edge(if place == 1 { Colour::Text } else { Colour::Panel }, 2.0),
+            Style::fill(colour(node)).edge(if index == 1 { Colour::Text } else { Colour::Panel }, 2.0),
         );
-        let name = Font::bold(11.0).cut(&canvas.frame.node_name(node), spot.width - 4.0);
-        centred_label(pen, spot, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
+        let name = Font::bold(11.0).cut(&canvas.frame.node_name(node), badge.width - 4.0);
+        centred_label(svg, badge, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
     }
-    let x = area.x + each;
-    pen.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));
-    arrow(pen, (x + 7.0, y - 19.0), (x + each / 2.0, y - 14.0), Colour::Text);
-    pen.text(
+    let x = area.x + spacing;
+    svg.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));
+    arrow(svg, (x + 7.0, y - 19.0), (x + spacing / 2.0, y - 14.0), Colour::Text);
+    svg.text(
         x - 9.0,
         y - 15.0,
         TextStyle::new(12.0, Colour::Text).bold().end(),
-        &owners.name_of(canvas.lang, draw_item),
+        &owners.name_of(canvas.lang, item),
     );
     label(
-        pen,
+        svg,
         (area.middle().0, y + 28.0),
         small_style().middle(),
         area.width + 30.0,

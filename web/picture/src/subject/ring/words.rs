@@ -1,4 +1,4 @@
-//! The caption, the description and the number in the middle: what the last change moved, or else who owns what.
+//! The caption, text description and headline metric of the ring picture. They report the effect of the last membership change, or else the current ownership.
 
 use super::owners::{MOVED, Owners, RingItem};
 use crate::frame::Frame;
@@ -13,7 +13,7 @@ use switchyard::ids::NodeId;
 use switchyard::view::{DataFigures, Health};
 use switchyard_diagram::svg::Colour;
 
-/// The number that the picture is about: its colour, then itself, what it counts, and a note.
+/// Returns the colour of the headline metric, and its value, name and note.
 pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &RecentPicks) -> (Colour, [String; 3]) {
     let noun = lang.translate(owners.noun);
     let share = |share| lang.fill(Text::BalancePercent, &[&format_percent(share)]);
@@ -23,11 +23,11 @@ pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &RecentPi
         owners.method.name(lang).to_owned()
     };
     if owners.has_changed() {
-        let even = lang.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
-        (MOVED, [share(owners.share(RingItem::has_moved)), lang.fill(Text::RingChange, &[noun]), even])
+        let ideal_note = lang.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
+        (MOVED, [share(owners.share(RingItem::has_moved)), lang.fill(Text::RingChange, &[noun]), ideal_note])
     } else if owners.is_bounded() && !recent.picks.is_empty() {
-        let part = overflow_count(frame, recent) as f64 / recent.picks.len() as f64;
-        (MOVED, [share(part), lang.translate(Text::RingOverflow).to_owned(), method])
+        let overflow_share = overflow_count(frame, recent) as f64 / recent.picks.len() as f64;
+        (MOVED, [share(overflow_share), lang.translate(Text::RingOverflow).to_owned(), method])
     } else {
         (
             Colour::Text,
@@ -38,22 +38,22 @@ pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &RecentPi
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.caption)(frame, lang) };
-    let story = if frame.view.over { result(frame, lang, &owners) } else { event_caption(frame, lang, &owners) };
-    StageCaption { text: truncate_caption(&story.text), ..story }
+    let caption = if frame.view.over { result(frame, lang, &owners) } else { event_caption(frame, lang, &owners) };
+    StageCaption { text: truncate_caption(&caption.text), ..caption }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.describe)(frame, lang) };
-    let StageCaption { text: said, detail } = event_caption(frame, lang, &owners);
-    let owns = |node: &NodeId| {
+    let StageCaption { text: sentence, detail } = event_caption(frame, lang, &owners);
+    let describe_node = |node: &NodeId| {
         let [before, after] = owners.counts(*node);
         fill_text(lang, Text::RingOwns, &[&frame.node_name(*node), &after, &lang.translate(owners.noun), &before])
     };
     let method = owners.method.name(lang).to_owned() + lang.translate(Text::FullStop);
-    [method, said, detail].into_iter().chain(owners.members[1].iter().take(24).map(owns)).collect()
+    [method, sentence, detail].into_iter().chain(owners.members[1].iter().take(24).map(describe_node)).collect()
 }
 
-/// With bounded loads, a balancer looks at a second node only when the first is full.
+/// Returns the number of recent picks that overflowed. A bounded-load balancer considers a second node only when the first is full.
 fn overflow_count(frame: &Frame, recent: &RecentPicks) -> usize {
     recent.count(|pick| pick.candidates(frame).len() > 1)
 }
@@ -64,15 +64,15 @@ fn data(frame: &Frame) -> Option<DataFigures> {
 
 fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
-    let down = owners.members[1].iter().filter_map(|node| frame.worker(*node)).find(|it| it.health == Health::Crashed);
+    let down = owners.members[1].iter().filter_map(|node| frame.worker(*node)).find(|worker| worker.health == Health::Crashed);
     let copying = data(frame).filter(|data| data.pending > 0).map(|data| fill(Text::RingCopying, &[&data.pending]));
     if let Some((down, data)) = down.zip(data(frame)) {
-        let said = fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
-        return StageCaption { text: said, detail: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
+        let sentence = fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
+        return StageCaption { text: sentence, detail: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
     }
     if owners.has_changed() {
         let changed = owners.left_and_joined().concat();
-        let needless = owners.share(|it| it.has_moved() && !changed.contains(&it.from) && !changed.contains(&it.to));
+        let needless = owners.share(|item| item.has_moved() && !changed.contains(&item.from) && !changed.contains(&item.to));
         let detail = copying.unwrap_or_else(|| {
             fill(Text::RingNeedless, &[&format_percent(owners.moved_share_min()), &format_percent(needless)])
         });
@@ -80,10 +80,10 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     }
     let recent = RecentPicks::of(frame);
     let last = recent.shown_pick(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
-    let said = match last
-        .map(|(pick, draw_item)| (pick, draw_item, owners.name_of(lang, draw_item), frame.node_name(draw_item.to)))
+    let sentence = match last
+        .map(|(pick, item)| (pick, item, owners.name_of(lang, item), frame.node_name(item.to)))
     {
-        Some((pick, draw_item, key, owner)) if pick.node == draw_item.to && owners.noun == Text::RingKeys => {
+        Some((pick, item, key, owner)) if pick.node == item.to && owners.noun == Text::RingKeys => {
             fill(Text::RingHashed, &[&key, &owner])
         }
         Some((pick, _, key, owner)) if owners.is_bounded() => {
@@ -96,48 +96,48 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     } else {
         copying.unwrap_or_else(|| spread(frame, lang, owners))
     };
-    StageCaption { text: said, detail }
+    StageCaption { text: sentence, detail }
 }
 
-fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
-    let told = owners
+/*>>describe_change*/ fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
+    let changes = owners
         .left_and_joined()
         .into_iter()
         .zip([Text::RingLeft, Text::RingJoined])
         .filter(|(nodes, _)| !nodes.is_empty());
-    let told = told.map(|(nodes, text)| {
-        let is_down = nodes.iter().all(|node| frame.worker(*node).is_some_and(|it| it.suspected));
+    let changes = changes.map(|(nodes, text)| {
+        let is_down = nodes.iter().all(|node| frame.worker(*node).is_some_and(|worker| worker.suspected));
         let text = if text == Text::RingLeft && is_down { Text::RingGivenUp } else { text };
         let mut names: Vec<_> = nodes.iter().take(2).map(|node| frame.node_name(*node)).collect();
         names.extend((nodes.len() > 2).then(|| fill_text(lang, Text::PictureMore, &[&(nodes.len() - 2)])));
         lang.fill(text, &[&lang.list(&names)])
     });
-    let who = told.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
-    let [own, other] = [owners.share(RingItem::has_moved), owners.alternative_share()].map(format_percent);
-    lang.fill(Text::RingMoved, &[&who, &own, lang.translate(owners.noun), owners.alternative.0.name(lang), &other])
+    let changes_text = changes.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
+    let [moved, alternative] = [owners.share(RingItem::has_moved), owners.alternative_share()].map(format_percent);
+    lang.fill(Text::RingMoved, &[&changes_text, &moved, lang.translate(owners.noun), owners.alternative.0.name(lang), &alternative])
 }
 
-/// Who owns the most and who the fewest, of a sample if that is what is drawn.
-fn spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
+/// Describes the nodes that own the most and the fewest items. If only a sample is drawn, states the sample size instead.
+/*>>describe_spread*/ fn spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     if owners.items.len() < owners.total {
         return fill_text(lang, Text::RingDrawn, &[&owners.items.len()]);
     }
     let counts = || owners.members[1].iter().map(|node| (owners.counts(*node)[1], *node));
-    let ((most, first), (fewest, last)) = counts().max().zip(counts().min()).unwrap_or_default();
+    let ((max_count, largest_owner), (min_count, smallest_owner)) = counts().max().zip(counts().min()).unwrap_or_default();
     let noun = lang.translate(owners.noun);
-    fill_text(lang, Text::RingSpread, &[&frame.node_name(first), &noun, &most, &frame.node_name(last), &fewest])
+    fill_text(lang, Text::RingSpread, &[&frame.node_name(largest_owner), &noun, &max_count, &frame.node_name(smallest_owner), &min_count])
 }
 
 fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let tally = &frame.view.tally;
     let data = data(frame);
-    let said = match data {
+    let sentence = match data {
         Some(data) => {
             fill_text(lang, Text::RingEndData, &[&format_percent(data.moved_share), &data.lost, &data.failed_reads])
         }
         None => fill_text(lang, Text::RingEndKeys, &[&tally.moved, &tally.arrived]),
     };
     let copying = data.filter(|data| data.pending > 0).map(|data| fill_text(lang, Text::RingCopying, &[&data.pending]));
-    let last = || if owners.has_changed() { change(frame, lang, owners) } else { latency_text(frame, lang) };
-    StageCaption { text: said, detail: unfinished_caption(frame, lang).or(copying).unwrap_or_else(last) }
+    let fallback = || if owners.has_changed() { change(frame, lang, owners) } else { latency_text(frame, lang) };
+    StageCaption { text: sentence, detail: unfinished_caption(frame, lang).or(copying).unwrap_or_else(fallback) }
 }

@@ -1,6 +1,6 @@
 //! Notes about settings that have no effect.
 
-/// The core's English, and its Chinese.
+/// Pairs of an English format string of the core and its Chinese template.
 #[rustfmt::skip]
 pub const LINES: &[(&str, &str)] = &[
     ("it applies only to the tasks of workload, and there are none", "它只作用于 workload 中的任务，而场景里没有这类任务"),

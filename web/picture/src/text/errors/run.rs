@@ -1,4 +1,4 @@
-//! Messages about scenarios, links, sentences, races and what is done to a run.
+//! Translations of messages about scenarios, links, predicates, policy races and inputs to a run.
 
 lines! {
     "a code exercise has a test that is no guard", "编程练习至少要有一项不是 guard 的测试";

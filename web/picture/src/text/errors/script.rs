@@ -1,6 +1,6 @@
 //! Messages about scripts and code exercises.
 
-/// The core's English, and its Chinese.
+/// Pairs of an English format string of the core and its Chinese template.
 #[rustfmt::skip]
 pub const LINES: &[(&str, &str)] = &[
     ("this program cannot run scripts", "此程序不能运行脚本"),

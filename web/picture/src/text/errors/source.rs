@@ -1,4 +1,4 @@
-//! Finds the messages in the source of the core, and of the page where it reads what others wrote, that have no Chinese.
+//! A test that finds messages without a Chinese translation in the source of the core and of the page's parsers of external input.
 
 use super::{WRAPPERS, file, notes, parts, run, script};
 use crate::text::protocol::PHRASES;
@@ -8,8 +8,7 @@ use std::path::{Path, PathBuf};
 
 /// Crates of the core that the playground does not use, or that have no messages.
 const SKIPPED_CRATES: [&str; 6] = ["diagram", "explore", "history", "office", "text", "serve"];
-/// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone, or that
-/// have their own Chinese.
+/// Paths in the remaining crates whose texts are used only by the command line, the laboratory, tables or the library, or that have their own translations.
 const SKIPPED_PATHS: [&str; 27] = [
     "algorithms/kube/funnel.rs",
     "algorithms/kube/hpa",
@@ -39,7 +38,7 @@ const SKIPPED_PATHS: [&str; 27] = [
     "trace/predicate/category.rs",
     "world/expect",
 ];
-/// What stands around names and messages and says nothing itself, the syntax of Kubernetes and Rhai, and parts of summaries.
+/// Literals that need no translation: wrappers around names and messages, Kubernetes and Rhai syntax, and fragments of summaries.
 const SKIPPED_TEXTS: [&str; 19] = [
     "fn {head} {{ {body} }}",
     "key(task, now)",
@@ -61,19 +60,20 @@ const SKIPPED_TEXTS: [&str; 19] = [
     "on {}",
     "{name} (built)",
 ];
-/// What is told when the program itself is wrong.
+/// Functions and macros whose messages report bugs in the program and are not translated.
 const PANICS: [&str; 8] =
     ["expect", "panic!", "assert!", "assert_eq!", "assert_ne!", "debug_assert!", "debug_assert_eq!", "unreachable!"];
 
-/// The texts in quotes outside of comments, tests, panics and citations.
-fn texts(source: &str) -> Vec<String> {
+/// Returns the string literals in `source` outside comments, tests, panics and citations.
+/*>>string_literals*/ fn texts(source: &str) -> Vec<String> {
     let source = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
     let mut found = Vec::new();
-    let mut open = Vec::new();
+    // One entry per open parenthesis: whether it belongs to a call in `PANICS`.
+    let mut open_parens = Vec::new();
     let mut at = 0;
-    while let Some(letter) = source[at..].chars().next() {
+    while let Some(ch) = source[at..].chars().next() {
         let rest = &source[at..];
-        at += match letter {
+        at += match ch {
             '/' if rest.starts_with("//") => rest.find('\n').unwrap_or(rest.len()),
             '\'' if rest.starts_with("'\\") => 3 + rest[3..].find('\'').map_or(0, |end| end + 1),
             '\'' => match rest.char_indices().nth(2) {
@@ -82,59 +82,59 @@ fn texts(source: &str) -> Vec<String> {
             },
             '"' => {
                 let (text, length) = parse_literal(rest);
-                if !open.contains(&true) && !source[..at].ends_with("source: ") {
+                if !open_parens.contains(&true) && !source[..at].ends_with("source: ") {
                     found.push(text);
                 }
                 length
             }
             '(' => {
-                open.push(PANICS.iter().any(|name| source[..at].ends_with(name)));
+                open_parens.push(PANICS.iter().any(|name| source[..at].ends_with(name)));
                 1
             }
             ')' => {
-                open.pop();
+                open_parens.pop();
                 1
             }
-            _ => letter.len_utf8(),
+            _ => ch.len_utf8(),
         };
     }
     found
 }
 
-/// The text that begins here with its quotation mark, and how long it is in the source.
+/// Parses the string literal at the start of `source`. Returns its value and its length in the source, in bytes.
 fn parse_literal(source: &str) -> (String, usize) {
     let mut text = String::new();
-    let mut letters = source.char_indices().skip(1).peekable();
-    while let Some((place, letter)) = letters.next() {
-        match letter {
-            '"' => return (text, place + 1),
-            '\\' => match letters.next().map(|(_, escaped)| escaped) {
+    let mut chars = source.char_indices().skip(1).peekable();
+    while let Some((index, ch)) = chars.next() {
+        match ch {
+            '"' => return (text, index + 1),
+            '\\' => match chars.next().map(|(_, escaped)| escaped) {
                 Some('n') => text.push('\n'),
-                Some('\n') => while letters.next_if(|(_, letter)| letter.is_whitespace()).is_some() {},
+                Some('\n') => while chars.next_if(|(_, ch)| ch.is_whitespace()).is_some() {},
                 Some(escaped) => text.push(escaped),
                 None => {}
             },
-            _ => text.push(letter),
+            _ => text.push(ch),
         }
     }
     (text, source.len())
 }
 
-/// Messages begin small and have no full stop; what helps in tables has both, and keys are one word.
+/// Returns whether `text` looks like a message: several words, with no initial capital and no full stop. Help texts have both, and keys are single words.
 fn is_message(text: &str) -> bool {
-    let own = shape(text).replace("{:?}", "").replace("{}", "");
-    let words = own.as_bytes().windows(2).any(|two| two.iter().all(u8::is_ascii_lowercase));
-    words && text.trim().contains(' ') && !text.starts_with(char::is_uppercase) && !text.ends_with('.')
+    let literal_text = shape(text).replace("{:?}", "").replace("{}", "");
+    let has_words = literal_text.as_bytes().windows(2).any(|pair| pair.iter().all(u8::is_ascii_lowercase));
+    has_words && text.trim().contains(' ') && !text.starts_with(char::is_uppercase) && !text.ends_with('.')
 }
 
-/// The same for templates that fit the same messages.
-fn shape(template: &str) -> String {
-    let (holes, end) = parts(template);
-    let holes = holes.into_iter().map(|(text, name)| text + if name.ends_with(":?") { "{:?}" } else { "{}" });
-    holes.collect::<String>() + &end
+/// Removes the placeholders' names from `template`, so that templates that match the same messages compare equal.
+/*>>normalise_template*/ fn shape(template: &str) -> String {
+    let (placeholders, end) = parts(template);
+    let placeholders = placeholders.into_iter().map(|(text, name)| text + if name.ends_with(":?") { "{:?}" } else { "{}" });
+    placeholders.collect::<String>() + &end
 }
 
-fn files(folder: &Path, found: &mut Vec<PathBuf>) {
+/*>>collect_files*/ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("the core lies beside the page") {
         let path = entry.expect("a listed file").path();
         if path.is_dir() { files(&path, found) } else { found.push(path) }
@@ -142,29 +142,29 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 }
 
 #[test]
-fn every_message_of_the_core_speaks_chinese() {
+fn every_core_message_has_a_chinese_translation() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core");
-    let known: BTreeSet<_> = [WRAPPERS, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
+    let translated: BTreeSet<_> = [WRAPPERS, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
         .into_iter()
         .flatten()
         .map(|(english, _)| shape(english))
         .collect();
-    let mut all = Vec::new();
+    let mut paths = Vec::new();
     for folder in fs::read_dir(&core).expect("the core lies beside the page") {
         let folder = folder.expect("a listed folder").path();
         if folder.join("Cargo.toml").is_file() && !SKIPPED_CRATES.iter().any(|name| folder.ends_with(name)) {
-            files(&folder.join("src"), &mut all);
+            files(&folder.join("src"), &mut paths);
         }
     }
-    all.extend(
+    paths.extend(
         ["src/embed.rs", "../src/state/saved/file.rs"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).join(name)),
     );
     let mut missing = BTreeSet::new();
     let mut seen = 0;
-    for path in all {
+    for path in paths {
         let name = path.to_string_lossy().replace('\\', "/");
         let name = name.rsplit("/core/").next().unwrap_or_default().replacen("/src/", "/", 1);
-        // The profiles of protocols and the causes of undone work have tables and tests of their own.
+        // Protocol profiles and the causes of unfinished work have their own translation tables and tests.
         if name.ends_with("tests.rs")
             || name.ends_with(".rhai")
             || name == "world/progress.rs"
@@ -176,9 +176,9 @@ fn every_message_of_the_core_speaks_chinese() {
         for text in texts(&fs::read_to_string(&path).expect("source in UTF-8")) {
             if is_message(&text) && !text.starts_with(" (did you mean") && !SKIPPED_TEXTS.contains(&text.as_str()) {
                 seen += 1;
-                // Braces are holes, unless the text is no format.
+                // The text may not be a format string, so also try it with its braces escaped.
                 let literal = text.replace('{', "{{").replace('}', "}}");
-                if !known.contains(&shape(&text)) && !known.contains(&shape(&literal)) {
+                if !translated.contains(&shape(&text)) && !translated.contains(&shape(&literal)) {
                     missing.insert(format!("    {text:?}, \"\"; // {name}"));
                 }
             }
@@ -190,7 +190,7 @@ fn every_message_of_the_core_speaks_chinese() {
 }
 
 #[test]
-fn texts_are_found_where_they_are_shown() {
+fn literal_scan_skips_comments_chars_and_panics() {
     let source =
         "// \"no\"\nlet a = '\"'; f(\"one {b:?} \\\"two\\\" \\\n    three\").expect(\"not this\"); g::<'a>(\"four\")";
     assert_eq!(texts(source), ["one {b:?} \"two\" three", "four"]);

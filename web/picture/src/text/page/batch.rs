@@ -1,4 +1,4 @@
-//! Batch jobs: stages, gangs, queues of teams, copies.
+//! Strings for batch jobs: stages, gangs, team queues and speculative copies.
 
 sections! { $ batch:
     {

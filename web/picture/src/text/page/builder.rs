@@ -1,4 +1,4 @@
-//! The builder.
+//! Strings for the scenario builder.
 
 sections! { $ builder:
     {

@@ -1,12 +1,12 @@
-//! The view of a Kubernetes cluster. The sentences of its answers are the core's; their Chinese is in `cluster/chinese.rs`.
+//! Strings for the Kubernetes cluster view. Its answers are worded by the core and translated in `cluster/chinese.rs`.
 
 sections! { $ cluster:
     {
-    // The way there.
+    // Navigation to the view.
     ClusterTitle: "Your Kubernetes cluster", "你的 Kubernetes 集群";
     }
     {
-    // Around the answers.
+    // Labels around the answers.
     ClusterSize: "{0}, {1}, {2} pending", "{0}，{1}，{2} 个待调度";
     ClusterOnePod: "{0} pod", "{0} 个 Pod";
     ClusterPods: "{0} pods", "{0} 个 Pod";
@@ -27,7 +27,7 @@ sections! { $ cluster:
     ClusterWhatIf: "What if", "变更推演";
     ClusterFits: "How much more", "剩余容量";
     ClusterRepack: "Repack", "腾出节点";
-    // Why a pod is pending.
+    // The explanation of a pending pod.
     ClusterPod: "Pod", "Pod";
     ClusterPending: "Pending", "待调度";
     ClusterNextPod: "The next pod of", "工作负载的下一个 Pod";
@@ -40,7 +40,7 @@ sections! { $ cluster:
     ClusterRemedies: "Any one of these fixes it, smallest change first", "任选一项即可，改动小的在前";
     ClusterNewNode: "new node", "新节点";
     ClusterDescribe: "kubectl describe says:", "kubectl describe 的说法：";
-    // What if.
+    // What-if questions.
     ClusterChange: "Change", "变更";
     ClusterDrain: "Drain", "排空";
     ClusterLose: "Outage", "宕机";
@@ -64,7 +64,7 @@ sections! { $ cluster:
     ClusterReadyAfter: "Ready after", "就绪时刻";
     ClusterWaits: "waits", "等待";
     ClusterStarts: "starts", "启动";
-    // Room.
+    // Free capacity.
     ClusterOwnPod: "Your own manifest", "自己写一份清单";
     ClusterRoomFor: "Room on each node", "各节点还能放几个";
     ClusterLimit: "Why the next one does not fit", "为什么不能再多";

@@ -1,4 +1,4 @@
-//! Containers, their services and the nodes that take them.
+//! Strings for containers, their services and the nodes that host them.
 
 sections! { $ containers:
     {

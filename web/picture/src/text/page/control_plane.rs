@@ -1,4 +1,4 @@
-//! The replicated control plane: its ring, its panels, what is done to it and what happens to it.
+//! Strings for the replicated control plane: its ring diagram, panels, user actions and events.
 
 sections! { $ plane:
     {
@@ -71,7 +71,7 @@ sections! { $ plane:
     }
 
     {
-    // What control nodes hold and do, and what can be done to them.
+    // The state and activity of control nodes, and user actions on them.
     RoleInTerm: "{0}, term {1}", "{0}，任期 {1}";
     NobodyYet: "none", "无";
     Entries: "{0} entries", "{0} 个条目";

@@ -1,4 +1,4 @@
-//! Databases of runs and sweeps.
+//! Strings for databases of runs and parameter sweeps.
 
 sections! { $ database:
     {
@@ -45,7 +45,7 @@ sections! { $ database:
     DatabaseFingerprints: "Version {0} stored the fingerprint {1}. Here it is {2}.", "版本 {0} 保存的指纹是 {1}，此处得到的是 {2}。";
     DatabaseUntried: "The run is too long to check its fingerprint here. Version {0} stored it.", "此运行过长，未在此比对指纹。它由版本 {0} 保存。";
 
-    // Files that are not opened, and not saved.
+    // Errors when opening or saving a file.
     DatabaseEmpty: "It has no tables. If there is a file {0}-wal, they are in it: open the two together.", "其中没有数据表。如果存在文件 {0}-wal，数据就在那里，请同时打开这两个文件。";
     DatabaseForeign: "It is the database of another program.", "这是其他程序的数据库。";
     DatabaseNewer: "Its format has version {0}, and this page reads up to {1}. Use a newer Switchyard.", "其格式版本为 {0}，此页面最高支持版本 {1}。请使用更新的 Switchyard。";

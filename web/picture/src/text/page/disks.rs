@@ -1,4 +1,4 @@
-//! Disks that corrupt entries and results.
+//! Strings for disks that corrupt log entries and task results.
 
 sections! { $ disks:
     {

@@ -1,4 +1,4 @@
-//! Autoscalers, the bill and data.
+//! Strings for autoscalers, costs and sharded data.
 
 sections! { $ elastic:
     {

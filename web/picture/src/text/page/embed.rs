@@ -1,4 +1,4 @@
-//! Figures in other pages, and exercises.
+//! Strings for figures embedded in other pages, and for exercises.
 
 sections! { $ embed:
     {
@@ -35,7 +35,7 @@ sections! { $ embed:
     }
 
     {
-    // What puts a run into another page.
+    // The controls for embedding a run in another page.
     QuoteAction: "Embed this figure, or save it as one file", "嵌入此图，或存为单个文件";
     QuotedAlready: "Open the figure in Switchyard first", "请先在 Switchyard 中打开此图";
     QuoteTitle: "Embed this figure", "嵌入此图";

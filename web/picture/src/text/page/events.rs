@@ -1,4 +1,4 @@
-//! Events as sentences, and why a control node did what it did.
+//! Sentence templates for events and for the decisions of control nodes.
 
 sections! { $ events:
     {
@@ -62,7 +62,7 @@ sections! { $ events:
     }
 
     {
-    // Why a control node did what it did.
+    // The reasons for a control node's decisions.
     WhyFollowStarted: "{0} starts as a follower in term {1}", "{0} 以跟随者身份启动，任期 {1}";
     WhyFollowTerm: "{0} becomes a follower: another node is in term {1} already", "{0} 成为跟随者：已有节点进入任期 {1}";
     WhyFollowLeader: "{0} follows {2}, the leader of term {1}", "{0} 跟随 {2}，即任期 {1} 的领导者";

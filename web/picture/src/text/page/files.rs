@@ -1,4 +1,4 @@
-//! What is opened, edited, saved and exported.
+//! Strings for opening, editing, saving and exporting files.
 
 sections! { $ files:
     {
@@ -89,7 +89,7 @@ sections! { $ files:
     }
 
     {
-    // Still figures, and what else leaves the page as a file.
+    // Static figures and other exports.
     ExportAction: "Save a figure or data", "保存图或数据";
     ExportTitle: "Figure and data", "图与数据";
     ExportKind: "Shows", "内容";

@@ -1,8 +1,8 @@
-//! The frame of the page, its help, and what it says when it breaks.
+//! Strings for the page's outer layout, its help and its crash messages.
 
 sections! { $ frame:
     {
-    // The frame of the page.
+    // The outer layout of the page.
     Scenario: "Scenario", "场景";
     OwnScenario: "Your own scenario", "自定义场景";
     Textbook: "Textbook", "教科书示例";
@@ -79,7 +79,7 @@ sections! { $ frame:
     }
 
     {
-    // When the page breaks.
+    // Messages shown when the page crashes.
     BrokenTitle: "Switchyard stopped", "Switchyard 停止了运行";
     BrokenText: "This is a bug. Please send the text below with your report. Reloading starts from the beginning.", "这是程序缺陷。请把下面的文字附在报告中。重新加载可从头开始。";
     CopyText: "Copy the text", "复制文字";

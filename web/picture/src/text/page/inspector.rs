@@ -1,4 +1,4 @@
-//! The inspector and the reasons of decisions.
+//! Strings for the inspector and for the explanations of decisions.
 
 sections! { $ inspector:
     {
@@ -102,7 +102,7 @@ sections! { $ inspector:
     }
 
     {
-    // Why cards.
+    // Cards that explain a decision.
     WhyAssigned: "{0} was assigned to {1}", "{0} 分配给 {1}";
     WhyStarted: "{0} began on {1}", "{0} 在 {1} 上开始运行";
     WhyPreempted: "{0} was preempted on {1}", "{0} 在 {1} 上被抢占";

@@ -1,4 +1,4 @@
-//! The table of jobs.
+//! Strings for the table of jobs.
 
 sections! { $ jobs:
     {

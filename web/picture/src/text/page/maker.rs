@@ -1,4 +1,4 @@
-//! A teacher's own exercises and predictions.
+//! Strings for the exercises and prediction questions that teachers create.
 
 sections! { $ maker:
     {

@@ -1,4 +1,4 @@
-//! The panels under the stage.
+//! Strings for the panels below the main picture.
 
 sections! { $ panels:
     {

@@ -1,4 +1,4 @@
-//! The presenting mode: its verbs, and what a class is asked.
+//! Strings for presentation mode: its actions and the questions for the audience.
 
 sections! { $ present:
     {

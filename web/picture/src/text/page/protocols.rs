@@ -1,4 +1,4 @@
-//! Protocols side by side, their chooser, and rules that are broken on purpose.
+//! Strings for comparing and choosing consensus protocols, and for deliberately broken protocol rules.
 
 sections! { $ protocols:
     {

@@ -1,4 +1,4 @@
-//! The race of policies.
+//! Strings for the race, which compares policies on the same scenario.
 
 sections! { $ race:
     {

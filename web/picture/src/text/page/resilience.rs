@@ -1,4 +1,4 @@
-//! Clients, detection, healing, alarms and availability.
+//! Strings for clients, failure detection, healing, alarms and availability.
 
 sections! { $ resilience:
     {

@@ -1,8 +1,8 @@
-//! Policies that the reader writes.
+//! Strings for policies that the user writes as scripts.
 
 sections! { $ script:
     {
-    // Ways in, and a script outside the editor.
+    // Links to the editor, and labels for a script outside the editor.
     ScriptTitle: "Write your own policy", "自己写策略";
     ScriptWrite: "Write your own", "自己写";
     ScriptEdit: "Edit your policy", "编辑你的策略";
@@ -50,7 +50,7 @@ sections! { $ script:
     ScriptDequeued: "called when a task leaves it", "任务出队时调用";
     ScriptSlider: "your slider", "你声明的滑块";
 
-    // Against the built-in policies.
+    // The comparison with the built-in policies.
     RivalTitle: "Your policy against the built-in ones", "你的策略与内置策略对比";
     RivalWhole: "The whole run", "整次运行";
     RivalOrder: "order", "运行次序";

@@ -1,4 +1,4 @@
-//! The stage with what is said above and below it.
+//! Strings for the stage (the main picture), its headline and its caption.
 
 sections! { $ stage:
     {
@@ -53,7 +53,7 @@ sections! { $ stage:
     }
 
     {
-    // The sentence above the stage, the story below it, and the menu.
+    // The headline above the stage, the caption below it, and the menu.
     LeadOwn: "Your own scenario", "自定义场景";
     LeadCrash: "Crash the leader", "让领导者宕机";
     LeadCrashToo: "Crash {0} too", "让 {0} 也宕机";
@@ -95,7 +95,7 @@ sections! { $ stage:
     }
 
     {
-    // How things stand.
+    // The current status.
     StandLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";
     StandLeadsTwo: "{0} leads in term {1}, but {2} still believes that it does.", "{0} 是任期 {1} 的领导者，而 {2} 仍以为自己是领导者。";
     StandDeposed: "{0} still believes that it leads, though a later leader was elected.", "{0} 仍以为自己是领导者，其实之后已选出过新的领导者。";

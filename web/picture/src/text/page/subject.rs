@@ -1,4 +1,4 @@
-//! The pictures of subjects: what they share, and a file for each.
+//! Strings shared by the topic-specific pictures. Each picture's own strings are in a submodule.
 
 #[macro_use]
 mod queue;

@@ -1,8 +1,8 @@
-//! Time: the transport, branches, stops and jumps.
+//! Strings for navigating in time: playback controls, branches, breakpoints and jumps.
 
 sections! { $ time:
     {
-    // The transport.
+    // The playback controls.
     Transport: "Playback", "播放控制";
     ToStart: "To the start", "回到开头";
     StepBack: "Step back", "后退一步";
@@ -73,7 +73,7 @@ sections! { $ time:
     }
 
     {
-    // Undo, branches, two of them side by side.
+    // Undo, branches and the comparison of two branches.
     Undo: "Undo", "撤销";
     Redo: "Redo", "重做";
     Undone: "Undone: {0}", "已撤销：{0}";

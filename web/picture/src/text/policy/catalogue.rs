@@ -1,7 +1,6 @@
-//! Every policy of a table is explained: docs that cite its source, a case of its own, a built-in scenario that would
-//! not be what it says under its neighbours in the table, one sentence in the chooser in both languages.
+//! Tests that every policy is documented. Each needs module docs that cite its source, a unit test, a built-in scenario that distinguishes it from its neighbours in the policy table, and a one-sentence summary in both languages.
 //!
-//! A family joins by a line in the test at the end.
+//! To cover a new policy family, add a line to `every_policy_is_explained`.
 
 use super::{policy_name, policy_summary};
 use crate::text::{Lang, scenario_title};
@@ -21,18 +20,18 @@ use switchyard::queue::Queue;
 use switchyard::retry::Retry;
 use switchyard::standby::Standby;
 
-/// What is missing of one entry, in words.
+/// Descriptions of the unmet requirements found so far.
 struct Gaps(Vec<String>);
 
 impl Gaps {
-    fn require(&mut self, there: bool, key: &str, missing: &str) {
-        if !there {
+    fn require(&mut self, is_met: bool, key: &str, missing: &str) {
+        if !is_met {
             self.0.push(format!("{key}: {missing}"));
         }
     }
 }
 
-/// The leaf's opening comment, as one line.
+/// Returns the module doc comment of `source`, joined into one line.
 fn docs(source: &str) -> String {
     let lines = source.lines().map_while(|line| line.strip_prefix("//!"));
     lines.map(str::trim).collect::<Vec<_>>().join(" ")
@@ -45,24 +44,24 @@ fn is_one_sentence(summary: &str) -> bool {
 
 fn check<F: Slot>(gaps: &mut Gaps) {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/policies/src").join(F::NAME);
-    for (place, entry) in F::TABLE.iter().enumerate() {
+    for (index, entry) in F::TABLE.iter().enumerate() {
         let Entry { key, summary, source, .. } = *entry;
-        let leaf = fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();
-        let docs = docs(&leaf);
+        let module_source = fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();
+        let docs = docs(&module_source);
         let author = source.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
         gaps.require(!author.is_empty() && docs.contains(author), key, "its docs do not name its source");
         gaps.require(docs.split(". ").count() > 2, key, "its docs do not say what it does");
-        let tests = leaf.split_once("#[cfg(test)]").map_or("", |(_, tests)| tests);
+        let tests = module_source.split_once("#[cfg(test)]").map_or("", |(_, tests)| tests);
         gaps.require(tests.contains("#[test]") && tests.contains("assert"), key, "it has no case of its own");
         gaps.require(is_one_sentence(summary), key, "its summary is not one sentence");
         let name = policy_name::<F>(Lang::Zh, entry);
-        let line = policy_summary::<F>(Lang::Zh, entry);
-        gaps.require(!name.is_empty() && line.ends_with('。'), key, "it has no Chinese");
-        let titled = |name: &&str| scenario_title(Lang::Zh, name).is_some();
-        let names = SCENARIOS.iter().map(|(name, _)| *name).filter(titled);
-        let others: Vec<_> = beside::<F>(place).map(|entry| entry.key).collect();
-        let mut shown = names.filter(|name| shows::<F>(name, key, &others));
-        gaps.require(shown.next().is_some(), key, "no built-in scenario would notice one of its neighbours");
+        let chinese_summary = policy_summary::<F>(Lang::Zh, entry);
+        gaps.require(!name.is_empty() && chinese_summary.ends_with('。'), key, "it has no Chinese");
+        let has_chinese_title = |name: &&str| scenario_title(Lang::Zh, name).is_some();
+        let names = SCENARIOS.iter().map(|(name, _)| *name).filter(has_chinese_title);
+        let neighbour_keys: Vec<_> = beside::<F>(index).map(|entry| entry.key).collect();
+        let mut demonstrating = names.filter(|name| shows::<F>(name, key, &neighbour_keys));
+        gaps.require(demonstrating.next().is_some(), key, "no built-in scenario would notice one of its neighbours");
     }
 }
 
@@ -83,7 +82,7 @@ fn every_policy_is_explained() {
 }
 
 #[test]
-fn gaps_are_noticed() {
+fn helpers_extract_docs_and_recognise_single_sentences() {
     assert_eq!(docs("//! One.\n//! Two.\nuse x;\n//! Three.\n"), "One. Two.");
     assert!(is_one_sentence("Gives each task to the next node in turn: needs to know nothing."));
     assert!(!is_one_sentence("Gives each task to the next node. Needs to know nothing."));

@@ -1,4 +1,4 @@
-//! The policies about resilience. A parameter that several policies share names them all, with blanks between.
+//! Chinese translations for the resilience policies. The key of a shared parameter lists all its policies, separated by spaces.
 
 use super::Line;
 

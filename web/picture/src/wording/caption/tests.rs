@@ -1,4 +1,4 @@
-//! Captions against the state that they stand under.
+//! Tests that captions are consistent with the simulation state.
 
 use super::*;
 use crate::player::Player;
@@ -7,8 +7,8 @@ use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
-/// What is told at a moment of a run with this script. Messages take 10 ms, and no timer runs out before 10 s.
-fn told_at(script: &str, millis: u64) -> StageCaption {
+/// Returns the caption at `millis` of a run with this `script`. Messages take 10 ms, and no election timer expires by itself before 10 s.
+/*>>caption_at*/ fn told_at(script: &str, millis: u64) -> StageCaption {
     let text = format!(
         "version: 1
 until: 20s
@@ -23,10 +23,10 @@ network: {{latency: {{fixed: 10ms}}}}
 }
 
 #[test]
-fn a_refused_vote_is_told_with_its_reason() {
-    let story = told_at("logs: {n2: [1, 1], n3: [1, 1]}\nscript: [{at: 10ms, timeout: n1}]", 25);
-    assert!(story.text == "n1 asks for votes.", "{story:?}");
-    assert!(story.detail.contains("log is behind"), "{story:?}");
+fn refused_vote_is_reported_with_its_reason() {
+    let shown = told_at("logs: {n2: [1, 1], n3: [1, 1]}\nscript: [{at: 10ms, timeout: n1}]", 25);
+    assert!(shown.text == "n1 asks for votes.", "{shown:?}");
+    assert!(shown.detail.contains("log is behind"), "{shown:?}");
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn the_crash_of_a_worker_does_not_hide_a_fresh_result() {
 }
 
 #[test]
-fn a_timer_that_is_run_out_under_a_live_leader_is_not_blamed_on_silence() {
+fn forced_timeout_under_a_live_leader_is_not_blamed_on_silence() {
     let script = "script: [{at: 10ms, timeout: n1}, {at: 9s, timeout: n3}]";
     assert_eq!(told_at(script, 9_005).text, "n3 asks for votes.");
     let lost = told_at(script, 9_200);
@@ -48,13 +48,13 @@ fn a_timer_that_is_run_out_under_a_live_leader_is_not_blamed_on_silence() {
 
 #[test]
 fn a_majority_is_left_only_where_the_leader_reaches_it() {
-    let more = |fault: &str| {
+    let detail_after = |fault: &str| {
         let script = format!("script: [{{at: 10ms, timeout: n1}}, {fault} {{at: 2s, crash: n2}}]");
         told_at(&script, 2_100).detail
     };
-    assert!(more("").starts_with("A majority is left"));
-    assert!(more("{at: 1s, isolate: n3},").contains("reaches no majority"));
-    assert!(more("{at: 1s, crash: n1},").starts_with("No node reaches a majority"));
+    assert!(detail_after("").starts_with("A majority is left"));
+    assert!(detail_after("{at: 1s, isolate: n3},").contains("reaches no majority"));
+    assert!(detail_after("{at: 1s, crash: n1},").starts_with("No node reaches a majority"));
 }
 
 fn player(key: &str) -> Player {
@@ -62,17 +62,17 @@ fn player(key: &str) -> Player {
 }
 
 #[test]
-fn a_violated_safety_property_is_said_from_then_on() {
+fn safety_violation_stays_in_the_caption() {
     let mut player = player("lying-disk");
-    for (at, is_first) in [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)] {
+    for (at, is_in_first_line) in [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)] {
         player.seek(at);
-        let StageCaption { text: said, detail } = caption(&player.frame(), Lang::En);
-        assert!(if is_first { &said } else { &detail }.starts_with("Safety violated: leader completeness"), "{said}");
+        let StageCaption { text, detail } = caption(&player.frame(), Lang::En);
+        assert!(if is_in_first_line { &text } else { &detail }.starts_with("Safety violated: leader completeness"), "{text}");
     }
 }
 
 #[test]
-fn an_ending_has_the_number_that_the_scenario_is_about() {
+fn final_caption_reports_the_main_metric_of_the_scenario() {
     for (key, result) in [
         ("convoy-fcfs", "3 of 3 tasks done in 30 s, with a mean wait of 17 s."),
         ("split-vote", "n2 leads in term 2. The run had 1 leader, and 919 ms without one."),
@@ -86,15 +86,15 @@ fn an_ending_has_the_number_that_the_scenario_is_about() {
     }
 }
 
-/// Whether a control node and more than half of all can talk, by the view's health and cuts.
+/// Returns whether `node` is running and can communicate with a majority, judging by node health and network cuts.
 fn has_quorum(view: &View, node: &ControlView) -> bool {
     let site = |node: &ControlView| Site::Control(node.id);
     let is_linked = |other| !view.cuts.iter().any(|cut| [(site(node), other), (other, site(node))].contains(cut));
     let works = |node: &ControlView| ![Health::Crashed, Health::Paused, Health::Removed].contains(&node.health);
-    works(node) && view.control.iter().filter(|it| works(it) && is_linked(site(it))).count() > view.control.len() / 2
+    works(node) && view.control.iter().filter(|peer| works(peer) && is_linked(site(peer))).count() > view.control.len() / 2
 }
 
-/// The words of a caption that the state contradicts.
+/// Returns the phrases of `caption` that contradict the state in `frame`.
 fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
     let view = &frame.view;
     let leads = |node: &ControlView| node.replica.role == Role::Leader && node.health != Health::Crashed;
@@ -108,38 +108,38 @@ fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
         ("The network has healed".to_owned(), view.cuts.is_empty()),
     ];
     for node in &view.control {
-        let stands = matches!(node.replica.role, Role::Candidate | Role::PreCandidate) && node.health == Health::Up;
-        let is_unled = !view.control.iter().any(|it| leads(it) && it.health == Health::Up && view.cuts.is_empty());
-        let own = [
+        let is_candidate = matches!(node.replica.role, Role::Candidate | Role::PreCandidate) && node.health == Health::Up;
+        let has_no_reachable_leader = !view.control.iter().any(|peer| leads(peer) && peer.health == Health::Up && view.cuts.is_empty());
+        let node_claims = [
             ("leads:", leads(node) && !node.stale && has_quorum(view, node)),
             ("leads in", leads(node) && !node.stale && node.health != Health::Paused),
             ("still believes", leads(node)),
             ("has crashed", node.health == Health::Crashed),
-            ("asks for votes", stands),
-            ("heard nothing", stands && is_unled),
+            ("asks for votes", is_candidate),
+            ("heard nothing", is_candidate && has_no_reachable_leader),
         ];
-        claims.extend(own.map(|(words, holds)| (format!("{} {words}", node.name), holds)));
+        claims.extend(node_claims.map(|(phrase, holds)| (format!("{} {phrase}", node.name), holds)));
     }
     for worker in &view.workers {
-        let down = ["is down", "crashes"].map(|words| format!("{} {words}", worker.name));
-        claims.extend(down.map(|words| (words, worker.health == Health::Crashed)));
+        let down = ["is down", "crashes"].map(|phrase| format!("{} {phrase}", worker.name));
+        claims.extend(down.map(|phrase| (phrase, worker.health == Health::Crashed)));
     }
-    claims.into_iter().filter(|(words, holds)| !holds && caption.contains(words)).map(|(words, _)| words).collect()
+    claims.into_iter().filter(|(phrase, holds)| !holds && caption.contains(phrase)).map(|(phrase, _)| phrase).collect()
 }
 
-/// Moments of a run: spread evenly, and soon after each step of its script.
-fn moments(scenario: &Scenario) -> Vec<Time> {
+/// Returns the times to check: evenly spaced over the run, and shortly after each script step.
+/*>>sample_times*/ fn moments(scenario: &Scenario) -> Vec<Time> {
     let end = scenario.until.unwrap().0;
     let steps = scenario.script.iter().flat_map(|step| [1_000, 200_000, 400_000].map(|after| step.at.0 + after));
-    let mut moments: Vec<_> = (0..16).map(|part| end / 16 * part).chain(steps).map(Time).collect();
-    moments.sort();
-    moments.dedup();
-    moments
+    let mut times: Vec<_> = (0..16).map(|part| end / 16 * part).chain(steps).map(Time).collect();
+    times.sort();
+    times.dedup();
+    times
 }
 
 #[test]
-fn no_caption_of_a_cluster_contradicts_the_state_and_each_ending_is_its_own() {
-    let mut faults = Vec::new();
+fn cluster_captions_match_the_state_and_final_captions_are_unique() {
+    let mut failures = Vec::new();
     let mut endings = Vec::new();
     for (key, _) in builtin::TITLES {
         let scenario = builtin::scenario(key).unwrap();
@@ -150,16 +150,16 @@ fn no_caption_of_a_cluster_contradicts_the_state_and_each_ending_is_its_own() {
         for at in moments(&scenario).into_iter().chain([Time::NEVER]) {
             player.seek(at);
             let frame = player.frame();
-            let StageCaption { text: said, detail } = caption(&frame, Lang::En);
-            let wrong = contradictions(&frame, &format!("{said} {detail}"));
-            faults.extend(wrong.into_iter().map(|words| format!("{key} at {at}: {words:?} in {said:?} {detail:?}")));
+            let StageCaption { text, detail } = caption(&frame, Lang::En);
+            let false_claims = contradictions(&frame, &format!("{text} {detail}"));
+            failures.extend(false_claims.into_iter().map(|phrase| format!("{key} at {at}: {phrase:?} in {text:?} {detail:?}")));
         }
         for ending in [Lang::En, Lang::Zh].map(|lang| caption(&player.frame(), lang)) {
-            let has_number = ending.text.split(' ').any(|word| word.starts_with(|it: char| it.is_ascii_digit()));
-            faults.extend((!has_number || endings.contains(&ending)).then(|| format!("{key} ends with {ending:?}")));
+            let has_number = ending.text.split(' ').any(|word| word.starts_with(|ch: char| ch.is_ascii_digit()));
+            failures.extend((!has_number || endings.contains(&ending)).then(|| format!("{key} ends with {ending:?}")));
             endings.push(ending);
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-    assert!(endings.len() > 20, "{}", faults.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    assert!(endings.len() > 20, "{}", failures.join("\n"));
 }

@@ -37,7 +37,7 @@ sections! { $ balance_picture:
     }
 
     {
-    // Why a task went where it did: the task, the worker, its score, another worker and that one's score.
+    // Explanations of a routing decision. The placeholders are the task, the worker, its score, another worker and that worker's score.
     BalanceWent: "{0} went to {1}.", "{0} 分给了 {1}。";
     BalanceWentTurn: "{0} went to {1}, whose turn it was.", "轮到 {1}，{0} 分给了它。";
     BalanceWentWeighted: "{0} went to {1}, whose turn it was by weight.", "按权重轮到 {1}，{0} 分给了它。";
@@ -57,7 +57,7 @@ sections! { $ balance_picture:
     }
 
     {
-    // How things stand, and how they ended.
+    // The current status and the final result.
     BalanceStart: "No task has gone to a worker yet.", "还没有任务分配给工作节点。";
     BalanceRule: "Balancer: {0}. Workers: {1}.", "负载均衡算法：{0}。工作节点：{1} 个。";
     BalanceNowErrors: "The workers now answer {0} % of the requests with an error.", "工作节点现在对 {0}% 的请求返回错误。";
